@@ -30,13 +30,40 @@ using Spectre.Console;
 
 // Loads a hub the way a gathering does and measures what comes out: docs/performance.md. Standard output stays empty.
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
+
 // In a file, tables would be folded to 80 columns.
 AnsiConsole.Profile.Width = Console.IsErrorRedirected ? 200 : AnsiConsole.Profile.Width;
 return await new RootCommand("bench: load for the hub")
 {
-    BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(), PhoneCommand.Create(),
-    FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
-    SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
-    CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
-    SizingCommand.Create(), StatementsCommand.Create(), AudienceProcess.Create(), RecordCommand.Create(),
-}.Parse(args).InvokeAsync();
+    BallotsCommand.Create(),
+    DeskCommand.Create(),
+    DuesCommand.Create(),
+    EmergencyCommand.Create(),
+    PhoneCommand.Create(),
+    FanoutCommand.Create(),
+    PostsCommand.Create(),
+    ConnectionsCommand.Create(),
+    ReconnectCommand.Create(),
+    SummonCommand.Create(),
+    ScrollCommand.Create(),
+    SoakCommand.Create(),
+    FaultsCommand.Create(),
+    FuzzCommand.Create(),
+    ProvinceCommand.Create(),
+    JournalCommand.Create(),
+    PicturesCommand.Create(),
+    SearchCommand.Create(),
+    CasesCommand.Create(),
+    SlotsCommand.Create(),
+    MonthCommand.Create(),
+    DutiesCommand.Create(),
+    NoonCommand.Create(),
+    OpeningCommand.Create(),
+    StockServer.Create(),
+    SizingCommand.Create(),
+    StatementsCommand.Create(),
+    AudienceProcess.Create(),
+    RecordCommand.Create(),
+}
+    .Parse(args)
+    .InvokeAsync();

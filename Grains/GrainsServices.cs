@@ -16,8 +16,15 @@ public static class GrainsServices
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton(static provider =>
         {
-            var (days, former) = (provider.GetRequiredService<IOptions<CalendarOptions>>().Value, provider.GetRequiredService<IOptions<TransferOptions>>().Value);
-            return OfficialCalendar.With(provider.GetRequiredService<HubCalendar>(), [.. days.Holidays, .. former.Holidays], [.. days.WorkedWeekends, .. former.WorkedWeekends]);
+            var (days, former) = (
+                provider.GetRequiredService<IOptions<CalendarOptions>>().Value,
+                provider.GetRequiredService<IOptions<TransferOptions>>().Value
+            );
+            return OfficialCalendar.With(
+                provider.GetRequiredService<HubCalendar>(),
+                [.. days.Holidays, .. former.Holidays],
+                [.. days.WorkedWeekends, .. former.WorkedWeekends]
+            );
         });
         services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, ReadingStorage>(ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();

@@ -35,60 +35,124 @@ public static class DatabaseTrial
     [
         ("empty text is not null", "select case when '' is not null then 'ok' end"),
         ("text in Chinese", "select case when length('党员𠮷') = 3 then 'ok' end"),
-        ("insert … on conflict", Table + "insert into hub_trial values (1, 'ok', 0) on conflict (id) do update set name = excluded.name; select name from hub_trial where id = 1"),
+        (
+            "insert … on conflict",
+            Table
+                + "insert into hub_trial values (1, 'ok', 0) on conflict (id) do update set name = excluded.name; select name from hub_trial where id = 1"
+        ),
         ("returning", Table + "update hub_trial set name = 'ok' where id = 1 returning name"),
-        ("partial indexes", Table + "create unique index hub_trial_name on hub_trial (name) where size is not null; insert into hub_trial values (3, 'a', null); select 'ok'"),
-        ("recursive queries", "with recursive n (i) as (select 1 union all select i + 1 from n where i < 3) select 'ok' from n where i = 3"),
+        (
+            "partial indexes",
+            Table
+                + "create unique index hub_trial_name on hub_trial (name) where size is not null; insert into hub_trial values (3, 'a', null); select 'ok'"
+        ),
+        (
+            "recursive queries",
+            "with recursive n (i) as (select 1 union all select i + 1 from n where i < 3) select 'ok' from n where i = 3"
+        ),
         ("materialized queries", "with n as materialized (select 'ok' as word) select word from n"),
-        ("window functions", Table + "select 'ok' from (select row_number() over (order by id desc) as nth, id from hub_trial) n where nth = 1 and id = 2"),
+        (
+            "window functions",
+            Table
+                + "select 'ok' from (select row_number() over (order by id desc) as nth, id from hub_trial) n where nth = 1 and id = 2"
+        ),
     ];
 
     private static readonly (string Construct, string Sql)[] Sqlite =
     [
         ("write-ahead log", "select 'ok' from pragma_journal_mode where journal_mode = 'wal'"),
         ("lists as JSON", "select value from json_each('[\"ok\"]')"),
-        ("full-text search", """
+        (
+            "full-text search",
+            """
             create virtual table hub_trial using fts5 (keys, content = '', contentless_delete = 1, detail = none, tokenize = 'ascii');
             insert into hub_trial (rowid, keys) values (1, 'a b'); select 'ok' from hub_trial where hub_trial match 'b'
-            """),
+            """
+        ),
     ];
 
     private static readonly (string Construct, string Sql)[] Postgres =
     [
-        ("PostgreSQL 14 or newer", "select case when current_setting('server_version_num')::integer >= 140000 then 'ok' else 'it is ' || current_setting('server_version') end"),
-        ("encoding UTF8", "select case current_setting('server_encoding') when 'UTF8' then 'ok' else 'it is ' || current_setting('server_encoding') end"),
-        ("text ordered by its bytes", "create domain hub_trial as text collate \"C\"; select 'ok' where 'Z'::hub_trial < 'a'::hub_trial"),
-        ("identity columns", "create table hub_trial (id bigint generated always as identity, name text); insert into hub_trial (name) values ('ok') returning name"),
-        ("unlogged tables", "create unlogged table hub_trial (bytes bytea); alter table hub_trial alter column bytes set storage external; select 'ok'"),
-        ("arrays", "select word from unnest(array[1, 2], array['no', 'ok']) as given (id, word) where id = any(array[2])"),
-        ("GIN indexes", """
+        (
+            "PostgreSQL 14 or newer",
+            "select case when current_setting('server_version_num')::integer >= 140000 then 'ok' else 'it is ' || current_setting('server_version') end"
+        ),
+        (
+            "encoding UTF8",
+            "select case current_setting('server_encoding') when 'UTF8' then 'ok' else 'it is ' || current_setting('server_encoding') end"
+        ),
+        (
+            "text ordered by its bytes",
+            "create domain hub_trial as text collate \"C\"; select 'ok' where 'Z'::hub_trial < 'a'::hub_trial"
+        ),
+        (
+            "identity columns",
+            "create table hub_trial (id bigint generated always as identity, name text); insert into hub_trial (name) values ('ok') returning name"
+        ),
+        (
+            "unlogged tables",
+            "create unlogged table hub_trial (bytes bytea); alter table hub_trial alter column bytes set storage external; select 'ok'"
+        ),
+        (
+            "arrays",
+            "select word from unnest(array[1, 2], array['no', 'ok']) as given (id, word) where id = any(array[2])"
+        ),
+        (
+            "GIN indexes",
+            """
             create table hub_trial (keys integer[]); create index on hub_trial using gin (keys); insert into hub_trial values (array[1, 2]);
             select 'ok' from hub_trial where keys @> array[1] and keys && array[2, 3]
-            """),
+            """
+        ),
         ("row locks", Table + "select 'ok' from hub_trial where id = 1 for update"),
         ("advisory locks", "select 'ok' from (select pg_advisory_xact_lock(1, 1)) taken"),
-        ("SHA-256 and random ids", "select 'ok' where encode(sha256(convert_to('', 'UTF8')), 'hex') like 'e3b0c442%' and gen_random_uuid() is not null"),
-        ("functions in standard SQL", "create function hub_trial(word text) returns text language sql immutable return word; select hub_trial('ok')"),
-        ("triggers on views", Table + """
-            create view hub_trial_view as select name from hub_trial;
-            create function hub_trial_add() returns trigger language plpgsql as $$ begin insert into hub_trial values (3, new.name, 0); return new; end $$;
-            create trigger hub_trial_add instead of insert on hub_trial_view for each row execute function hub_trial_add();
-            insert into hub_trial_view values ('ok'); select name from hub_trial where id = 3
-            """),
+        (
+            "SHA-256 and random ids",
+            "select 'ok' where encode(sha256(convert_to('', 'UTF8')), 'hex') like 'e3b0c442%' and gen_random_uuid() is not null"
+        ),
+        (
+            "functions in standard SQL",
+            "create function hub_trial(word text) returns text language sql immutable return word; select hub_trial('ok')"
+        ),
+        (
+            "triggers on views",
+            Table
+                + """
+                create view hub_trial_view as select name from hub_trial;
+                create function hub_trial_add() returns trigger language plpgsql as $$ begin insert into hub_trial values (3, new.name, 0); return new; end $$;
+                create trigger hub_trial_add instead of insert on hub_trial_view for each row execute function hub_trial_add();
+                insert into hub_trial_view values ('ok'); select name from hub_trial where id = 3
+                """
+        ),
     ];
 
     /// <exception cref="DbException">The database does not answer.</exception>
     public static async Task<DatabaseFacts> FactsAsync(HubDatabase database, CancellationToken cancellation)
     {
         var schema = await database.HasTableAsync("schema_version", cancellation)
-            ? await database.FirstAsync<long>("select coalesce(max(version), 0) from schema_version", null, cancellation) : 0;
-        var last = schema > 0 ? await database.FirstAsync<long?>("select at from audit order by id desc limit 1", null, cancellation) : null;
+            ? await database.FirstAsync<long>(
+                "select coalesce(max(version), 0) from schema_version",
+                null,
+                cancellation
+            )
+            : 0;
+        var last =
+            schema > 0
+                ? await database.FirstAsync<long?>("select at from audit order by id desc limit 1", null, cancellation)
+                : null;
         var (version, now) = await database.FirstAsync<(string, long)>(
             database.Product == "sqlite"
                 ? "select 'SQLite ' || sqlite_version(), unixepoch() * 1000"
                 : "select split_part(version(), ' on ', 1), (extract(epoch from clock_timestamp()) * 1000)::bigint",
-            null, cancellation);
-        return new DatabaseFacts(version, schema, DateTimeOffset.FromUnixTimeMilliseconds(now), last is null ? null : DateTimeOffset.FromUnixTimeMilliseconds(last.Value));
+            null,
+            cancellation
+        );
+        return new DatabaseFacts(
+            version,
+            schema,
+            DateTimeOffset.FromUnixTimeMilliseconds(now),
+            last is null ? null : DateTimeOffset.FromUnixTimeMilliseconds(last.Value)
+        );
     }
 
     /// <param name="database">On SQLite an empty one.</param>
@@ -103,38 +167,69 @@ public static class DatabaseTrial
             trials.Add(new TriedConstruct(construct, await TryAsync(transaction => AskAsync(transaction, sql))));
         }
 
-        trials.Add(new TriedConstruct("rows in bulk", await TryAsync(async transaction =>
-        {
-            await AskAsync(transaction, Table);
-            await database.Bulk.WriteAsync(lease.Connection, transaction, new BulkTable("hub_trial", "id, name, size"), [[3L, "ok", null]], cancellation);
-            return await AskAsync(transaction, "select name from hub_trial where id = 3");
-        })));
-
-        const string Whole = "every step of the hub's schema", Apart = "create schema hub_trial; set local search_path = hub_trial; select 'ok'";
-        trials.Add(onPostgres && await TryAsync(transaction => AskAsync(transaction, Apart)) is { } refused
-            ? new TriedConstruct(Whole, refused, Skipped: true)
-            : new TriedConstruct(Whole, await TryAsync(async transaction =>
-            {
-                string[] first = [onPostgres ? Apart : "select 1", Migrator.VersionTable, Migrator.FloorTable];
-                foreach (var script in first.Concat(Migration.All.SelectMany(step => step.Scripts(database.Product))))
+        trials.Add(
+            new TriedConstruct(
+                "rows in bulk",
+                await TryAsync(async transaction =>
                 {
-                    await lease.Connection.ExecuteAsync(
-                        new CommandDefinition(script, new { UpgradeFrom = 0L }, transaction, cancellationToken: cancellation));
-                }
+                    await AskAsync(transaction, Table);
+                    await database.Bulk.WriteAsync(
+                        lease.Connection,
+                        transaction,
+                        new BulkTable("hub_trial", "id, name, size"),
+                        [
+                            [3L, "ok", null],
+                        ],
+                        cancellation
+                    );
+                    return await AskAsync(transaction, "select name from hub_trial where id = 3");
+                })
+            )
+        );
 
-                return "ok";
-            })));
+        const string Whole = "every step of the hub's schema",
+            Apart = "create schema hub_trial; set local search_path = hub_trial; select 'ok'";
+        trials.Add(
+            onPostgres && await TryAsync(transaction => AskAsync(transaction, Apart)) is { } refused
+                ? new TriedConstruct(Whole, refused, Skipped: true)
+                : new TriedConstruct(
+                    Whole,
+                    await TryAsync(async transaction =>
+                    {
+                        string[] first = [onPostgres ? Apart : "select 1", Migrator.VersionTable, Migrator.FloorTable];
+                        foreach (
+                            var script in first.Concat(Migration.All.SelectMany(step => step.Scripts(database.Product)))
+                        )
+                        {
+                            await lease.Connection.ExecuteAsync(
+                                new CommandDefinition(
+                                    script,
+                                    new { UpgradeFrom = 0L },
+                                    transaction,
+                                    cancellationToken: cancellation
+                                )
+                            );
+                        }
+
+                        return "ok";
+                    })
+                )
+        );
         return trials;
 
         Task<string?> AskAsync(DbTransaction transaction, string sql) =>
-            lease.Connection.ExecuteScalarAsync<string?>(new CommandDefinition(sql, transaction: transaction, cancellationToken: cancellation));
+            lease.Connection.ExecuteScalarAsync<string?>(
+                new CommandDefinition(sql, transaction: transaction, cancellationToken: cancellation)
+            );
 
         async Task<string?> TryAsync(Func<DbTransaction, Task<string?>> attempt)
         {
             await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
             try
             {
-                return await attempt(transaction) is var answer && answer == "ok" ? null : answer ?? "the answer is wrong";
+                return await attempt(transaction) is var answer && answer == "ok"
+                    ? null
+                    : answer ?? "the answer is wrong";
             }
             catch (DbException fault)
             {

@@ -46,15 +46,23 @@ public abstract partial class HubDatabase : IAsyncDisposable
         OpenAsync(options, async database =>
         {
             using var lease = await database.WriteAsync(cancellation);
-            await Migrator.RefuseNewerAsync(lease.Connection, null, await database.VersionAsync(cancellation), Migration.All[^1].Version);
+            await Migrator.RefuseNewerAsync(
+                lease.Connection,
+                null,
+                await database.VersionAsync(cancellation),
+                Migration.All[^1].Version
+            );
         });
 
     /// <summary>The last migration that it has had; 0 where no hub has run on it.</summary>
-    public async Task<long> VersionAsync(CancellationToken cancellation = default) => await HasTableAsync("schema_version", cancellation)
-        ? await First<long>($"select coalesce(max(version), 0) from schema_version", cancellation) : 0;
+    public async Task<long> VersionAsync(CancellationToken cancellation = default) =>
+        await HasTableAsync("schema_version", cancellation)
+            ? await First<long>($"select coalesce(max(version), 0) from schema_version", cancellation)
+            : 0;
 
     /// <summary>Whether this program has migrations for it.</summary>
-    public async Task<bool> IsBehindAsync(CancellationToken cancellation) => await VersionAsync(cancellation) < Migration.All[^1].Version;
+    public async Task<bool> IsBehindAsync(CancellationToken cancellation) =>
+        await VersionAsync(cancellation) < Migration.All[^1].Version;
 
     private static async Task<HubDatabase> OpenAsync(StorageOptions options, Func<HubDatabase, Task> prepare)
     {
@@ -88,10 +96,18 @@ public abstract partial class HubDatabase : IAsyncDisposable
         return database;
     }
 
-    public async Task<bool> HasTableAsync(string name, CancellationToken cancellation) => await FirstAsync<long>(
-        Product == "sqlite" ? "select count(*) from sqlite_master where name = @name" : "select count(to_regclass(@name))", new { name }, cancellation) > 0;
+    public async Task<bool> HasTableAsync(string name, CancellationToken cancellation) =>
+        await FirstAsync<long>(
+            Product == "sqlite"
+                ? "select count(*) from sqlite_master where name = @name"
+                : "select count(to_regclass(@name))",
+            new { name },
+            cancellation
+        ) > 0;
 
-    /// <summary>False: there is none yet, and <c>OpenAsync</c> would make it. Whether a server has one only opening tells.</summary>
+    /// <summary>
+    /// False: there is none yet, and <c>OpenAsync</c> would make it. Whether a server has one only opening tells.
+    /// </summary>
     public static bool MayExist(StorageOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -113,25 +129,38 @@ public abstract partial class HubDatabase : IAsyncDisposable
         }
     }
 
-    /// <summary>The certificate by which the processes of a cluster know each other (PostgreSQL only); whoever comes first makes it.</summary>
+    /// <summary>
+    /// The certificate by which the processes of a cluster know each other (PostgreSQL only); whoever comes first makes
+    /// it.
+    /// </summary>
     public async Task<byte[]> ClusterCertificateAsync(Func<byte[]> make, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(make);
         using var lease = await WriteAsync(cancellation);
         return await ReadAsync() ?? await MakeAsync();
 
-        Task<byte[]?> ReadAsync() => lease.Connection.ExecuteScalarAsync<byte[]?>(
-            new CommandDefinition("select pkcs12 from cluster_certificate", cancellationToken: cancellation));
+        Task<byte[]?> ReadAsync() =>
+            lease.Connection.ExecuteScalarAsync<byte[]?>(
+                new CommandDefinition("select pkcs12 from cluster_certificate", cancellationToken: cancellation)
+            );
 
         async Task<byte[]> MakeAsync()
         {
-            await lease.Connection.ExecuteAsync(new CommandDefinition(
-                "insert into cluster_certificate (id, pkcs12) values (1, @Made) on conflict (id) do nothing", new { Made = make() }, cancellationToken: cancellation));
+            await lease.Connection.ExecuteAsync(
+                new CommandDefinition(
+                    "insert into cluster_certificate (id, pkcs12) values (1, @Made) on conflict (id) do nothing",
+                    new { Made = make() },
+                    cancellationToken: cancellation
+                )
+            );
             return (await ReadAsync())!;
         }
     }
 
-    /// <summary>Runs a write that brings its own connection. If the database has only one writer at a time, it waits for its turn first.</summary>
+    /// <summary>
+    /// Runs a write that brings its own connection. If the database has only one writer at a time, it waits for its
+    /// turn first.
+    /// </summary>
     public virtual Task QueueWriteAsync(Func<Task> write) => write();
 
     public abstract ValueTask DisposeAsync();
@@ -147,7 +176,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// <summary>A connection for reading.</summary>
     internal abstract ValueTask<Lease> ReadAsync(CancellationToken cancellation);
 
-    /// <summary>One more connection for reading, which is there even when all others are taken. For one caller at a time.</summary>
+    /// <summary>
+    /// One more connection for reading, which is there even when all others are taken. For one caller at a time.
+    /// </summary>
     internal abstract ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation);
 
     /// <summary>A connection for writing; on SQLite the only one, so hold it shortly.</summary>
@@ -164,14 +195,20 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// Makes the rest of the transaction one after the other over all processes: ask right before the rows whose order
     /// counts (<c>organisation_change</c>, the audit), for others wait until the commit.
     /// </summary>
-    internal abstract Task OrderAsync(DbConnection connection, DbTransaction transaction, CancellationToken cancellation);
+    internal abstract Task OrderAsync(
+        DbConnection connection,
+        DbTransaction transaction,
+        CancellationToken cancellation
+    );
 
     /// <summary>Whether the error says that a row of this key exists already.</summary>
     internal abstract bool IsConflict(Exception error);
 
     /// <summary>Runs <paramref name="work"/> in a transaction of its own; an exception rolls it back.</summary>
     internal async Task<T> WriteAsync<T>(
-        Func<DbConnection, DbTransaction, Task<T>> work, CancellationToken cancellation)
+        Func<DbConnection, DbTransaction, Task<T>> work,
+        CancellationToken cancellation
+    )
     {
         using var lease = await WriteAsync(cancellation);
         await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
@@ -180,8 +217,11 @@ public abstract partial class HubDatabase : IAsyncDisposable
         return result;
     }
 
-    /// <summary>The statement as this product writes it; queries are written once, with <c>in {list}</c> for lists.</summary>
-    internal string Dialect(string sql) => _dialect.GetOrAdd(sql, static (known, list) => List().Replace(known, list), InList);
+    /// <summary>
+    /// The statement as this product writes it; queries are written once, with <c>in {list}</c> for lists.
+    /// </summary>
+    internal string Dialect(string sql) =>
+        _dialect.GetOrAdd(sql, static (known, list) => List().Replace(known, list), InList);
 
     /// <summary>How this product asks whether a value is in the list $1.</summary>
     private protected abstract string InList { get; }
@@ -205,7 +245,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
         return FirstAsync<T>(text, values, cancellation);
     }
 
-    /// <summary>Reads rows without queueing behind other readers: for a check that has to be on time whatever the load.</summary>
+    /// <summary>
+    /// Reads rows without queueing behind other readers: for a check that has to be on time whatever the load.
+    /// </summary>
     internal async Task<IReadOnlyList<T>> QueryAside<T>(Sql sql)
     {
         var (text, values) = sql.Read();
@@ -214,33 +256,48 @@ public abstract partial class HubDatabase : IAsyncDisposable
     }
 
     /// <summary>Reads rows one after the other, where all of them would not fit into memory.</summary>
-    internal async IAsyncEnumerable<T> Stream<T>(Sql sql, [EnumeratorCancellation] CancellationToken cancellation = default)
+    internal async IAsyncEnumerable<T> Stream<T>(
+        Sql sql,
+        [EnumeratorCancellation] CancellationToken cancellation = default
+    )
     {
         var (text, values) = sql.Read();
         using var lease = await ReadAsync(cancellation);
-        await foreach (var row in lease.Connection.QueryUnbufferedAsync<T>(Dialect(text), values).WithCancellation(cancellation))
+        await foreach (
+            var row in lease.Connection.QueryUnbufferedAsync<T>(Dialect(text), values).WithCancellation(cancellation)
+        )
         {
             yield return row;
         }
     }
 
-    /// <summary>Runs one statement by itself, for what the journal is not to wait for; answers how many rows it changed.</summary>
+    /// <summary>
+    /// Runs one statement by itself, for what the journal is not to wait for; answers how many rows it changed.
+    /// </summary>
     internal async Task<int> Execute(Sql sql, CancellationToken cancellation = default)
     {
         var (text, values) = sql.Read();
         using var lease = await WriteAsync(cancellation);
-        return await lease.Connection.ExecuteAsync(new CommandDefinition(Dialect(text), values, cancellationToken: cancellation));
+        return await lease.Connection.ExecuteAsync(
+            new CommandDefinition(Dialect(text), values, cancellationToken: cancellation)
+        );
     }
 
     internal async Task<IReadOnlyList<T>> QueryAsync<T>(string sql, object? parameters, CancellationToken cancellation)
     {
         using var lease = await ReadAsync(cancellation);
-        return (await lease.Connection.QueryAsync<T>(new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation))).AsList();
+        return (
+            await lease.Connection.QueryAsync<T>(
+                new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation)
+            )
+        ).AsList();
     }
 
     internal async Task<T?> FirstAsync<T>(string sql, object? parameters, CancellationToken cancellation)
     {
         using var lease = await ReadAsync(cancellation);
-        return await lease.Connection.QueryFirstOrDefaultAsync<T>(new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation));
+        return await lease.Connection.QueryFirstOrDefaultAsync<T>(
+            new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation)
+        );
     }
 }

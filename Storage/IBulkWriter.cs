@@ -7,16 +7,29 @@ internal interface IBulkWriter
 {
     /// <param name="rows">Values in the order of the table's columns: text, number (long) or null.</param>
     Task WriteAsync(
-        DbConnection connection, DbTransaction transaction, BulkTable table, IEnumerable<object?[]> rows, CancellationToken cancellation);
+        DbConnection connection,
+        DbTransaction transaction,
+        BulkTable table,
+        IEnumerable<object?[]> rows,
+        CancellationToken cancellation
+    );
 }
 
-/// <summary>A table that imports fill: how each product takes its rows, and what has the planner look at them.</summary>
+/// <summary>
+/// A table that imports fill: how each product takes its rows, and what has the planner look at them.
+/// </summary>
 internal sealed record BulkTable(string Name, string Columns)
 {
     public string Copy { get; } = "copy " + Name + " (" + Columns + ") from stdin (format binary)";
 
     public string Insert { get; } =
-        "insert into " + Name + " (" + Columns + ") values (" + string.Join(", ", Columns.Split(',').Select(static _ => "?")) + ")";
+        "insert into "
+        + Name
+        + " ("
+        + Columns
+        + ") values ("
+        + string.Join(", ", Columns.Split(',').Select(static _ => "?"))
+        + ")";
 
     public string Analyze { get; } = "analyze " + Name;
 }

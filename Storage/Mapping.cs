@@ -4,7 +4,9 @@ using Dapper;
 
 namespace Storage;
 
-/// <summary>How rows become values, the same on both databases: moments are Unix milliseconds, dates yyyy-MM-dd.</summary>
+/// <summary>
+/// How rows become values, the same on both databases: moments are Unix milliseconds, dates yyyy-MM-dd.
+/// </summary>
 internal static class Mapping
 {
     private const string DateFormat = "yyyy-MM-dd";

@@ -10,17 +10,37 @@ public static class PrivateFiles
     private const UnixFileMode Folder = File | UnixFileMode.UserExecute;
 
     /// <summary>Beginnings of the names that the hub gives in its data folder.</summary>
-    private static readonly string[] Own = ["hub.db", "hub.lock", "hub.key", "restoring", "poll-keys", "media", "spool", "initial-codes-", "demo-sign-ins"];
+    private static readonly string[] Own =
+    [
+        "hub.db",
+        "hub.lock",
+        "hub.key",
+        "restoring",
+        "poll-keys",
+        "media",
+        "spool",
+        "initial-codes-",
+        "demo-sign-ins",
+    ];
 
-    /// <summary>Makes the folder where it is missing; answers its full path. Those above it are made as any are.</summary>
-    public static string Create(string folder) => OperatingSystem.IsWindows()
-        ? Directory.CreateDirectory(folder).FullName
-        : Directory.CreateDirectory(folder, Folder).FullName;
+    /// <summary>
+    /// Makes the folder where it is missing; answers its full path. Those above it are made as any are.
+    /// </summary>
+    public static string Create(string folder) =>
+        OperatingSystem.IsWindows()
+            ? Directory.CreateDirectory(folder).FullName
+            : Directory.CreateDirectory(folder, Folder).FullName;
 
     /// <summary>How a new file is opened.</summary>
     public static FileStreamOptions New(FileOptions options = FileOptions.None)
     {
-        var opened = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Share = FileShare.None, Options = options };
+        var opened = new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            Share = FileShare.None,
+            Options = options,
+        };
         if (!OperatingSystem.IsWindows())
         {
             opened.UnixCreateMode = File;
@@ -42,7 +62,9 @@ public static class PrivateFiles
         }
 
         var entries = new DirectoryInfo(full).GetFileSystemInfos();
-        var own = entries.Where(static entry => Own.Any(name => entry.Name.StartsWith(name, StringComparison.Ordinal))).ToList();
+        var own = entries
+            .Where(static entry => Own.Any(name => entry.Name.StartsWith(name, StringComparison.Ordinal)))
+            .ToList();
         if (own.Count == entries.Length)
         {
             Close(new DirectoryInfo(full));

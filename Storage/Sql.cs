@@ -26,21 +26,27 @@ public sealed class Sql
 
     public void AppendLiteral(string text) => Shape = Shape.Then(text);
 
-    /// <summary>Stored as everywhere: moments as Unix milliseconds, days as yyyy-MM-dd, enums by name, yes and no as 1 and 0.</summary>
+    /// <summary>
+    /// Stored as everywhere: moments as Unix milliseconds, days as yyyy-MM-dd, enums by name, yes and no as 1 and 0.
+    /// </summary>
     public void AppendFormatted<T>(T value)
     {
-        _values.Add(value switch
-        {
-            DateTimeOffset moment => moment.Ms(),
-            DateOnly day => day.Text(),
-            bool yes => yes.Bit(),
-            int number => (long)number,
-            Enum name => name.ToString(),
-            string text => WithoutZero(text),
-            IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(texts.Select(WithoutZero).ToArray()),
-            IEnumerable list and not byte[] => new ListParameter(list),
-            _ => value,
-        });
+        _values.Add(
+            value switch
+            {
+                DateTimeOffset moment => moment.Ms(),
+                DateOnly day => day.Text(),
+                bool yes => yes.Bit(),
+                int number => (long)number,
+                Enum name => name.ToString(),
+                string text => WithoutZero(text),
+                IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(
+                    texts.Select(WithoutZero).ToArray()
+                ),
+                IEnumerable list and not byte[] => new ListParameter(list),
+                _ => value,
+            }
+        );
         Shape = Shape.ThenValue();
     }
 
@@ -54,11 +60,19 @@ public sealed class Sql
     internal static Sql AnyOf(IEnumerable<Sql> conditions) =>
         $"({conditions.Aggregate((Sql)$"1 = 0", static (all, condition) => $"{all} or ({condition})")})";
 
-    /// <summary>Quoted names of tables or columns, with commas between. For names that the schema itself gave, never for input.</summary>
-    internal static Sql Names(params IEnumerable<string> names) => new(0, 0)
-    {
-        Shape = SqlShape.Empty.Then(string.Join(", ", names.Select(static name => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\""))),
-    };
+    /// <summary>
+    /// Quoted names of tables or columns, with commas between. For names that the schema itself gave, never for input.
+    /// </summary>
+    internal static Sql Names(params IEnumerable<string> names) =>
+        new(0, 0)
+        {
+            Shape = SqlShape.Empty.Then(
+                string.Join(
+                    ", ",
+                    names.Select(static name => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"")
+                )
+            ),
+        };
 
     /// <summary>A statement of the journal that has to change a row.</summary>
     internal static RowWrite Must(Sql statement) => statement.Write(must: true);

@@ -15,9 +15,13 @@ internal sealed class SqlShape
     private static readonly ConcurrentDictionary<(SqlShape Before, object Last), SqlShape> Known = new();
 
     private readonly SqlShape? _before;
+
     /// <summary>Text, <see cref="Value"/>, or the shape of a part.</summary>
     private readonly object _last;
-    /// <summary>What followed the last time. Mostly it is all that ever does, and finding it here spares hashing its text.</summary>
+
+    /// <summary>
+    /// What followed the last time. Mostly it is all that ever does, and finding it here spares hashing its text.
+    /// </summary>
     private SqlShape? _next;
 
     private SqlShape(SqlShape? before, object last) => (_before, _last) = (before, last);
@@ -34,8 +38,10 @@ internal sealed class SqlShape
 
     public SqlShape ThenValue() => Append(Value);
 
-    private SqlShape Append(object last) => _next is { } next && ReferenceEquals(next._last, last)
-        ? next : _next = Known.GetOrAdd((this, last), static key => new SqlShape(key.Before, key.Last));
+    private SqlShape Append(object last) =>
+        _next is { } next && ReferenceEquals(next._last, last)
+            ? next
+            : _next = Known.GetOrAdd((this, last), static key => new SqlShape(key.Before, key.Last));
 
     private string Text(string sign)
     {

@@ -20,7 +20,11 @@ public static class StorageServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(database);
         services.AddSingleton(provider => new JournalWriter(
-            database, provider.GetRequiredService<ILogger<JournalWriter>>(), provider.GetService<IJournalProbe>(), JournalLimits.Queued));
+            database,
+            provider.GetRequiredService<ILogger<JournalWriter>>(),
+            provider.GetService<IJournalProbe>(),
+            JournalLimits.Queued
+        ));
         services.AddSingleton<IJournal>(provider => provider.GetRequiredService<JournalWriter>());
         services.AddSingleton(new Spool(database.Folder));
         services.AddSingleton<StoreCheck>();

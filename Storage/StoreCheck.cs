@@ -9,6 +9,7 @@ namespace Storage;
 public sealed class StoreCheck(HubDatabase database, IJournal journal, TimeProvider time)
 {
     public static readonly TimeSpan Trust = TimeSpan.FromSeconds(5);
+
     /// <summary>Longer than this nobody who posts waits either.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
@@ -21,7 +22,8 @@ public sealed class StoreCheck(HubDatabase database, IJournal journal, TimeProvi
         Task<bool> proof;
         lock (_gate)
         {
-            var proven = _last is { IsCompletedSuccessfully: true, Result: true } && time.GetElapsedTime(_provenAt) < Trust;
+            var proven =
+                _last is { IsCompletedSuccessfully: true, Result: true } && time.GetElapsedTime(_provenAt) < Trust;
             if (_last.IsCompleted && !proven)
             {
                 (_last, _provenAt) = (Task.Run(() => database.CanWriteAsync()), time.GetTimestamp());

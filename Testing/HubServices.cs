@@ -6,16 +6,25 @@ using Storage;
 
 namespace Testing;
 
-/// <summary>The hub's services over a database, without a hub that runs: to fill it before, and to read it after.</summary>
+/// <summary>
+/// The hub's services over a database, without a hub that runs: to fill it before, and to read it after.
+/// </summary>
 public static class HubServices
 {
-    public static ServiceProvider Over(HubDatabase database, TimeProvider? clock = null) => new ServiceCollection()
-        .AddSingleton(clock ?? TimeProvider.System).AddSingleton(DispatchProxy.Create<IGrainFactory, NoGrains>())
-        .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build()).AddLogging().AddHubStorage(database).AddHubGrains().BuildServiceProvider();
+    public static ServiceProvider Over(HubDatabase database, TimeProvider? clock = null) =>
+        new ServiceCollection()
+            .AddSingleton(clock ?? TimeProvider.System)
+            .AddSingleton(DispatchProxy.Create<IGrainFactory, NoGrains>())
+            .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
+            .AddLogging()
+            .AddHubStorage(database)
+            .AddHubGrains()
+            .BuildServiceProvider();
 
     /// <summary>Lets services be made that could call grains; a call fails.</summary>
     public class NoGrains : DispatchProxy
     {
-        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) => throw new InvalidOperationException("No silo runs here.");
+        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) =>
+            throw new InvalidOperationException("No silo runs here.");
     }
 }

@@ -15,6 +15,10 @@ public static class KnownCalendar
     {
         var official = OfficialCalendar.With(new HubCalendar(), holidays, []);
         DateOnly[] known = [.. Enumerable.Range(0, 365).Select(new DateOnly(2026, 1, 1).AddDays)];
-        return new WorkingDays(official.Calendar, [.. holidays, .. known.Where(official.IsHoliday)], known.Where(official.IsWorking));
+        return new WorkingDays(
+            official.Calendar,
+            [.. holidays, .. known.Where(official.IsHoliday)],
+            known.Where(official.IsWorking)
+        );
     }
 }

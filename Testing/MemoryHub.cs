@@ -43,9 +43,35 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public List<RosterLine> Members { get; } = [];
 
     public Stored this[string gathering] => _gatherings[gathering];
-    public IReadOnlyList<LedgerEntry> LedgerOf(string member) { lock (_gate) { return [.. _ledger.Where(e => e.Member == member)]; } }
-    public IReadOnlyList<Award> DueAwards { get { lock (_gate) { return [.. _due]; } } }
-    public IReadOnlyList<ParticipationFact> Participation { get { lock (_gate) { return [.. _participation]; } } }
+
+    public IReadOnlyList<LedgerEntry> LedgerOf(string member)
+    {
+        lock (_gate)
+        {
+            return [.. _ledger.Where(e => e.Member == member)];
+        }
+    }
+
+    public IReadOnlyList<Award> DueAwards
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _due];
+            }
+        }
+    }
+    public IReadOnlyList<ParticipationFact> Participation
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _participation];
+            }
+        }
+    }
 
     /// <summary>What the journal says of the database.</summary>
     public bool IsUp { get; set; } = true;
@@ -83,20 +109,26 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    private Commit Write(FactBatch batch) => batch switch
-    {
-        GatheringFacts facts => Write(facts),
-        LedgerFacts facts => Write(facts),
-        _ => Commit.Done,
-    };
+    private Commit Write(FactBatch batch) =>
+        batch switch
+        {
+            GatheringFacts facts => Write(facts),
+            LedgerFacts facts => Write(facts),
+            _ => Commit.Done,
+        };
 
     private Commit Write(GatheringFacts facts)
     {
         var stored = _gatherings[facts.Gathering];
         var known = stored.Log.Where(e => e.ClientId is not null).Select(e => (e.Author, e.ClientId)).ToHashSet();
-        if (stored.Row.Fence != facts.Fence || stored.Row.Head != facts.Head
+        if (
+            stored.Row.Fence != facts.Fence
+            || stored.Row.Head != facts.Head
             || facts.Entries.Any(e => e.ClientId is not null && !known.Add((e.Author, e.ClientId)))
-            || facts.Ballots.Any(b => stored.Ballots.Exists(s => s.Poll == b.Poll && s.Member == b.Member && s.Choices is null)))
+            || facts.Ballots.Any(b =>
+                stored.Ballots.Exists(s => s.Poll == b.Poll && s.Member == b.Member && s.Choices is null)
+            )
+        )
         {
             return Commit.Fenced;
         }
@@ -129,11 +161,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
 
         _due.AddRange(facts.Awards);
-        stored.Row = stored.Row with
-        {
-            Head = facts.Head + facts.Entries.Count,
-            AliveAt = facts.At,
-        };
+        stored.Row = stored.Row with { Head = facts.Head + facts.Entries.Count, AliveAt = facts.At };
         return Commit.Done;
     }
 
@@ -161,7 +189,9 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
                 stored.Flags.TryAdd((flag.Seq, flag.Member), null);
                 break;
             case FlagsSettled settled:
-                foreach (var key in stored.Flags.Keys.Where(k => k.Seq == settled.Seq && stored.Flags[k] is null).ToList())
+                foreach (
+                    var key in stored.Flags.Keys.Where(k => k.Seq == settled.Seq && stored.Flags[k] is null).ToList()
+                )
                 {
                     stored.Flags[key] = settled.Outcome;
                 }
@@ -179,7 +209,14 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case Reminder reminder:
                 stored.Reminders.Add(reminder);
                 break;
-            case Call or PlanFact or PersonalCall or GatheringTouched or NotJoined or ServedDuties or FlagRaised or FlagsDecided:
+            case Call
+            or PlanFact
+            or PersonalCall
+            or GatheringTouched
+            or NotJoined
+            or ServedDuties
+            or FlagRaised
+            or FlagsDecided:
                 break;
             default:
                 throw new NotSupportedException(fact.GetType().Name);
@@ -195,15 +232,29 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
 
         _ledger.AddRange(facts.Entries);
         _participation.AddRange(facts.Participation);
-        _due.RemoveAll(d => facts.Entries.Any(e => e.Member == d.Member && e.Rule == d.Rule && e.Source == d.Source && e.Reversal == d.Reverses));
+        _due.RemoveAll(d =>
+            facts.Entries.Any(e =>
+                e.Member == d.Member && e.Rule == d.Rule && e.Source == d.Source && e.Reversal == d.Reverses
+            )
+        );
         return Commit.Done;
     }
 
-    public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation)
+    public Task<bool> Create(
+        GatheringCharter charter,
+        GatheringTerms terms,
+        string epoch,
+        CancellationToken cancellation
+    )
     {
         lock (_gate)
         {
-            return Task.FromResult(_gatherings.TryAdd(charter.Id, new Stored { Row = new GatheringRow(charter, terms, epoch, 0, 0, charter.SummonedAt) }));
+            return Task.FromResult(
+                _gatherings.TryAdd(
+                    charter.Id,
+                    new Stored { Row = new GatheringRow(charter, terms, epoch, 0, 0, charter.SummonedAt) }
+                )
+            );
         }
     }
 
@@ -224,20 +275,41 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) =>
         Read<RosterLine>(() => _gatherings[charter.Id].Roster ??= [.. Members]);
 
-    public Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Marks);
-    public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Excuses);
+    public Task<IReadOnlyList<RosterLine>> Newcomers(
+        string gathering,
+        string[] members,
+        CancellationToken cancellation
+    ) => throw new NotSupportedException();
 
-    public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Reminders);
-    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Reactions.Values.Where(r => r.On));
+    public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) =>
+        Read(() => _gatherings[gathering].Marks);
+
+    public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) =>
+        Read(() => _gatherings[gathering].Excuses);
+
+    public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) =>
+        Read(() => _gatherings[gathering].Reminders);
+
+    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
+        Read(() => _gatherings[gathering].Reactions.Values.Where(r => r.On));
+
     /// <summary>Forgets all posting rules, which would hold for every test's gathering.</summary>
-    public void ForgetRules() { lock (_gate) { _rules.Clear(); } }
+    public void ForgetRules()
+    {
+        lock (_gate)
+        {
+            _rules.Clear();
+        }
+    }
 
     public Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation)
     {
         lock (_gate)
         {
-            var own = _rules.Where(r => r.Node == charter.Node).OrderByDescending(static r => r.Version).FirstOrDefault();
+            var own = _rules
+                .Where(r => r.Node == charter.Node)
+                .OrderByDescending(static r => r.Version)
+                .FirstOrDefault();
             return Task.FromResult(new RulesRows(own, own?.Version ?? 0, [.. _consents]));
         }
     }
@@ -247,7 +319,12 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         lock (_gate)
         {
             var stored = _gatherings[gathering];
-            return Task.FromResult(new FlagRows([.. stored.Flags.Select(f => (f.Key.Seq, f.Key.Member, f.Value is not null))], [.. stored.Appeals.Values]));
+            return Task.FromResult(
+                new FlagRows(
+                    [.. stored.Flags.Select(f => (f.Key.Seq, f.Key.Member, f.Value is not null))],
+                    [.. stored.Appeals.Values]
+                )
+            );
         }
     }
 
@@ -256,33 +333,105 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         lock (_gate)
         {
             var stored = _gatherings[gathering];
-            return Task.FromResult(new PollRows([.. stored.Prepared.Values], [.. stored.Ballots], [.. stored.BallotCounts.Values]));
+            return Task.FromResult(
+                new PollRows([.. stored.Prepared.Values], [.. stored.Ballots], [.. stored.BallotCounts.Values])
+            );
         }
     }
 
-    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) => Read(() =>
+    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+        Read(() =>
+        {
+            var sources = _ledger
+                .Where(static e => e is { Rule: PointRules.Spoke, Reversal: false, Points: > 0 })
+                .Select(static e => e.Source)
+                .Concat(
+                    _due.Where(static d => d is { Rule: PointRules.Spoke, Reverses: false })
+                        .Select(static d => d.Source)
+                )
+                .ToHashSet();
+            return _gatherings[gathering]
+                .Log.Where(e => e.Kind == EntryKind.Message && sources.Contains($"{gathering}/{e.Seq}"))
+                .Select(static e => e.Seq);
+        });
+
+    public Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) =>
+        Task.FromResult(_gatherings[gathering].Minutes.LastOrDefault());
+
+    public Task<IReadOnlyList<Entry>> Entries(
+        string gathering,
+        long after,
+        int count,
+        CancellationToken cancellation
+    ) => Read(() => _gatherings[gathering].Log.Where(e => e.Seq > after).Take(count));
+
+    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+        Read(() => _due.Where(d => Caps.GroupOf(d.Source) == gathering).Take(count));
+
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
+        Read(() => _gatherings.Keys);
+
+    public Task<long> Head(string member, CancellationToken cancellation)
     {
-        var sources = _ledger.Where(static e => e is { Rule: PointRules.Spoke, Reversal: false, Points: > 0 }).Select(static e => e.Source)
-            .Concat(_due.Where(static d => d is { Rule: PointRules.Spoke, Reverses: false }).Select(static d => d.Source)).ToHashSet();
-        return _gatherings[gathering].Log.Where(e => e.Kind == EntryKind.Message && sources.Contains($"{gathering}/{e.Seq}")).Select(static e => e.Seq);
-    });
+        lock (_gate)
+        {
+            return Task.FromResult((long)_ledger.Count(e => e.Member == member));
+        }
+    }
 
-    public Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) => Task.FromResult(_gatherings[gathering].Minutes.LastOrDefault());
-    public Task<IReadOnlyList<Entry>> Entries(string gathering, long after, int count, CancellationToken cancellation) => Read(() => _gatherings[gathering].Log.Where(e => e.Seq > after).Take(count));
-    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) => Read(() => _due.Where(d => Caps.GroupOf(d.Source) == gathering).Take(count));
-    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) => Read(() => _gatherings.Keys);
-    public Task<long> Head(string member, CancellationToken cancellation) { lock (_gate) { return Task.FromResult((long)_ledger.Count(e => e.Member == member)); } }
-    public Task<IReadOnlyList<LedgerEntry>> Day(string member, DateOnly localDate, CancellationToken cancellation) => Read(() => _ledger.Where(e => e.Member == member && e.LocalDate == localDate));
-    public Task<IReadOnlyList<LedgerEntry>> BySource(string member, string rule, string source, CancellationToken cancellation) => Read(() => _ledger.Where(e => e.Member == member && e.Rule == rule && e.Source == source));
-    public Task<int> CountInGroup(string member, string rule, string group, CancellationToken cancellation) { lock (_gate) { return Task.FromResult(_ledger.Where(e => e.Member == member && e.Rule == rule && Caps.GroupOf(e.Source) == group).Sum(e => e.Reversal ? -1 : 1)); } }
-    public Task<IReadOnlyList<LedgerEntry>> After(string member, long seq, int count, CancellationToken cancellation) => Read(() => _ledger.Where(e => e.Member == member && e.Seq > seq).Take(count));
+    public Task<IReadOnlyList<LedgerEntry>> Day(string member, DateOnly localDate, CancellationToken cancellation) =>
+        Read(() => _ledger.Where(e => e.Member == member && e.LocalDate == localDate));
 
-    public Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation) => Read<PointRule>(() =>
-    [
-        new(PointRules.Visit, 1, 1, 1, null, new DateOnly(2020, 1, 1), null, "当日首次访问", "First visit of the day"),
-        new(PointRules.FlashAttended, 1, 5, 10, null, new DateOnly(2020, 1, 1), null, "参加闪聚", "Gathering attended"),
-        new(PointRules.Spoke, 1, 1, null, 3, new DateOnly(2020, 1, 1), null, "发言", "Spoke"),
-    ]);
+    public Task<IReadOnlyList<LedgerEntry>> BySource(
+        string member,
+        string rule,
+        string source,
+        CancellationToken cancellation
+    ) => Read(() => _ledger.Where(e => e.Member == member && e.Rule == rule && e.Source == source));
+
+    public Task<int> CountInGroup(string member, string rule, string group, CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            return Task.FromResult(
+                _ledger
+                    .Where(e => e.Member == member && e.Rule == rule && Caps.GroupOf(e.Source) == group)
+                    .Sum(e => e.Reversal ? -1 : 1)
+            );
+        }
+    }
+
+    public Task<IReadOnlyList<LedgerEntry>> After(string member, long seq, int count, CancellationToken cancellation) =>
+        Read(() => _ledger.Where(e => e.Member == member && e.Seq > seq).Take(count));
+
+    public Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation) =>
+        Read<PointRule>(() =>
+            [
+                new(
+                    PointRules.Visit,
+                    1,
+                    1,
+                    1,
+                    null,
+                    new DateOnly(2020, 1, 1),
+                    null,
+                    "当日首次访问",
+                    "First visit of the day"
+                ),
+                new(
+                    PointRules.FlashAttended,
+                    1,
+                    5,
+                    10,
+                    null,
+                    new DateOnly(2020, 1, 1),
+                    null,
+                    "参加闪聚",
+                    "Gathering attended"
+                ),
+                new(PointRules.Spoke, 1, 1, null, 3, new DateOnly(2020, 1, 1), null, "发言", "Spoke"),
+            ]
+        );
 
     private Task<IReadOnlyList<T>> Read<T>(Func<IEnumerable<T>> read)
     {

@@ -2,7 +2,9 @@ using Storage;
 
 namespace Testing;
 
-/// <summary>Empty databases with the current schema. Copying is much faster than migrating, so each process migrates once.</summary>
+/// <summary>
+/// Empty databases with the current schema. Copying is much faster than migrating, so each process migrates once.
+/// </summary>
 public static class Migrated
 {
     private const string FileName = Storage.Sqlite.SqliteDatabase.FileName;
@@ -26,12 +28,16 @@ public static class Migrated
     });
 
     /// <summary>Creates a database on the shared server and returns its connection string.</summary>
-    public static async Task<string> PostgresAsync() => await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(await Template.Value);
+    public static async Task<string> PostgresAsync() =>
+        await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(await Template.Value);
 
     /// <summary>Creates a database in <paramref name="folder"/> and returns the folder.</summary>
     public static async Task<string> SqliteAsync(string folder)
     {
-        await using var file = new FileStream(Path.Combine(PrivateFiles.CreateData(folder), FileName), PrivateFiles.New());
+        await using var file = new FileStream(
+            Path.Combine(PrivateFiles.CreateData(folder), FileName),
+            PrivateFiles.New()
+        );
         await file.WriteAsync(await Image.Value);
         return folder;
     }

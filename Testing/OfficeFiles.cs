@@ -7,7 +7,9 @@ public static class OfficeFiles
 {
     /// <param name="start">The beginning of its name, such as <c>02</c>.</param>
     public static string PathOf(string start) =>
-        Directory.GetFiles(Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files"), $"{start}*").Single();
+        Directory
+            .GetFiles(Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files"), $"{start}*")
+            .Single();
 
     public static TableFile Open(string start) => TableFile.Open(new MemoryStream(File.ReadAllBytes(PathOf(start))));
 }

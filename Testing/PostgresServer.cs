@@ -32,7 +32,8 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>A server of one's own, for tests that stop it.</summary>
     public static async Task<PostgresServer> StartAsync()
     {
-        var binaries = Directory.GetDirectories("/usr/lib/postgresql")
+        var binaries = Directory
+            .GetDirectories("/usr/lib/postgresql")
             .Select(version => Path.Combine(version, "bin"))
             .Last(bin => File.Exists(Path.Combine(bin, "initdb")));
         var folder = Directory.CreateTempSubdirectory("hub-pg-").FullName;
@@ -42,18 +43,38 @@ public sealed class PostgresServer : IAsyncDisposable
         }
 
         var server = new PostgresServer(
-            $"Host={folder};Port={Port};Username=postgres;Database=postgres", folder, binaries);
-        await server.ToolAsync("initdb", "--pgdata", server.Data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C.UTF-8", "--no-sync");
+            $"Host={folder};Port={Port};Username=postgres;Database=postgres",
+            folder,
+            binaries
+        );
+        await server.ToolAsync(
+            "initdb",
+            "--pgdata",
+            server.Data,
+            "--username",
+            "postgres",
+            "--auth",
+            "trust",
+            "--encoding",
+            "UTF8",
+            "--locale",
+            "C.UTF-8",
+            "--no-sync"
+        );
         await server.StartServerAsync();
         return server;
     }
 
-    /// <summary>Makes an empty database, or a copy of one to which nobody is connected, and answers its connection string.</summary>
+    /// <summary>
+    /// Makes an empty database, or a copy of one to which nobody is connected, and answers its connection string.
+    /// </summary>
     public async Task<string> CreateDatabaseAsync(string? template = null, string? encoding = null)
     {
         var name = $"hub_{Guid.NewGuid():N}";
-        await ExecuteAsync($"create database {name}{(template is null ? "" : $" template {new NpgsqlConnectionStringBuilder(template).Database}")}"
-            + (encoding is null ? "" : $" encoding '{encoding}' locale 'C' template template0"));
+        await ExecuteAsync(
+            $"create database {name}{(template is null ? "" : $" template {new NpgsqlConnectionStringBuilder(template).Database}")}"
+                + (encoding is null ? "" : $" encoding '{encoding}' locale 'C' template template0")
+        );
         return new NpgsqlConnectionStringBuilder(ConnectionString) { Database = name }.ToString();
     }
 
@@ -66,14 +87,25 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Kills the server as a power cut would: no checkpoint, connections cut.</summary>
     public Task StopImmediatelyAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "--mode", "immediate", "-w", "stop");
 
-    public Task StartServerAsync() => ToolAsync(
-        "pg_ctl", "--pgdata", Data, "--log", Path.Combine(_folder!, "server.log"), "-w", "-o",
-        $"-c listen_addresses='' -c unix_socket_directories='{_folder}' -c port={Port} -c max_connections=200", "start");
+    public Task StartServerAsync() =>
+        ToolAsync(
+            "pg_ctl",
+            "--pgdata",
+            Data,
+            "--log",
+            Path.Combine(_folder!, "server.log"),
+            "-w",
+            "-o",
+            $"-c listen_addresses='' -c unix_socket_directories='{_folder}' -c port={Port} -c max_connections=200",
+            "start"
+        );
 
     /// <summary>The server's log so far; null for a server that is not this process's own.</summary>
     public string? LogFile => _folder is null ? null : Path.Combine(_folder, "server.log");
 
-    /// <summary>The folder of the server's own log of changes; null for a server that is not this process's own.</summary>
+    /// <summary>
+    /// The folder of the server's own log of changes; null for a server that is not this process's own.
+    /// </summary>
     public string? ChangesFolder => _folder is null ? null : Path.Combine(Data, "pg_wal");
 
     /// <summary>Stops every process of the server where it stands: sockets stay open and nobody answers.</summary>
@@ -89,7 +121,8 @@ public sealed class PostgresServer : IAsyncDisposable
         {
             try
             {
-                return Children.Sum(static child => ServerProcess.Cpu(child)) + ServerProcess.Cpu(Parent, children: true);
+                return Children.Sum(static child => ServerProcess.Cpu(child))
+                    + ServerProcess.Cpu(Parent, children: true);
             }
             catch (IOException) when (Directory.Exists($"/proc/{Parent}"))
             {
@@ -100,7 +133,8 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private string Parent => File.ReadLines(Path.Combine(Data, "postmaster.pid")).First();
 
-    private string[] Children => File.ReadAllText($"/proc/{Parent}/task/{Parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private string[] Children =>
+        File.ReadAllText($"/proc/{Parent}/task/{Parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     private async Task SignalAsync(string signal)
     {
@@ -155,7 +189,13 @@ public sealed class PostgresServer : IAsyncDisposable
             $run "$1/pg_ctl" --pgdata "$0/data" --mode immediate -w stop
             rm -rf "$0"
             """;
-        var start = new ProcessStartInfo("setsid") { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true, WorkingDirectory = "/" };
+        var start = new ProcessStartInfo("setsid")
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            WorkingDirectory = "/",
+        };
         foreach (var argument in new[] { "sh", "-c", script, folder, binaries })
         {
             start.ArgumentList.Add(argument);

@@ -12,7 +12,8 @@ public static class Repository
         var folder = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(folder, "Hub.sln")))
         {
-            folder = Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("This has to run from the repository.");
+            folder = Path.GetDirectoryName(folder)
+                ?? throw new InvalidOperationException("This has to run from the repository.");
         }
 
         return folder;

@@ -1,9 +1,13 @@
 namespace Testing;
 
-/// <summary>Real sound and video files. Those in <c>Recordings/</c> were made with ffmpeg and last two seconds unless their name says otherwise.</summary>
+/// <summary>
+/// Real sound and video files. Those in <c>Recordings/</c> were made with ffmpeg and last two seconds unless their name
+/// says otherwise.
+/// </summary>
 public static class SampleRecordings
 {
-    public static byte[] Read(string name) => File.ReadAllBytes(Path.Combine(Repository.Root(), "Testing", "Recordings", name));
+    public static byte[] Read(string name) =>
+        File.ReadAllBytes(Path.Combine(Repository.Root(), "Testing", "Recordings", name));
 
     /// <summary>Silence as MP3, in frames of 36 bytes and 36 ms.</summary>
     public static byte[] Mp3(int seconds)

@@ -9,6 +9,7 @@ public sealed class ServerProcess : IAsyncDisposable
 {
     private const string Ready = "listening on ";
     private static readonly TimeSpan StartMost = TimeSpan.FromMinutes(3);
+
     /// <summary>Kernel ticks a second in /proc, fixed on Linux.</summary>
     private const double Ticks = 100;
 
@@ -28,13 +29,25 @@ public sealed class ServerProcess : IAsyncDisposable
     /// </summary>
     /// <param name="anywhere">Not on core 0 but where the kernel likes: one process of several.</param>
     public static Task<ServerProcess> StartAsync(
-        string dll, string[] arguments, IReadOnlyDictionary<string, string>? environment = null, string? space = null, bool anywhere = false) =>
-        StartAsync("dotnet", [dll, .. arguments], null, CancellationToken.None, environment, space, anywhere);
+        string dll,
+        string[] arguments,
+        IReadOnlyDictionary<string, string>? environment = null,
+        string? space = null,
+        bool anywhere = false
+    ) => StartAsync("dotnet", [dll, .. arguments], null, CancellationToken.None, environment, space, anywhere);
 
-    /// <summary>Starts a program on core 0 and waits until it listens: at the address given, or at the one that it says.</summary>
+    /// <summary>
+    /// Starts a program on core 0 and waits until it listens: at the address given, or at the one that it says.
+    /// </summary>
     public static async Task<ServerProcess> StartAsync(
-        string program, string[] arguments, string? url, CancellationToken cancellation,
-        IReadOnlyDictionary<string, string>? environment = null, string? space = null, bool anywhere = false)
+        string program,
+        string[] arguments,
+        string? url,
+        CancellationToken cancellation,
+        IReadOnlyDictionary<string, string>? environment = null,
+        string? space = null,
+        bool anywhere = false
+    )
     {
         string[] inside = space is null ? [] : ["ip", "netns", "exec", space];
         string[] core = anywhere ? [] : ["taskset", "-c", "0"];
@@ -81,7 +94,8 @@ public sealed class ServerProcess : IAsyncDisposable
     }
 
     /// <summary>A client that may read the figures of every hub started here.</summary>
-    public static HttpClient Collector() => new() { DefaultRequestHeaders = { Authorization = new("Bearer", MetricsToken) } };
+    public static HttpClient Collector() =>
+        new() { DefaultRequestHeaders = { Authorization = new("Bearer", MetricsToken) } };
 
     private static async Task ListensAsync(Uri url, CancellationToken patience)
     {
@@ -103,11 +117,15 @@ public sealed class ServerProcess : IAsyncDisposable
     /// <summary>Processor time used so far, in seconds.</summary>
     public double Cpu() => Cpu($"{Id}");
 
-    /// <summary>The same of any process; with <paramref name="children"/> also of those of its children that have ended.</summary>
+    /// <summary>
+    /// The same of any process; with <paramref name="children"/> also of those of its children that have ended.
+    /// </summary>
     public static double Cpu(string process, bool children = false)
     {
         var stat = File.ReadAllText($"/proc/{process}/stat");
-        return stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..(children ? 15 : 13)].Sum(static field => long.Parse(field, CultureInfo.InvariantCulture)) / Ticks;
+        return stat[(stat.LastIndexOf(')') + 2)..]
+                .Split(' ')[11..(children ? 15 : 13)]
+                .Sum(static field => long.Parse(field, CultureInfo.InvariantCulture)) / Ticks;
     }
 
     /// <summary>Resident memory now, in KiB.</summary>
@@ -116,14 +134,19 @@ public sealed class ServerProcess : IAsyncDisposable
     /// <summary>The most resident memory so far, in KiB.</summary>
     public long PeakResident() => Status("VmHWM:");
 
-    private long Status(string name) => File.ReadLines($"/proc/{Id}/status")
-        .Where(line => line.StartsWith(name, StringComparison.Ordinal))
-        .Select(static line => long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture))
-        .First();
+    private long Status(string name) =>
+        File.ReadLines($"/proc/{Id}/status")
+            .Where(line => line.StartsWith(name, StringComparison.Ordinal))
+            .Select(static line =>
+                long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture)
+            )
+            .First();
 
     /// <summary>Sockets that it holds open.</summary>
-    public int Sockets() => new DirectoryInfo($"/proc/{Id}/fd").EnumerateFileSystemInfos()
-        .Count(static handle => handle.LinkTarget?.StartsWith("socket:", StringComparison.Ordinal) == true);
+    public int Sockets() =>
+        new DirectoryInfo($"/proc/{Id}/fd")
+            .EnumerateFileSystemInfos()
+            .Count(static handle => handle.LinkTarget?.StartsWith("socket:", StringComparison.Ordinal) == true);
 
     /// <summary>Files and sockets it holds open.</summary>
     public int Handles() => Directory.GetFiles($"/proc/{Id}/fd").Length;

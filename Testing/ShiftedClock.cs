@@ -1,6 +1,9 @@
 namespace Testing;
 
-/// <summary>The machine's own time, set off by tests: for a whole hub that has to go on, or over a database that was given real times.</summary>
+/// <summary>
+/// The machine's own time, set off by tests: for a whole hub that has to go on, or over a database that was given real
+/// times.
+/// </summary>
 public sealed class ShiftedClock : TimeProvider
 {
     private long _shift;
@@ -9,9 +12,13 @@ public sealed class ShiftedClock : TimeProvider
 
     /// <inheritdoc />
     public override DateTimeOffset GetUtcNow() =>
-        (Interlocked.Read(ref _held) is > 0 and var held ? new DateTimeOffset(held, TimeSpan.Zero) : base.GetUtcNow()) + TimeSpan.FromTicks(Interlocked.Read(ref _shift));
+        (Interlocked.Read(ref _held) is > 0 and var held ? new DateTimeOffset(held, TimeSpan.Zero) : base.GetUtcNow())
+        + TimeSpan.FromTicks(Interlocked.Read(ref _shift));
 
-    /// <summary>Until disposed, the time of day moves only by <see cref="Advance"/>: for waits of seconds, which a busy machine would outlast.</summary>
+    /// <summary>
+    /// Until disposed, the time of day moves only by <see cref="Advance"/>: for waits of seconds, which a busy machine
+    /// would outlast.
+    /// </summary>
     public IDisposable Hold()
     {
         Interlocked.Exchange(ref _held, base.GetUtcNow().UtcTicks);
@@ -23,7 +30,9 @@ public sealed class ShiftedClock : TimeProvider
     /// <inheritdoc />
     public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _elapsed);
 
-    /// <summary>Like <see cref="Advance"/>, and the time also passes for open rooms, which ignore a clock that is set.</summary>
+    /// <summary>
+    /// Like <see cref="Advance"/>, and the time also passes for open rooms, which ignore a clock that is set.
+    /// </summary>
     public void Elapse(TimeSpan by)
     {
         Advance(by);

@@ -6,7 +6,13 @@ namespace Testing;
 public static class Summons
 {
     /// <summary>Summons the branch as its secretary; answers the gathering's id.</summary>
-    public static async Task<string> OpenAsync(string url, string token, CancellationToken cancellation, string node = Provision.Node, bool subtree = false)
+    public static async Task<string> OpenAsync(
+        string url,
+        string token,
+        CancellationToken cancellation,
+        string node = Provision.Node,
+        bool subtree = false
+    )
     {
         var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
         using var http = new HttpClient();
@@ -14,12 +20,16 @@ public static class Summons
         {
             Content = new StringContent(
                 $$"""{"id":"{{id}}","node":"{{node}}","subtree":{{(subtree ? "true" : "false")}},"type":"flash","topic":"压测","minutes":240}""",
-                Encoding.UTF8, "application/json"),
+                Encoding.UTF8,
+                "application/json"
+            ),
         };
         request.Headers.Add("Cookie", $"hub-session={token}");
         request.Headers.Add("X-Hub-Client", "1");
         request.Headers.Add("Origin", url);
         using var answer = await http.SendAsync(request, cancellation);
-        return answer.IsSuccessStatusCode ? id : throw new InvalidOperationException($"The gathering was not opened: {(int)answer.StatusCode}.");
+        return answer.IsSuccessStatusCode
+            ? id
+            : throw new InvalidOperationException($"The gathering was not opened: {(int)answer.StatusCode}.");
     }
 }

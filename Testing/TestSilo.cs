@@ -25,17 +25,21 @@ public sealed class TestSilo : IAsyncDisposable
         var builder = new InProcessTestClusterBuilder(1);
         // Tests call as the hub's own parts do, from within the silo.
         (builder.Options.InitializeClientOnDeploy, builder.Options.ConfigureFileLogging) = (false, false);
-        builder.ConfigureSilo((_, silo) =>
-        {
-            // The silo connects in memory, so its ports are only names.
-            silo.Configure<EndpointOptions>(static options => (options.SiloPort, options.GatewayPort) = (11_111, 30_000));
-            silo.AddMemoryGrainStorageAsDefault();
-            // Orleans would reserve 9 MB for a million grains, which every later silo's start collects through.
-            silo.Configure<GrainDirectoryOptions>(static options => options.CacheSize = 10_000);
-            silo.Services.Replace(ServiceDescriptor.Singleton(clock));
-            silo.Services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
-            addServices(silo.Services);
-        });
+        builder.ConfigureSilo(
+            (_, silo) =>
+            {
+                // The silo connects in memory, so its ports are only names.
+                silo.Configure<EndpointOptions>(static options =>
+                    (options.SiloPort, options.GatewayPort) = (11_111, 30_000)
+                );
+                silo.AddMemoryGrainStorageAsDefault();
+                // Orleans would reserve 9 MB for a million grains, which every later silo's start collects through.
+                silo.Configure<GrainDirectoryOptions>(static options => options.CacheSize = 10_000);
+                silo.Services.Replace(ServiceDescriptor.Singleton(clock));
+                silo.Services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
+                addServices(silo.Services);
+            }
+        );
         // The builder's Build would search the machine for free ports.
         var cluster = new InProcessTestCluster(builder.Options, builder.PortAllocator);
         await cluster.DeployAsync();

@@ -3,11 +3,24 @@ using System.Diagnostics;
 
 namespace Bench.Connections;
 
-/// <summary>What connections cost. Memory is the server's resident memory, in KiB, over the connections that added it.</summary>
+/// <summary>
+/// What connections cost. Memory is the server's resident memory, in KiB, over the connections that added it.
+/// </summary>
 internal sealed record ConnectionsFigures(
-    int Connections, double IdleKb, double LiveKb, double ConnectSeconds, double JoinSeconds, double IdleCpuShare, double LiveCpuShare, int Threads, int Handles);
+    int Connections,
+    double IdleKb,
+    double LiveKb,
+    double ConnectSeconds,
+    double JoinSeconds,
+    double IdleCpuShare,
+    double LiveCpuShare,
+    int Threads,
+    int Handles
+);
 
-/// <summary><c>connections</c>: memory and processor of connections that only hold on, and of the same inside a room.</summary>
+/// <summary>
+/// <c>connections</c>: memory and processor of connections that only hold on, and of the same inside a room.
+/// </summary>
 internal static class ConnectionsCommand
 {
     private const int AtOnce = 48;
@@ -18,8 +31,13 @@ internal static class ConnectionsCommand
         var count = Shared.Number("--connections", 10_000, "connections");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("connections", "measure what a connection costs") { count, json, hub };
-        command.SetAction((parsed, cancellation) => Pinning.RunAsync(
-            stop => RunAsync(parsed.GetValue(count), parsed.GetValue(json), parsed.GetValue(hub), stop), cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                Pinning.RunAsync(
+                    stop => RunAsync(parsed.GetValue(count), parsed.GetValue(json), parsed.GetValue(hub), stop),
+                    cancellation
+                )
+        );
         return command;
     }
 
@@ -36,7 +54,12 @@ internal static class ConnectionsCommand
             await AllAsync(0, first, (i, stop) => members[i].ConnectAsync(hub.Url, hub.Tokens[i], stop), cancellation);
             var before = hub.Process.Resident();
             var connecting = Stopwatch.StartNew();
-            await AllAsync(first, count, (i, stop) => members[i].ConnectAsync(hub.Url, hub.Tokens[i], stop), cancellation);
+            await AllAsync(
+                first,
+                count,
+                (i, stop) => members[i].ConnectAsync(hub.Url, hub.Tokens[i], stop),
+                cancellation
+            );
             connecting.Stop();
             var idleShare = await ShareAsync(hub, cancellation);
             var idle = (hub.Process.Resident() - before) / (double)(count - first);
@@ -48,9 +71,20 @@ internal static class ConnectionsCommand
             var liveShare = await ShareAsync(hub, cancellation);
             var live = (hub.Process.Resident() - before) / (double)(count - first);
             var figures = new ConnectionsFigures(
-                count, Math.Round(idle, 1), Math.Round(live, 1), Math.Round(connecting.Elapsed.TotalSeconds, 1), Math.Round(joining.Elapsed.TotalSeconds, 1),
-                Math.Round(idleShare, 3), Math.Round(liveShare, 3), hub.Process.Threads(), hub.Process.Handles());
-            Report.Show($"{count} connections, then the same in one room; lifted: {BenchHub.Lifted}", [("hub", figures)]);
+                count,
+                Math.Round(idle, 1),
+                Math.Round(live, 1),
+                Math.Round(connecting.Elapsed.TotalSeconds, 1),
+                Math.Round(joining.Elapsed.TotalSeconds, 1),
+                Math.Round(idleShare, 3),
+                Math.Round(liveShare, 3),
+                hub.Process.Threads(),
+                hub.Process.Handles()
+            );
+            Report.Show(
+                $"{count} connections, then the same in one room; lifted: {BenchHub.Lifted}",
+                [("hub", figures)]
+            );
             await Report.WriteAsync(new { lifted = BenchHub.Lifted, hub = figures }, json, cancellation);
             return 0;
         }
@@ -63,10 +97,17 @@ internal static class ConnectionsCommand
         }
     }
 
-    private static Task AllAsync(int from, int to, Func<int, CancellationToken, Task> each, CancellationToken cancellation) =>
+    private static Task AllAsync(
+        int from,
+        int to,
+        Func<int, CancellationToken, Task> each,
+        CancellationToken cancellation
+    ) =>
         Parallel.ForEachAsync(
-            Enumerable.Range(from, to - from), new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
-            async (i, stop) => await each(i, stop));
+            Enumerable.Range(from, to - from),
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
+            async (i, stop) => await each(i, stop)
+        );
 
     // Share of a core that the server uses while nothing is said.
     private static async Task<double> ShareAsync(BenchHub hub, CancellationToken cancellation)

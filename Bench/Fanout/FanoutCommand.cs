@@ -7,7 +7,17 @@ namespace Bench.Fanout;
 /// <summary>What a run is asked for.</summary>
 /// <param name="Versus">Peers to measure beside the hub: see <see cref="Peer.Names"/>.</param>
 public sealed record FanoutPlan(
-    int Members, int Rate, int Seconds, int Warmup, string? Json, string[] Versus, string? Url, string? Cookies, string? Gathering, string? Hub);
+    int Members,
+    int Rate,
+    int Seconds,
+    int Warmup,
+    string? Json,
+    string[] Versus,
+    string? Url,
+    string? Cookies,
+    string? Gathering,
+    string? Hub
+);
 
 /// <summary><c>fanout</c>: many members in one room, a steady stream of posts, every delivery counted.</summary>
 internal static class FanoutCommand
@@ -18,26 +28,62 @@ internal static class FanoutCommand
         var rate = Shared.Number("--rate", 60, "posts a second, from random members");
         var seconds = Shared.Number("--seconds", 10, "how long it is measured");
         var warmup = Shared.Number("--warmup", 15, "seconds of the same load before the measuring starts");
-        var versus = new Option<string[]>("--vs") { Description = "the same load on others, in the same run: stock (a plain SignalR hub), nchan, ws", AllowMultipleArgumentsPerToken = true };
+        var versus = new Option<string[]>("--vs")
+        {
+            Description = "the same load on others, in the same run: stock (a plain SignalR hub), nchan, ws",
+            AllowMultipleArgumentsPerToken = true,
+        };
         versus.AcceptOnlyFromAmong(Peer.Names);
         var url = Shared.Text("--url", "a hub that runs already; needs --cookies and --gathering");
         var cookies = Shared.Text("--cookies", "file of session tokens, one a line");
         var gathering = Shared.Text("--gathering", "the gathering to enter");
         var nodes = new Option<int[]>("--nodes")
         {
-            Description = "spread the room over so many web nodes, each a process beside one silo and PostgreSQL; several numbers are run one after the other",
+            Description =
+                "spread the room over so many web nodes, each a process beside one silo and PostgreSQL; several numbers are run one after the other",
             AllowMultipleArgumentsPerToken = true,
         };
-        var smaller = Shared.Number("--smaller", 0, "with --nodes: first measure another room, of so many members, on the same processes");
+        var smaller = Shared.Number(
+            "--smaller",
+            0,
+            "with --nodes: first measure another room, of so many members, on the same processes"
+        );
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("fanout", "measure one room") { members, rate, seconds, warmup, json, versus, url, cookies, gathering, hub, nodes, smaller };
-        command.SetAction((parsed, cancellation) =>
+        var command = new Command("fanout", "measure one room")
         {
-            var plan = new FanoutPlan(
-                parsed.GetValue(members), parsed.GetValue(rate), parsed.GetValue(seconds), parsed.GetValue(warmup), parsed.GetValue(json),
-                parsed.GetValue(versus) ?? [], parsed.GetValue(url), parsed.GetValue(cookies), parsed.GetValue(gathering), parsed.GetValue(hub));
-            return parsed.GetValue(nodes) is [_, ..] counts ? NodesRun.RunAsync(plan, counts, parsed.GetValue(smaller), cancellation) : FanoutRun.RunAsync(plan, cancellation);
-        });
+            members,
+            rate,
+            seconds,
+            warmup,
+            json,
+            versus,
+            url,
+            cookies,
+            gathering,
+            hub,
+            nodes,
+            smaller,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+            {
+                var plan = new FanoutPlan(
+                    parsed.GetValue(members),
+                    parsed.GetValue(rate),
+                    parsed.GetValue(seconds),
+                    parsed.GetValue(warmup),
+                    parsed.GetValue(json),
+                    parsed.GetValue(versus) ?? [],
+                    parsed.GetValue(url),
+                    parsed.GetValue(cookies),
+                    parsed.GetValue(gathering),
+                    parsed.GetValue(hub)
+                );
+                return parsed.GetValue(nodes) is [_, ..] counts
+                    ? NodesRun.RunAsync(plan, counts, parsed.GetValue(smaller), cancellation)
+                    : FanoutRun.RunAsync(plan, cancellation);
+            }
+        );
         return command;
     }
 }

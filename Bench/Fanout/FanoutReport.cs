@@ -3,9 +3,18 @@ namespace Bench.Fanout;
 /// <summary>What one run measured.</summary>
 /// <param name="Lifted">Limits that were lifted for it.</param>
 /// <param name="Others">Peers under the same load in the same run, none of which stores anything.</param>
-public sealed record FanoutReport(int Members, int Rate, int Seconds, string Lifted, FanoutFigures Hub, Dictionary<string, FanoutFigures> Others);
+public sealed record FanoutReport(
+    int Members,
+    int Rate,
+    int Seconds,
+    string Lifted,
+    FanoutFigures Hub,
+    Dictionary<string, FanoutFigures> Others
+);
 
-/// <summary>The figures of one server. Latencies in milliseconds; null where the server is not this machine's own process.</summary>
+/// <summary>
+/// The figures of one server. Latencies in milliseconds; null where the server is not this machine's own process.
+/// </summary>
 /// <param name="Gaps">Deliveries that were missing when the readers were drained.</param>
 /// <param name="FramesPerSecond">Messages of the protocol that one connection got a second.</param>
 /// <param name="KbPerConnection">What connections after the first tenth added to the server's resident memory.</param>
@@ -26,4 +35,5 @@ public sealed record FanoutFigures(
     double? ServerCpuShare,
     double? KbPerConnection,
     double FramesPerSecond,
-    double JoinSeconds);
+    double JoinSeconds
+);

@@ -8,7 +8,8 @@ namespace Bench.Fanout;
 /// </summary>
 internal static class FanoutRun
 {
-    public static Task<int> RunAsync(FanoutPlan plan, CancellationToken cancellation) => Pinning.RunAsync(stop => MeasureAsync(plan, stop), cancellation);
+    public static Task<int> RunAsync(FanoutPlan plan, CancellationToken cancellation) =>
+        Pinning.RunAsync(stop => MeasureAsync(plan, stop), cancellation);
 
     private static async Task<int> MeasureAsync(FanoutPlan plan, CancellationToken cancellation)
     {
@@ -19,10 +20,18 @@ internal static class FanoutRun
             others.Add(peer.Name, await PeerAsync(plan, peer, cancellation));
         }
 
-        var report = new FanoutReport(plan.Members, plan.Rate, plan.Seconds, plan.Url is null ? BenchHub.Lifted : "", hub, others);
+        var report = new FanoutReport(
+            plan.Members,
+            plan.Rate,
+            plan.Seconds,
+            plan.Url is null ? BenchHub.Lifted : "",
+            hub,
+            others
+        );
         Report.Show(
             $"{report.Members} members, {report.Rate} posts/s, {report.Seconds} s; lifted: {report.Lifted}",
-            [("hub", hub), .. others.Select(static other => (other.Key, other.Value))]);
+            [("hub", hub), .. others.Select(static other => (other.Key, other.Value))]
+        );
         await Report.WriteAsync(report, plan.Json, cancellation);
         return hub.Gaps == 0 && hub.Duplicates == 0 && hub.OutOfOrder == 0 && hub.Acknowledged == hub.Posts ? 0 : 1;
     }
@@ -31,15 +40,29 @@ internal static class FanoutRun
     {
         await using var hub = await BenchHub.StartAsync(plan.Members, plan.Hub);
         var gathering = await hub.OpenAsync(cancellation);
-        return await new Load(plan, hub.Url, hub.Tokens, gathering, hub.Process, static tally => new LeanClient(tally)).RunAsync("hub", cancellation);
+        return await new Load(plan, hub.Url, hub.Tokens, gathering, hub.Process, static tally => new LeanClient(
+            tally
+        )).RunAsync("hub", cancellation);
     }
 
     private static async Task<FanoutFigures> ForeignHubAsync(FanoutPlan plan, CancellationToken cancellation)
     {
-        var tokens = await File.ReadAllLinesAsync(plan.Cookies ?? throw new ArgumentException("--url needs --cookies"), cancellation);
+        var tokens = await File.ReadAllLinesAsync(
+            plan.Cookies ?? throw new ArgumentException("--url needs --cookies"),
+            cancellation
+        );
         var gathering = plan.Gathering ?? throw new ArgumentException("--url needs --gathering");
         return await new Load(
-            plan with { Members = Math.Min(plan.Members, tokens.Length) }, plan.Url!, tokens, gathering, null, static tally => new LeanClient(tally)).RunAsync("hub", cancellation);
+            plan with
+            {
+                Members = Math.Min(plan.Members, tokens.Length),
+            },
+            plan.Url!,
+            tokens,
+            gathering,
+            null,
+            static tally => new LeanClient(tally)
+        ).RunAsync("hub", cancellation);
     }
 
     private static async Task<FanoutFigures> PeerAsync(FanoutPlan plan, Peer peer, CancellationToken cancellation)
@@ -47,6 +70,8 @@ internal static class FanoutRun
         await using var server = await peer.StartAsync(cancellation);
         PlainMember.Restart();
         var warmed = plan with { Warmup = Math.Min(plan.Warmup, peer.WarmupMost) };
-        return await new Load(warmed, server.Url, [], "g-bench", server, tally => peer.Member(tally, server.Url)).RunAsync(peer.Name, cancellation);
+        return await new Load(warmed, server.Url, [], "g-bench", server, tally =>
+            peer.Member(tally, server.Url)
+        ).RunAsync(peer.Name, cancellation);
     }
 }

@@ -3,8 +3,17 @@ using Spectre.Console;
 
 namespace Bench.Fanout;
 
-/// <summary>Connects everyone, posts at an even rate, and waits until every reader has everything before the clock stops.</summary>
-internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string gathering, ServerProcess? server, Func<Tally, IRoomMember> member)
+/// <summary>
+/// Connects everyone, posts at an even rate, and waits until every reader has everything before the clock stops.
+/// </summary>
+internal sealed class Load(
+    FanoutPlan plan,
+    string url,
+    string[] tokens,
+    string gathering,
+    ServerProcess? server,
+    Func<Tally, IRoomMember> member
+)
 {
     private const int ConnectingAtOnce = 48;
     private const string Padding = "同志们好，今天我们学习文件精神，谈谈各自的体会。";
@@ -21,17 +30,24 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
     public async Task<FanoutFigures> RunAsync(string name, CancellationToken cancellation)
     {
         FanoutFigures? figures = null;
-        await AnsiConsole.Progress().StartAsync(async progress =>
-        {
-            var joining = progress.AddTask($"{name}: entering", maxValue: plan.Members);
-            var warming = progress.AddTask($"{name}: warming up", maxValue: Math.Max(1, plan.Warmup * plan.Rate));
-            var running = progress.AddTask($"{name}: measuring", maxValue: Math.Max(1, plan.Seconds * plan.Rate));
-            figures = await RunAsync(joining, warming, running, cancellation);
-        });
+        await AnsiConsole
+            .Progress()
+            .StartAsync(async progress =>
+            {
+                var joining = progress.AddTask($"{name}: entering", maxValue: plan.Members);
+                var warming = progress.AddTask($"{name}: warming up", maxValue: Math.Max(1, plan.Warmup * plan.Rate));
+                var running = progress.AddTask($"{name}: measuring", maxValue: Math.Max(1, plan.Seconds * plan.Rate));
+                figures = await RunAsync(joining, warming, running, cancellation);
+            });
         return figures!;
     }
 
-    private async Task<FanoutFigures> RunAsync(ProgressTask joining, ProgressTask warming, ProgressTask running, CancellationToken cancellation)
+    private async Task<FanoutFigures> RunAsync(
+        ProgressTask joining,
+        ProgressTask warming,
+        ProgressTask running,
+        CancellationToken cancellation
+    )
     {
         var clients = Enumerable.Range(0, plan.Members).Select(_ => member(_tally)).ToArray();
         try
@@ -59,13 +75,23 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
 
             var expected = posts * clients.Length;
             return new FanoutFigures(
-                clients.Length, posts, _acknowledged, _tally.Delivered, expected - _tally.Delivered,
-                clients.Sum(static c => c.Duplicates), clients.Sum(static c => c.OutOfOrder),
-                _tally.Delivery.Percentile(0.5), _tally.Delivery.Percentile(0.99),
-                _tally.Acknowledgement.Percentile(0.5), _tally.Acknowledgement.Percentile(0.99),
-                Rounded(used * 1_000_000 / Math.Max(1, _tally.Delivered), 3), Rounded(used / clock.Elapsed.TotalSeconds, 3), Rounded(memory, 1),
+                clients.Length,
+                posts,
+                _acknowledged,
+                _tally.Delivered,
+                expected - _tally.Delivered,
+                clients.Sum(static c => c.Duplicates),
+                clients.Sum(static c => c.OutOfOrder),
+                _tally.Delivery.Percentile(0.5),
+                _tally.Delivery.Percentile(0.99),
+                _tally.Acknowledgement.Percentile(0.5),
+                _tally.Acknowledgement.Percentile(0.99),
+                Rounded(used * 1_000_000 / Math.Max(1, _tally.Delivered), 3),
+                Rounded(used / clock.Elapsed.TotalSeconds, 3),
+                Rounded(memory, 1),
                 Math.Round((_tally.Frames - frames) / clock.Elapsed.TotalSeconds / clients.Length, 2),
-                Math.Round(entering.Elapsed.TotalSeconds, 2));
+                Math.Round(entering.Elapsed.TotalSeconds, 2)
+            );
         }
         finally
         {
@@ -76,7 +102,13 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
         }
     }
 
-    private async Task EnterAsync(IRoomMember[] clients, int from, int to, ProgressTask joining, CancellationToken cancellation) =>
+    private async Task EnterAsync(
+        IRoomMember[] clients,
+        int from,
+        int to,
+        ProgressTask joining,
+        CancellationToken cancellation
+    ) =>
         await Parallel.ForEachAsync(
             Enumerable.Range(from, to - from),
             new ParallelOptions { MaxDegreeOfParallelism = ConnectingAtOnce, CancellationToken = cancellation },
@@ -85,9 +117,16 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
                 await clients[i].ConnectAsync(url, i < tokens.Length ? tokens[i] : null, stop);
                 await clients[i].JoinAsync(gathering);
                 joining.Increment(1);
-            });
+            }
+        );
 
-    private async Task<long> PostAsync(IRoomMember[] clients, int seconds, ProgressTask progress, string prefix, CancellationToken cancellation)
+    private async Task<long> PostAsync(
+        IRoomMember[] clients,
+        int seconds,
+        ProgressTask progress,
+        string prefix,
+        CancellationToken cancellation
+    )
     {
         var (clock, posted, answers) = (Stopwatch.StartNew(), 0L, new List<Task>());
         var most = (long)plan.Rate * seconds;
@@ -118,7 +157,14 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
                 InterlockedMax(seq);
             }
         }
-        catch (Exception fault) when (fault is IOException or TimeoutException or HttpRequestException or OperationCanceledException or System.Net.WebSockets.WebSocketException)
+        catch (Exception fault)
+            when (fault
+                    is IOException
+                        or TimeoutException
+                        or HttpRequestException
+                        or OperationCanceledException
+                        or System.Net.WebSockets.WebSocketException
+            )
         {
             // A server that breaks off is a figure of the run, not its end: the post stays unacknowledged.
         }
@@ -149,5 +195,6 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
         }
     }
 
-    private static double? Rounded(double? figure, int digits) => figure is { } number ? Math.Round(number, digits) : null;
+    private static double? Rounded(double? figure, int digits) =>
+        figure is { } number ? Math.Round(number, digits) : null;
 }

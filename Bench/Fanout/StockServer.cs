@@ -11,7 +11,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Bench.Fanout;
 
-/// <summary>What one writes without thinking of thousands: a SignalR group, one send per message, nothing stored. The yardstick.</summary>
+/// <summary>
+/// What one writes without thinking of thousands: a SignalR group, one send per message, nothing stored. The yardstick.
+/// </summary>
 public sealed class StockHub : Hub
 {
     private static long _seq;
@@ -26,9 +28,27 @@ public sealed class StockHub : Hub
     {
         // Posts run side by side, so a later one can overtake an earlier one on its way through the group.
         var seq = Interlocked.Increment(ref _seq);
-        await Clients.Group(gathering).SendAsync(
-            "frame", new { s = seq, k = "message", at = 1_700_000_000_000, by = "m-bench1", name = "成员1", id = message.ClientId, text = message.Text });
-        return new { ok = true, seq, clientId = message.ClientId };
+        await Clients
+            .Group(gathering)
+            .SendAsync(
+                "frame",
+                new
+                {
+                    s = seq,
+                    k = "message",
+                    at = 1_700_000_000_000,
+                    by = "m-bench1",
+                    name = "成员1",
+                    id = message.ClientId,
+                    text = message.Text,
+                }
+            );
+        return new
+        {
+            ok = true,
+            seq,
+            clientId = message.ClientId,
+        };
     }
 }
 
@@ -54,7 +74,9 @@ internal static class StockServer
         await using var app = builder.Build();
         app.MapHub<StockHub>("/hub");
         await app.StartAsync(cancellation);
-        Console.WriteLine($"listening on {app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First()}");
+        Console.WriteLine(
+            $"listening on {app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First()}"
+        );
         await app.WaitForShutdownAsync(cancellation);
     }
 }

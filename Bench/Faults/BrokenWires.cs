@@ -2,11 +2,15 @@ using System.Diagnostics;
 
 namespace Bench.Faults;
 
-/// <summary>R9: everyone behind a proxy that resets, falls silent and sends byte by byte. Afterwards the hub holds nothing of it.</summary>
+/// <summary>
+/// R9: everyone behind a proxy that resets, falls silent and sends byte by byte. Afterwards the hub holds nothing of
+/// it.
+/// </summary>
 internal static class BrokenWires
 {
     private const int Resets = 5;
     private const int Burst = 40;
+
     /// <summary>Longer than the silence after which either side closes (protocol §3).</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan SettleMost = TimeSpan.FromSeconds(45);
@@ -52,7 +56,12 @@ internal static class BrokenWires
         }
 
         var left = stage.Server.Sockets() - before;
-        return reckoning.Find("R9", $"{members} clients through a proxy: one-byte writes, {Resets} resets of all, {Silence.TotalSeconds} s half-open", back,
-            $"{held} sockets after the silence, {left} more than at the start after everyone went", left <= SocketsLeft);
+        return reckoning.Find(
+            "R9",
+            $"{members} clients through a proxy: one-byte writes, {Resets} resets of all, {Silence.TotalSeconds} s half-open",
+            back,
+            $"{held} sockets after the silence, {left} more than at the start after everyone went",
+            left <= SocketsLeft
+        );
     }
 }

@@ -10,13 +10,25 @@ internal static class ClockSet
 {
     private const int Members = 300;
     private const double AnswerMost = 5;
-    /// <summary>The library looks at its file once a second; devices that a room has lost count as gone after 15 s.</summary>
+
+    /// <summary>
+    /// The library looks at its file once a second; devices that a room has lost count as gone after 15 s.
+    /// </summary>
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(20);
-    private static readonly (int Hours, string Does)[] Jumps = [(1, "an hour ahead"), (0, "an hour back"), (-1, "another hour back"), (0, "right again")];
+    private static readonly (int Hours, string Does)[] Jumps =
+    [
+        (1, "an hour ahead"),
+        (0, "an hour back"),
+        (-1, "another hour back"),
+        (0, "right again"),
+    ];
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        var library = Directory.GetDirectories("/usr/lib").Select(static folder => Path.Combine(folder, "faketime", "libfaketimeMT.so.1")).FirstOrDefault(File.Exists)
+        var library = Directory
+            .GetDirectories("/usr/lib")
+            .Select(static folder => Path.Combine(folder, "faketime", "libfaketimeMT.so.1"))
+            .FirstOrDefault(File.Exists)
             ?? throw new InvalidOperationException("It needs Debian's package faketime.");
         var clock = Path.GetTempFileName();
         try
@@ -24,10 +36,19 @@ internal static class ClockSet
             await File.WriteAllTextAsync(clock, "+0", cancellation);
             var environment = new Dictionary<string, string>
             {
-                ["LD_PRELOAD"] = library, ["FAKETIME_TIMESTAMP_FILE"] = clock, ["FAKETIME_CACHE_DURATION"] = "1", ["FAKETIME_DONT_FAKE_MONOTONIC"] = "1",
+                ["LD_PRELOAD"] = library,
+                ["FAKETIME_TIMESTAMP_FILE"] = clock,
+                ["FAKETIME_CACHE_DURATION"] = "1",
+                ["FAKETIME_DONT_FAKE_MONOTONIC"] = "1",
             };
             var members = Math.Min(plan.Members, Members);
-            await using var stage = await Stage.SetAsync(plan, members, postgres: false, cancellation, environment: environment);
+            await using var stage = await Stage.SetAsync(
+                plan,
+                members,
+                postgres: false,
+                cancellation,
+                environment: environment
+            );
             await using var crowd = await Crowd.EnterAsync(stage, members, plan.Rate, cancellation);
             await crowd.MoreAsync(members, cancellation);
             var slowest = 0.0;
@@ -51,8 +72,12 @@ internal static class ClockSet
             var refused = crowd.Acknowledged.Refused;
             var reckoning = await crowd.ReckonAsync(stage, cancellation);
             return reckoning.Find(
-                "R28", $"{Jumps.Length} jumps of an hour under {members} clients, {plan.Rate} posts/s", slowest,
-                $"{refused} posts refused; {reckoning.Snapshots} clients had to take a snapshot", refused == 0 && slowest <= AnswerMost);
+                "R28",
+                $"{Jumps.Length} jumps of an hour under {members} clients, {plan.Rate} posts/s",
+                slowest,
+                $"{refused} posts refused; {reckoning.Snapshots} clients had to take a snapshot",
+                refused == 0 && slowest <= AnswerMost
+            );
         }
         finally
         {

@@ -16,7 +16,9 @@ internal sealed class Crowd : IAsyncDisposable
         _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         // Each posts at its own random moments; together they post at the rate.
         var mean = TimeSpan.FromSeconds((double)members / rate);
-        var home = new Habitat(url ?? stage.UrlOf(0), stage.Gathering, Acknowledged, () => mean * (Random.Shared.NextDouble() + 0.5));
+        var home = new Habitat(url ?? stage.UrlOf(0), stage.Gathering, Acknowledged, () =>
+            mean * (Random.Shared.NextDouble() + 0.5)
+        );
         _members = [.. stage.Tokens.Take(members).Select((token, i) => new Survivor(home, token, i))];
         for (var i = 0; i < members; i++)
         {
@@ -30,14 +32,21 @@ internal sealed class Crowd : IAsyncDisposable
     public Survivor[] Members => _members;
 
     /// <summary>Lets them in; completes when all are inside.</summary>
-    public static async Task<Crowd> EnterAsync(IStage stage, int members, int rate, CancellationToken cancellation, string? url = null)
+    public static async Task<Crowd> EnterAsync(
+        IStage stage,
+        int members,
+        int rate,
+        CancellationToken cancellation,
+        string? url = null
+    )
     {
         var crowd = new Crowd(stage, url, members, rate, cancellation);
         await crowd.AllInsideAsync(cancellation);
         return crowd;
     }
 
-    public Task AllInsideAsync(CancellationToken patience) => Task.WhenAll(_members.Select(static m => m.Inside)).WaitAsync(patience);
+    public Task AllInsideAsync(CancellationToken patience) =>
+        Task.WhenAll(_members.Select(static m => m.Inside)).WaitAsync(patience);
 
     /// <summary>Waits for so many further acknowledgements; answers how long that took, in seconds.</summary>
     public async Task<double> MoreAsync(int count, CancellationToken patience)
@@ -55,8 +64,11 @@ internal sealed class Crowd : IAsyncDisposable
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         patience.CancelAfter(FollowMost);
         var last = Acknowledged.Texts.Keys.Max();
-        await Parallel.ForEachAsync(_members, new ParallelOptions { MaxDegreeOfParallelism = Spread, CancellationToken = patience.Token },
-            (member, token) => new ValueTask(member.FollowToAsync(last, token)));
+        await Parallel.ForEachAsync(
+            _members,
+            new ParallelOptions { MaxDegreeOfParallelism = Spread, CancellationToken = patience.Token },
+            (member, token) => new ValueTask(member.FollowToAsync(last, token))
+        );
         return await Reckoning.MakeAsync(stage, this, cancellation);
     }
 

@@ -28,7 +28,12 @@ internal static class DatabaseKilled
 
         await crowd.MoreAsync(Burst, cancellation);
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
-        return reckoning.Find("R6", $"{rounds} restarts -m immediate under {members} clients, {plan.Rate} posts/s", back,
-            $"{crowd.Acknowledged.Refused} posts were refused meanwhile", back <= BackMost);
+        return reckoning.Find(
+            "R6",
+            $"{rounds} restarts -m immediate under {members} clients, {plan.Rate} posts/s",
+            back,
+            $"{crowd.Acknowledged.Refused} posts were refused meanwhile",
+            back <= BackMost
+        );
     }
 }

@@ -7,7 +7,16 @@ namespace Bench.Faults;
 /// <param name="AwaySeconds">How long the database stays away.</param>
 /// <param name="Rate">Messages a second over all members.</param>
 /// <param name="Worlds">Seeded worlds of the models.</param>
-public sealed record FaultPlan(int Members, int Storm, int Rounds, int AwaySeconds, int Rate, int Worlds, int Seed, string Hub)
+public sealed record FaultPlan(
+    int Members,
+    int Storm,
+    int Rounds,
+    int AwaySeconds,
+    int Rate,
+    int Worlds,
+    int Seed,
+    string Hub
+)
 {
     /// <summary>The older build that an upgrade starts from.</summary>
     public string? From { get; init; }

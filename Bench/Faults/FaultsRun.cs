@@ -4,23 +4,41 @@ using Spectre.Console;
 
 namespace Bench.Faults;
 
-/// <summary>Plays the scenarios one after the other; progress goes to standard error, the table to standard output. Exit code 1 where one fails.</summary>
+/// <summary>
+/// Plays the scenarios one after the other; progress goes to standard error, the table to standard output. Exit code 1
+/// where one fails.
+/// </summary>
 internal static class FaultsRun
 {
     private static readonly TimeSpan ScenarioMost = TimeSpan.FromMinutes(30);
     private const int TableWidth = 220;
-    private static readonly JsonSerializerOptions Readable = new() { WriteIndented = true, PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+    private static readonly JsonSerializerOptions Readable = new()
+    {
+        WriteIndented = true,
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+    };
 
     public static async Task<int> RunAsync(FaultPlan plan, string[] only, string? json, CancellationToken cancellation)
     {
-        if (only.Except(Scenarios.All.Select(static s => s.Name), StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } unknown)
+        if (
+            only.Except(Scenarios.All.Select(static s => s.Name), StringComparer.OrdinalIgnoreCase).FirstOrDefault() is
+            { } unknown
+        )
         {
-            await Console.Error.WriteLineAsync($"bench: there is no scenario {unknown}: {string.Join(' ', Scenarios.All.Select(static s => s.Name))}");
+            await Console.Error.WriteLineAsync(
+                $"bench: there is no scenario {unknown}: {string.Join(' ', Scenarios.All.Select(static s => s.Name))}"
+            );
             return 2;
         }
 
         var findings = new List<Finding>();
-        foreach (var scenario in Scenarios.All.Where(s => only.Length == 0 ? s.Name != "UPGRADE" || plan.From is not null : only.Contains(s.Name, StringComparer.OrdinalIgnoreCase)))
+        foreach (
+            var scenario in Scenarios.All.Where(s =>
+                only.Length == 0
+                    ? s.Name != "UPGRADE" || plan.From is not null
+                    : only.Contains(s.Name, StringComparer.OrdinalIgnoreCase)
+            )
+        )
         {
             await Console.Error.WriteLineAsync($"{scenario.Name}: {scenario.What}");
             findings.Add(await PlayAsync(scenario, plan, cancellation));
@@ -42,7 +60,11 @@ internal static class FaultsRun
         patience.CancelAfter(ScenarioMost);
         try
         {
-            return await scenario.Run(plan, text => Console.Error.WriteLine($"{scenario.Name}:   {text}"), patience.Token);
+            return await scenario.Run(
+                plan,
+                text => Console.Error.WriteLine($"{scenario.Name}:   {text}"),
+                patience.Token
+            );
         }
         catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {
@@ -53,11 +75,31 @@ internal static class FaultsRun
 
     private static void Show(List<Finding> findings)
     {
-        var table = new Table().AddColumns("", "tried", "acknowledged", "lost", "doubled", "unequal logs", "back (s)", "found", "verdict");
+        var table = new Table().AddColumns(
+            "",
+            "tried",
+            "acknowledged",
+            "lost",
+            "doubled",
+            "unequal logs",
+            "back (s)",
+            "found",
+            "verdict"
+        );
         foreach (var f in findings)
         {
-            string[] cells = [f.Name, f.Tried, Text(f.Acknowledged), Text(f.Lost), Text(f.Doubled), Text(f.Unequal),
-                f.BackSeconds?.ToString("F1", CultureInfo.InvariantCulture) ?? "", f.Note, f.Verdict];
+            string[] cells =
+            [
+                f.Name,
+                f.Tried,
+                Text(f.Acknowledged),
+                Text(f.Lost),
+                Text(f.Doubled),
+                Text(f.Unequal),
+                f.BackSeconds?.ToString("F1", CultureInfo.InvariantCulture) ?? "",
+                f.Note,
+                f.Verdict,
+            ];
             table.AddRow([.. cells.Select(Markup.Escape)]);
         }
 

@@ -5,10 +5,22 @@ namespace Bench.Faults;
 /// <param name="Lost">Messages that were acknowledged and are not in the database where they were said to be.</param>
 /// <param name="Doubled">Messages that are there twice, or were told two places.</param>
 /// <param name="Unequal">Clients whose log is not the database's.</param>
-/// <param name="BackSeconds">Longest time from the end of the fault to the first acknowledgement, or to everyone's return where that is what the scenario asks.</param>
+/// <param name="BackSeconds">
+/// Longest time from the end of the fault to the first acknowledgement, or to everyone's return where that is what the
+/// scenario asks.
+/// </param>
 /// <param name="Note">What else was measured, in a line.</param>
 public sealed record Finding(
-    string Name, string Tried, long Acknowledged, long Lost, long Doubled, long Unequal, double? BackSeconds, string Note, bool Holds)
+    string Name,
+    string Tried,
+    long Acknowledged,
+    long Lost,
+    long Doubled,
+    long Unequal,
+    double? BackSeconds,
+    string Note,
+    bool Holds
+)
 {
     /// <summary>What is told of it in a word.</summary>
     public string Verdict => Holds ? "holds" : "FAILS";

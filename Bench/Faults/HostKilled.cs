@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace Bench.Faults;
 
-/// <summary>R1: kill -9 while everyone is connected and posting; the port is taken again by a new process on the same data.</summary>
+/// <summary>
+/// R1: kill -9 while everyone is connected and posting; the port is taken again by a new process on the same data.
+/// </summary>
 internal static class HostKilled
 {
     private const int BurstMost = 120;
@@ -25,12 +27,17 @@ internal static class HostKilled
             var acknowledged = clock.Elapsed.TotalSeconds;
             await inside;
             (first, all) = (Math.Max(first, acknowledged), Math.Max(all, clock.Elapsed.TotalSeconds));
-            say($"round {round} of {plan.Rounds}: listening after {started:F1} s, acknowledging after {acknowledged:F1} s, all back after {clock.Elapsed.TotalSeconds:F1} s");
+            say(
+                $"round {round} of {plan.Rounds}: listening after {started:F1} s, acknowledging after {acknowledged:F1} s, all back after {clock.Elapsed.TotalSeconds:F1} s"
+            );
         }
 
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
         return reckoning.Find(
-            "R1", $"{plan.Rounds} kills under {plan.Members} clients, {plan.Rate} posts/s, seed {plan.Seed}", first,
-            $"everyone back after at most {all:F1} s; {reckoning.Snapshots} clients had to take a snapshot");
+            "R1",
+            $"{plan.Rounds} kills under {plan.Members} clients, {plan.Rate} posts/s, seed {plan.Seed}",
+            first,
+            $"everyone back after at most {all:F1} s; {reckoning.Snapshots} clients had to take a snapshot"
+        );
     }
 }

@@ -18,16 +18,24 @@ internal sealed class LongestRound(string url) : IDisposable
     /// <summary>Milliseconds; infinite beyond the last bucket.</summary>
     public async Task<double> EndAsync(CancellationToken cancellation)
     {
-        var more = (await ReadAsync(cancellation)).ToDictionary(static b => b.Key, b => b.Value - _before.GetValueOrDefault(b.Key));
+        var more = (await ReadAsync(cancellation)).ToDictionary(
+            static b => b.Key,
+            b => b.Value - _before.GetValueOrDefault(b.Key)
+        );
         return more.OrderBy(static b => b.Key).First(b => b.Value == more.Values.Max()).Key;
     }
 
     public void Dispose() => _http.Dispose();
 
     private async Task<IReadOnlyDictionary<double, long>> ReadAsync(CancellationToken cancellation) =>
-        (await _http.GetStringAsync($"{url}/metrics", cancellation)).Split('\n')
+        (await _http.GetStringAsync($"{url}/metrics", cancellation))
+            .Split('\n')
             .Where(static line => line.StartsWith(Name, StringComparison.Ordinal))
             .ToDictionary(
-                static line => line.Split("le=\"")[1].Split('"')[0] is var end && end == "+Inf" ? double.PositiveInfinity : double.Parse(end, CultureInfo.InvariantCulture),
-                static line => long.Parse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture));
+                static line =>
+                    line.Split("le=\"")[1].Split('"')[0] is var end && end == "+Inf"
+                        ? double.PositiveInfinity
+                        : double.Parse(end, CultureInfo.InvariantCulture),
+                static line => long.Parse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture)
+            );
 }

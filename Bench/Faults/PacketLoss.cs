@@ -9,18 +9,29 @@ namespace Bench.Faults;
 internal static class PacketLoss
 {
     private const string Space = "hub-faults";
-    private const string Host = "10.213.77.1", Inside = "10.213.77.2";
+    private const string Host = "10.213.77.1",
+        Inside = "10.213.77.2";
     private const int Posts = 600;
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
         var members = Math.Min(plan.Members, 300);
         var real = await SetNetworkAsync();
-        say(real ? "nftables drops 10 % of the packets between two namespaces" : "no namespace or nftables here: a proxy stalls 10 % of the chunks");
+        say(
+            real
+                ? "nftables drops 10 % of the packets between two namespaces"
+                : "no namespace or nftables here: a proxy stalls 10 % of the chunks"
+        );
         try
         {
             await using var stage = await Stage.SetAsync(
-                plan, members, postgres: false, cancellation, real ? Inside : null, real ? Space : null);
+                plan,
+                members,
+                postgres: false,
+                cancellation,
+                real ? Inside : null,
+                real ? Space : null
+            );
             await using var proxy = real ? null : new FaultProxy(stage.Port);
             await using var crowd = await Crowd.EnterAsync(stage, members, plan.Rate, cancellation, proxy?.Url);
             if (proxy is not null)
@@ -42,8 +53,12 @@ internal static class PacketLoss
 
             // The reckoning too is made under loss.
             var reckoning = await crowd.ReckonAsync(stage, cancellation);
-            return reckoning.Find("R8", $"{members} clients, {Posts} posts in {seconds:F0} s, {(real ? "10 % of packets dropped (nftables numgen)" : "10 % of chunks stalled 200–800 ms (proxy)")}",
-                null, $"slowest acknowledgement {slowest} ms; {reckoning.Snapshots} snapshots");
+            return reckoning.Find(
+                "R8",
+                $"{members} clients, {Posts} posts in {seconds:F0} s, {(real ? "10 % of packets dropped (nftables numgen)" : "10 % of chunks stalled 200–800 ms (proxy)")}",
+                null,
+                $"slowest acknowledgement {slowest} ms; {reckoning.Snapshots} snapshots"
+            );
         }
         finally
         {
@@ -68,19 +83,51 @@ internal static class PacketLoss
     {
         foreach (var hook in new[] { "input", "output" })
         {
-            await InsideAsync("nft", "add", "chain", "inet", "loss", hook, $"{{ type filter hook {hook} priority 0; }}");
-            await InsideAsync("nft", "add", "rule", "inet", "loss", hook, "meta", "l4proto", "tcp", "numgen", "random", "mod", "100", "<", "10", "drop");
+            await InsideAsync(
+                "nft",
+                "add",
+                "chain",
+                "inet",
+                "loss",
+                hook,
+                $"{{ type filter hook {hook} priority 0; }}"
+            );
+            await InsideAsync(
+                "nft",
+                "add",
+                "rule",
+                "inet",
+                "loss",
+                hook,
+                "meta",
+                "l4proto",
+                "tcp",
+                "numgen",
+                "random",
+                "mod",
+                "100",
+                "<",
+                "10",
+                "drop"
+            );
         }
     }
 
-    private static Task<bool> InsideAsync(params string[] command) => RunAsync("ip", ["netns", "exec", Space, .. command]);
+    private static Task<bool> InsideAsync(params string[] command) =>
+        RunAsync("ip", ["netns", "exec", Space, .. command]);
 
     private static async Task<bool> RunAsync(string program, params string[] arguments)
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = true })!;
-            await Task.WhenAll(process.StandardError.ReadToEndAsync(), process.StandardOutput.ReadToEndAsync(), process.WaitForExitAsync());
+            using var process = Process.Start(
+                new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = true }
+            )!;
+            await Task.WhenAll(
+                process.StandardError.ReadToEndAsync(),
+                process.StandardOutput.ReadToEndAsync(),
+                process.WaitForExitAsync()
+            );
             return process.ExitCode == 0;
         }
         catch (System.ComponentModel.Win32Exception)

@@ -1,6 +1,6 @@
 using Bench.Dues;
-using Grains.Dues;
 using Demo.Simulate;
+using Grains.Dues;
 
 namespace Bench.Faults;
 
@@ -16,8 +16,17 @@ internal static class PaymentsKilled
 
     private static readonly PaymentFault[] Faults =
     [
-        PaymentFault.CallbackLost, PaymentFault.CallbackLate, PaymentFault.CallbackTenTimes, PaymentFault.CallbackEarly, PaymentFault.CallbackBadlySigned,
-        PaymentFault.CallbackOtherOrder, PaymentFault.CallbackAfterRefund, PaymentFault.CreateUnanswered, PaymentFault.Cancelled, PaymentFault.NoBalance, PaymentFault.RefundSlow,
+        PaymentFault.CallbackLost,
+        PaymentFault.CallbackLate,
+        PaymentFault.CallbackTenTimes,
+        PaymentFault.CallbackEarly,
+        PaymentFault.CallbackBadlySigned,
+        PaymentFault.CallbackOtherOrder,
+        PaymentFault.CallbackAfterRefund,
+        PaymentFault.CreateUnanswered,
+        PaymentFault.Cancelled,
+        PaymentFault.NoBalance,
+        PaymentFault.RefundSlow,
     ];
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
@@ -35,42 +44,81 @@ internal static class PaymentsKilled
         }
 
         return new Finding(
-            "R23", $"{rounds.Count} rounds of {Members} members and {Kills} kills, seed {plan.Seed}", rounds.Sum(static it => it.Paid), rounds.Sum(static it => it.Lost),
-            rounds.Sum(static it => it.Doubled), rounds.Sum(static it => it.BookFaults), null,
+            "R23",
+            $"{rounds.Count} rounds of {Members} members and {Kills} kills, seed {plan.Seed}",
+            rounds.Sum(static it => it.Paid),
+            rounds.Sum(static it => it.Lost),
+            rounds.Sum(static it => it.Doubled),
+            rounds.Sum(static it => it.BookFaults),
+            null,
             $"{rounds.Sum(static it => it.Receipts)} receipts, {rounds.Sum(static it => it.Refunds)} refunds",
-            rounds.TrueForAll(static it => it is { Lost: 0, Doubled: 0, BookFaults: 0, Receipts: Members, Refunds: > 0 } && it.Paid == it.Receipts + it.Refunds));
+            rounds.TrueForAll(static it =>
+                it is { Lost: 0, Doubled: 0, BookFaults: 0, Receipts: Members, Refunds: > 0 }
+                && it.Paid == it.Receipts + it.Refunds
+            )
+        );
     }
 
     private static async Task PayAsync(PayingCrowd crowd, Random random, CancellationToken cancellation)
     {
         // One kill in each part of the crowd, while the others are in the middle of paying.
-        var kills = Enumerable.Range(0, Kills).Select(part => (part * Members / Kills) + random.Next(50, Members / Kills)).ToHashSet();
+        var kills = Enumerable
+            .Range(0, Kills)
+            .Select(part => (part * Members / Kills) + random.Next(50, Members / Kills))
+            .ToHashSet();
         crowd.Bank.Draw = () => [PaymentFault.PaidAfterClose, .. Faults.Where(_ => random.Next(16) == 0)];
-        await Parallel.ForAsync(0, Members, new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = cancellation }, async (member, _) =>
-        {
-            await (kills.Contains(member) ? crowd.Hub.CrashAsync() : Task.CompletedTask);
-            for (var channel = member; await crowd.OrderAsync(member, channel, cancellation) is { } order; channel++)
+        await Parallel.ForAsync(
+            0,
+            Members,
+            new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = cancellation },
+            async (member, _) =>
             {
-                // One in ten also pays on a second phone.
-                string?[] orders = [order, member % 10 == 0 ? await crowd.OrderAsync(member, ++channel, cancellation) : null];
-                if ((await Task.WhenAll(orders.OfType<string>().Select(crowd.Bank.Pay))).Any(static it => it.State == TradeState.Paid))
+                await (kills.Contains(member) ? crowd.Hub.CrashAsync() : Task.CompletedTask);
+                for (
+                    var channel = member;
+                    await crowd.OrderAsync(member, channel, cancellation) is { } order;
+                    channel++
+                )
                 {
-                    break;
+                    // One in ten also pays on a second phone.
+                    string?[] orders =
+                    [
+                        order,
+                        member % 10 == 0 ? await crowd.OrderAsync(member, ++channel, cancellation) : null,
+                    ];
+                    if (
+                        (await Task.WhenAll(orders.OfType<string>().Select(crowd.Bank.Pay))).Any(static it =>
+                            it.State == TradeState.Paid
+                        )
+                    )
+                    {
+                        break;
+                    }
                 }
             }
-        });
+        );
     }
 
-    /// <summary>Open orders have to be found by the hub's own queries. Only then come the statements, which find money for closed ones.</summary>
+    /// <summary>
+    /// Open orders have to be found by the hub's own queries. Only then come the statements, which find money for
+    /// closed ones.
+    /// </summary>
     private static async Task SettleAsync(PayingCrowd crowd, CancellationToken cancellation)
     {
-        while ((await crowd.Database.Query<string>($"select id from dues_order where state = 'Open'", cancellation)).Any(id => crowd.Bank.Orders.GetValueOrDefault(id)?.State == TradeState.Paid))
+        while (
+            (await crowd.Database.Query<string>($"select id from dues_order where state = 'Open'", cancellation)).Any(
+                id => crowd.Bank.Orders.GetValueOrDefault(id)?.State == TradeState.Paid
+            )
+        )
         {
             await Task.Delay(500, cancellation);
         }
 
         await FetchAsync();
-        while (await crowd.Database.First<long>($"select count(*) from dues_refund where done_at is null", cancellation) > 0)
+        while (
+            await crowd.Database.First<long>($"select count(*) from dues_refund where done_at is null", cancellation)
+            > 0
+        )
         {
             await Task.Delay(500, cancellation);
         }
@@ -84,16 +132,25 @@ internal static class PaymentsKilled
     {
         var paid = crowd.Bank.Orders.Values.Where(static it => it.State == TradeState.Paid).ToList();
         var receipts = (await crowd.Database.Query<string>($"select id from dues_receipt")).ToHashSet();
-        var accounted = paid.ConvertAll(it => (receipts.Contains(it.Id) ? it.Fen : 0) + it.Refunds.Values.Sum(static refund => refund.Fen));
+        var accounted = paid.ConvertAll(it =>
+            (receipts.Contains(it.Id) ? it.Fen : 0) + it.Refunds.Values.Sum(static refund => refund.Fen)
+        );
         var books = await Balances.Read(crowd.Database, Provision.Node);
         long[] zeroes =
         [
-            books.On(FundAccount.Clearing), books.On(FundAccount.HeldForPayer), books.On(FundAccount.Bank) + books.On(FundAccount.Fees) - (Members * PayingCrowd.Fen),
+            books.On(FundAccount.Clearing),
+            books.On(FundAccount.HeldForPayer),
+            books.On(FundAccount.Bank) + books.On(FundAccount.Fees) - (Members * PayingCrowd.Fen),
             await crowd.Database.First<long>($"select count(*) from dues_month where paid <> fen"),
         ];
         return new Round(
-            paid.Count, receipts.Count, paid.Sum(static it => it.Refunds.Count), accounted.Count(static it => it < PayingCrowd.Fen), accounted.Count(static it => it > PayingCrowd.Fen),
-            zeroes.Count(static it => it != 0) + (await LedgerCheck.FaultsAsync(crowd.Database)).Count);
+            paid.Count,
+            receipts.Count,
+            paid.Sum(static it => it.Refunds.Count),
+            accounted.Count(static it => it < PayingCrowd.Fen),
+            accounted.Count(static it => it > PayingCrowd.Fen),
+            zeroes.Count(static it => it != 0) + (await LedgerCheck.FaultsAsync(crowd.Database)).Count
+        );
     }
 
     private sealed record Round(int Paid, int Receipts, int Refunds, int Lost, int Doubled, int BookFaults);

@@ -1,6 +1,8 @@
 namespace Bench.Faults;
 
-/// <summary>R27: for a minute, idle sockets break in the moment in which the hub pings them. It goes on serving the others.</summary>
+/// <summary>
+/// R27: for a minute, idle sockets break in the moment in which the hub pings them. It goes on serving the others.
+/// </summary>
 internal static class PingedAway
 {
     private const int Idle = 200;
@@ -16,7 +18,9 @@ internal static class PingedAway
         for (; DateTime.UtcNow < until; rounds++)
         {
             var idle = Enumerable.Range(0, Idle).Select(static _ => new SilentClient()).ToArray();
-            await Task.WhenAll(idle.Select((client, i) => client.OpenAsync(stage.Url, stage.Tokens[members + i], cancellation)));
+            await Task.WhenAll(
+                idle.Select((client, i) => client.OpenAsync(stage.Url, stage.Tokens[members + i], cancellation))
+            );
             // The first ping tells that the others' are on their way.
             await Task.WhenAny(idle.Select(client => client.HearAsync(cancellation)));
             Array.ForEach(idle, static client => client.Reset());
@@ -26,7 +30,12 @@ internal static class PingedAway
 
         var left = stage.Server.Sockets() - before;
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
-        return reckoning.Find("R27", $"{rounds} times {Idle} idle sockets reset when they were pinged, beside {members} clients", null,
-            $"{left} sockets left behind; {reckoning.Snapshots} clients lost their place and loaded a snapshot", left <= 0 && reckoning.Snapshots == 0);
+        return reckoning.Find(
+            "R27",
+            $"{rounds} times {Idle} idle sockets reset when they were pinged, beside {members} clients",
+            null,
+            $"{left} sockets left behind; {reckoning.Snapshots} clients lost their place and loaded a snapshot",
+            left <= 0 && reckoning.Snapshots == 0
+        );
     }
 }

@@ -15,7 +15,9 @@ internal sealed record Reckoning(long Acknowledged, long Lost, long Doubled, lon
     {
         var log = await ReadAsync(stage, cancellation);
         var told = crowd.Acknowledged;
-        var doubled = log.Where(static e => e.ClientId is not null).GroupBy(static e => (e.Author, e.ClientId)).Count(static g => g.Count() > 1);
+        var doubled = log.Where(static e => e.ClientId is not null)
+            .GroupBy(static e => (e.Author, e.ClientId))
+            .Count(static g => g.Count() > 1);
         var unequal = crowd.Members.Count(member => log.Take((int)member.Last).Any(e => !member.Holds(e.Seq, e.Text)));
         return new Reckoning(
             told.Texts.Count,
@@ -23,12 +25,22 @@ internal sealed record Reckoning(long Acknowledged, long Lost, long Doubled, lon
             told.Doubled + doubled,
             unequal,
             log.Select(static e => e.Seq).SequenceEqual(Enumerable.Range(1, log.Count).Select(static seq => (long)seq)),
-            crowd.Members.Sum(static m => m.Snapshots - 1));
+            crowd.Members.Sum(static m => m.Snapshots - 1)
+        );
     }
 
-    public Finding Find(string name, string tried, double? back, string note, bool holds = true) => new(
-        name, tried, Acknowledged, Lost, Doubled, Unequal, back is { } b ? Math.Round(b, 1) : null,
-        Dense ? note : note + "; the log is not dense", holds && Holds);
+    public Finding Find(string name, string tried, double? back, string note, bool holds = true) =>
+        new(
+            name,
+            tried,
+            Acknowledged,
+            Lost,
+            Doubled,
+            Unequal,
+            back is { } b ? Math.Round(b, 1) : null,
+            Dense ? note : note + "; the log is not dense",
+            holds && Holds
+        );
 
     private static async Task<List<Entry>> ReadAsync(IStage stage, CancellationToken cancellation)
     {

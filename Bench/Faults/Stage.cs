@@ -13,10 +13,17 @@ internal interface IStage
     string UrlOf(int member);
 }
 
-/// <summary>What a scenario plays on: a database, a hub process on one port, and an open gathering of many members.</summary>
+/// <summary>
+/// What a scenario plays on: a database, a hub process on one port, and an open gathering of many members.
+/// </summary>
 internal sealed class Stage : IStage, IAsyncDisposable
 {
-    internal static readonly Dictionary<string, string> Lifted = new() { ["Room__MemberRate"] = "0", ["Room__RoomRate"] = "0", ["Live__WholeRoomMost"] = "0" };
+    internal static readonly Dictionary<string, string> Lifted = new()
+    {
+        ["Room__MemberRate"] = "0",
+        ["Room__RoomRate"] = "0",
+        ["Live__WholeRoomMost"] = "0",
+    };
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-faults-").FullName;
     private readonly string _hub;
     private string[] _listen = ["--port", "0"];
@@ -31,15 +38,23 @@ internal sealed class Stage : IStage, IAsyncDisposable
     public PostgresServer? Postgres { get; private set; }
     public StorageOptions Storage { get; private set; } = null!;
     public string Url => Server.Url;
+
     public string UrlOf(int member) => Url;
+
     public int Port => new Uri(Url).Port;
 
     /// <param name="postgres">On a PostgreSQL server of its own instead of SQLite.</param>
     /// <param name="listen">Address inside the network namespace <paramref name="space"/>.</param>
     /// <param name="environment">The hub's, instead of <see cref="Lifted"/>.</param>
     public static async Task<Stage> SetAsync(
-        FaultPlan plan, int members, bool postgres, CancellationToken cancellation, string? listen = null, string? space = null,
-        IReadOnlyDictionary<string, string>? environment = null)
+        FaultPlan plan,
+        int members,
+        bool postgres,
+        CancellationToken cancellation,
+        string? listen = null,
+        string? space = null,
+        IReadOnlyDictionary<string, string>? environment = null
+    )
     {
         var stage = new Stage(plan.Hub) { _space = space, _environment = environment ?? Lifted };
         try
@@ -77,7 +92,12 @@ internal sealed class Stage : IStage, IAsyncDisposable
             environment["HUB_DATABASE"] = server;
         }
 
-        Server = await ServerProcess.StartAsync(_hub, ["run", .. _listen, "--data", _folder, "--log", "Critical"], environment, _space);
+        Server = await ServerProcess.StartAsync(
+            _hub,
+            ["run", .. _listen, "--data", _folder, "--log", "Critical"],
+            environment,
+            _space
+        );
     }
 
     public async Task KillAsync()

@@ -36,12 +36,19 @@ internal sealed class Statements
         await using var stream = new FileStream(_file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         stream.Seek(_from, SeekOrigin.Begin);
         using var reader = new StreamReader(stream, Encoding.UTF8);
-        var statements = (await reader.ReadToEndAsync()).Split("LOG:  execute ", StringSplitOptions.RemoveEmptyEntries)
-            .Where(static s => s.Contains("select", StringComparison.OrdinalIgnoreCase) && !s.Contains("insert into", StringComparison.OrdinalIgnoreCase))
+        var statements = (await reader.ReadToEndAsync())
+            .Split("LOG:  execute ", StringSplitOptions.RemoveEmptyEntries)
+            .Where(static s =>
+                s.Contains("select", StringComparison.OrdinalIgnoreCase)
+                && !s.Contains("insert into", StringComparison.OrdinalIgnoreCase)
+            )
             .ToArray();
         var log = statements.Count(static s => s.Contains("from entry", StringComparison.OrdinalIgnoreCase));
-        var sessions = statements.Count(static s => s.Contains("from session", StringComparison.OrdinalIgnoreCase)
-            || s.Contains("from member", StringComparison.OrdinalIgnoreCase) || s.Contains("from office", StringComparison.OrdinalIgnoreCase));
+        var sessions = statements.Count(static s =>
+            s.Contains("from session", StringComparison.OrdinalIgnoreCase)
+            || s.Contains("from member", StringComparison.OrdinalIgnoreCase)
+            || s.Contains("from office", StringComparison.OrdinalIgnoreCase)
+        );
         return new Count(log, sessions, statements.Length - log - sessions);
     }
 }

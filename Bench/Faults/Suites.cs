@@ -12,26 +12,50 @@ internal static partial class Suites
 {
     private static readonly string[] Projects = ["Grains.Tests", "Web.Tests"];
 
-    public static async Task<Finding> RunAsync(string name, string test, FaultPlan plan, Action<string> say, CancellationToken cancellation)
+    public static async Task<Finding> RunAsync(
+        string name,
+        string test,
+        FaultPlan plan,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         var root = Repository.Root();
         var (passed, failed, wrong) = (0, 0, false);
         var clock = Stopwatch.StartNew();
         foreach (var project in Projects)
         {
-            var source = string.Concat(Directory.EnumerateFiles(Path.Combine(root, project), "*.cs", SearchOption.AllDirectories).Select(File.ReadAllText));
+            var source = string.Concat(
+                Directory
+                    .EnumerateFiles(Path.Combine(root, project), "*.cs", SearchOption.AllDirectories)
+                    .Select(File.ReadAllText)
+            );
             if (!source.Contains(test, StringComparison.Ordinal))
             {
                 continue;
             }
 
             say($"{project} {test}*");
-            if (!await DotnetAsync(["build", Path.Combine(root, project), "-c", "Release", "-v", "quiet", "-nodeReuse:false"], plan, null, cancellation))
+            if (
+                !await DotnetAsync(
+                    ["build", Path.Combine(root, project), "-c", "Release", "-v", "quiet", "-nodeReuse:false"],
+                    plan,
+                    null,
+                    cancellation
+                )
+            )
             {
                 return new Finding(name, $"tests {test}*", 0, 0, 0, 0, null, $"{project} does not build", Holds: false);
             }
 
-            await DotnetAsync(["test", Path.Combine(root, project, "bin", "Release", "net10.0", $"{project}.dll"), "--filter", $"FullyQualifiedName~{test}"], plan,
+            await DotnetAsync(
+                [
+                    "test",
+                    Path.Combine(root, project, "bin", "Release", "net10.0", $"{project}.dll"),
+                    "--filter",
+                    $"FullyQualifiedName~{test}",
+                ],
+                plan,
                 line =>
                 {
                     if (wrong)
@@ -46,14 +70,29 @@ internal static partial class Suites
                         passed += int.Parse(counts.Groups[2].Value, CultureInfo.InvariantCulture);
                     }
                 },
-                cancellation);
+                cancellation
+            );
         }
 
-        return new Finding(name, $"{passed + failed} tests {test}*, seeded ones with {plan.Worlds} worlds from seed {plan.Seed}", 0, 0, 0, 0, null,
-            $"{passed} passed, {failed} failed in {clock.Elapsed.TotalSeconds:F0} s", passed > 0 && failed == 0);
+        return new Finding(
+            name,
+            $"{passed + failed} tests {test}*, seeded ones with {plan.Worlds} worlds from seed {plan.Seed}",
+            0,
+            0,
+            0,
+            0,
+            null,
+            $"{passed} passed, {failed} failed in {clock.Elapsed.TotalSeconds:F0} s",
+            passed > 0 && failed == 0
+        );
     }
 
-    private static async Task<bool> DotnetAsync(string[] arguments, FaultPlan plan, Action<string>? line, CancellationToken cancellation)
+    private static async Task<bool> DotnetAsync(
+        string[] arguments,
+        FaultPlan plan,
+        Action<string>? line,
+        CancellationToken cancellation
+    )
     {
         var start = new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true };
         start.Environment["HUB_FAULT_WORLDS"] = plan.Worlds.ToString(CultureInfo.InvariantCulture);

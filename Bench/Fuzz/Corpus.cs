@@ -6,5 +6,10 @@ public static class Corpus
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "corpus");
 
     public static IReadOnlyList<byte[]> Of(string target) =>
-        [.. Directory.EnumerateFiles(Path.Combine(Folder, target)).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)];
+        [
+            .. Directory
+                .EnumerateFiles(Path.Combine(Folder, target))
+                .Order(StringComparer.Ordinal)
+                .Select(File.ReadAllBytes),
+        ];
 }

@@ -11,10 +11,13 @@ public static class FuzzRun
     /// <summary>What went wrong with which input; null where all went well.</summary>
     public sealed record Failure(string Target, int Seed, long Round, byte[] Input, string Fault)
     {
-        public override string ToString() => $"{Target}, seed {Seed}, input {Round}: {Fault}\n{Convert.ToBase64String(Input)}";
+        public override string ToString() =>
+            $"{Target}, seed {Seed}, input {Round}: {Fault}\n{Convert.ToBase64String(Input)}";
     }
 
-    /// <summary>Tries the corpus and then mutations of it as long as <paramref name="goOn"/> says so of the rounds done.</summary>
+    /// <summary>
+    /// Tries the corpus and then mutations of it as long as <paramref name="goOn"/> says so of the rounds done.
+    /// </summary>
     public static (long Rounds, Failure? Failure) Run(Target target, int seed, Func<long, bool> goOn)
     {
         var corpus = Corpus.Of(target.Name);
@@ -30,7 +33,10 @@ public static class FuzzRun
             }
             catch (Exception fault)
             {
-                return (round, new Failure(target.Name, seed, round, input, $"{fault.GetType().Name}: {fault.Message}"));
+                return (
+                    round,
+                    new Failure(target.Name, seed, round, input, $"{fault.GetType().Name}: {fault.Message}")
+                );
             }
 
             if (Stopwatch.GetElapsedTime(started) > InputMost)

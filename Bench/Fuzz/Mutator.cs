@@ -1,16 +1,37 @@
 namespace Bench.Fuzz;
 
-/// <summary>Makes new inputs of a corpus: bits flipped, bytes repeated, cut, put in, and pieces of one in another. Same seed, same inputs.</summary>
+/// <summary>
+/// Makes new inputs of a corpus: bits flipped, bytes repeated, cut, put in, and pieces of one in another. Same seed,
+/// same inputs.
+/// </summary>
 public sealed class Mutator(IReadOnlyList<byte[]> corpus, int seed)
 {
     private const int StepsMost = 8;
     private const int LengthMost = 64 * 1024;
+
     // What parsers trip over: separators, quotes, ends, signs of other encodings.
     private static readonly byte[][] Words =
     [
-        [0], [0xFF], [0x1E], "\""u8.ToArray(), "\\"u8.ToArray(), "{"u8.ToArray(), "]"u8.ToArray(), ","u8.ToArray(), "\r\n"u8.ToArray(),
-        "null"u8.ToArray(), "-1"u8.ToArray(), "1e400"u8.ToArray(), "99999999999999999999"u8.ToArray(), "\\ud800"u8.ToArray(),
-        [0xED, 0xA0, 0x80], [0xC0, 0x80], [0xEF, 0xBB, 0xBF], [0xFF, 0xFE], "党"u8.ToArray(), "\u202E"u8.ToArray(),
+        [0],
+        [0xFF],
+        [0x1E],
+        "\""u8.ToArray(),
+        "\\"u8.ToArray(),
+        "{"u8.ToArray(),
+        "]"u8.ToArray(),
+        ","u8.ToArray(),
+        "\r\n"u8.ToArray(),
+        "null"u8.ToArray(),
+        "-1"u8.ToArray(),
+        "1e400"u8.ToArray(),
+        "99999999999999999999"u8.ToArray(),
+        "\\ud800"u8.ToArray(),
+        [0xED, 0xA0, 0x80],
+        [0xC0, 0x80],
+        [0xEF, 0xBB, 0xBF],
+        [0xFF, 0xFE],
+        "党"u8.ToArray(),
+        "\u202E"u8.ToArray(),
     ];
 
     private readonly Random _random = new(seed);

@@ -20,13 +20,21 @@ internal static class SocketFuzz
         var before = stage.Server.Resident();
         using var time = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         time.CancelAfter(TimeSpan.FromSeconds(seconds));
-        var sent = await Task.WhenAll(Enumerable.Range(0, Attackers).Select(i =>
-            AttackAsync(stage, stage.Tokens[Bystanders + i], plan.Seed + i, time.Token)));
+        var sent = await Task.WhenAll(
+            Enumerable
+                .Range(0, Attackers)
+                .Select(i => AttackAsync(stage, stage.Tokens[Bystanders + i], plan.Seed + i, time.Token))
+        );
         var growth = stage.Server.Resident() - before;
         await crowd.MoreAsync(Rate, cancellation);
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
-        return reckoning.Find("fuzz", $"{sent.Sum()} frames down {Attackers} sockets in {seconds} s, seed {plan.Seed}, {Bystanders} bystanders", null,
-            $"memory {growth / 1024:+0;-0;0} MB", growth <= GrowthMostKb);
+        return reckoning.Find(
+            "fuzz",
+            $"{sent.Sum()} frames down {Attackers} sockets in {seconds} s, seed {plan.Seed}, {Bystanders} bystanders",
+            null,
+            $"memory {growth / 1024:+0;-0;0} MB",
+            growth <= GrowthMostKb
+        );
     }
 
     private static async Task<long> AttackAsync(Stage stage, string token, int seed, CancellationToken time)
@@ -41,7 +49,10 @@ internal static class SocketFuzz
                 using var socket = new ClientWebSocket();
                 socket.Options.SetRequestHeader("Origin", stage.Url);
                 socket.Options.SetRequestHeader("Cookie", $"hub-session={token}");
-                await socket.ConnectAsync(new Uri(stage.Url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), time);
+                await socket.ConnectAsync(
+                    new Uri(stage.Url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"),
+                    time
+                );
                 await SendAsync(socket, Encoding.UTF8.GetBytes("{\"protocol\":\"json\",\"version\":1}\u001e"), time);
                 var reading = ReadAsync(socket, buffer, time);
                 while (!reading.IsCompleted)
@@ -50,7 +61,13 @@ internal static class SocketFuzz
                     sent++;
                 }
             }
-            catch (Exception fault) when (fault is WebSocketException or OperationCanceledException or IOException or ObjectDisposedException)
+            catch (Exception fault)
+                when (fault
+                        is WebSocketException
+                            or OperationCanceledException
+                            or IOException
+                            or ObjectDisposedException
+                )
             {
                 // Closed by the hub, which is what it should do.
             }
@@ -66,11 +83,10 @@ internal static class SocketFuzz
     {
         try
         {
-            while ((await socket.ReceiveAsync(buffer, time)).MessageType != WebSocketMessageType.Close)
-            {
-            }
+            while ((await socket.ReceiveAsync(buffer, time)).MessageType != WebSocketMessageType.Close) { }
         }
-        catch (Exception fault) when (fault is WebSocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception fault)
+            when (fault is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
             // The end of this socket.
         }

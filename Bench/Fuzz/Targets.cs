@@ -10,13 +10,22 @@ using Web.Live;
 
 namespace Bench.Fuzz;
 
-/// <summary>A parser of foreign bytes. <paramref name="Try"/> returns for every input, refused or not; what it throws is a fault of the hub.</summary>
+/// <summary>
+/// A parser of foreign bytes. <paramref name="Try"/> returns for every input, refused or not; what it throws is a fault
+/// of the hub.
+/// </summary>
 public sealed record Target(string Name, Action<byte[]> Try);
 
 /// <summary>Everything in the hub that reads what strangers wrote.</summary>
 public static class Targets
 {
-    public static readonly Target[] All = [new("frame", Frame), new("roster", Roster), new("picture", Picture), new("text", Typed)];
+    public static readonly Target[] All =
+    [
+        new("frame", Frame),
+        new("roster", Roster),
+        new("picture", Picture),
+        new("text", Typed),
+    ];
 
     private static readonly JsonHubProtocol Protocol = new(Options.Create(new JsonHubProtocolOptions()));
     private static readonly Binder Methods = new();
@@ -35,7 +44,8 @@ public static class Targets
                 }
             }
         }
-        catch (Exception refused) when (refused is InvalidDataException || refused.TargetSite?.DeclaringType?.Namespace == "System.Text.Json")
+        catch (Exception refused)
+            when (refused is InvalidDataException || refused.TargetSite?.DeclaringType?.Namespace == "System.Text.Json")
         {
             // No message of the protocol, or no text.
         }
@@ -69,7 +79,12 @@ public static class Targets
         }
 
         var (nodes, members) = (0, 0);
-        var options = new RosterOptions(110_108, new DateOnly(2026, 1, 1), () => $"b-{++nodes}", () => $"m-{++members}");
+        var options = new RosterOptions(
+            110_108,
+            new DateOnly(2026, 1, 1),
+            () => $"b-{++nodes}",
+            () => $"m-{++members}"
+        );
         var verdict = RosterCheck.Run(file, RosterBook.Empty, options);
         if (verdict.Plan is not null && verdict.Problems.Count > 0)
         {
@@ -101,8 +116,16 @@ public static class Targets
     private sealed class Binder : IInvocationBinder
     {
         private static readonly Dictionary<string, Type[]> Known = typeof(ActivityHub)
-            .GetMethods(System.Reflection.BindingFlags.Public | System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.DeclaredOnly)
-            .ToDictionary(static m => m.Name, static m => m.GetParameters().Select(static p => p.ParameterType).ToArray(), StringComparer.OrdinalIgnoreCase);
+            .GetMethods(
+                System.Reflection.BindingFlags.Public
+                    | System.Reflection.BindingFlags.Instance
+                    | System.Reflection.BindingFlags.DeclaredOnly
+            )
+            .ToDictionary(
+                static m => m.Name,
+                static m => m.GetParameters().Select(static p => p.ParameterType).ToArray(),
+                StringComparer.OrdinalIgnoreCase
+            );
 
         public IReadOnlyList<Type> GetParameterTypes(string methodName) =>
             Known.TryGetValue(methodName, out var types) ? types : throw new InvalidDataException("No such method.");

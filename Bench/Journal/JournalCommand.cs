@@ -29,13 +29,33 @@ internal static class JournalCommand
         var seconds = Shared.Number("--seconds", 12, "how long it is measured, half of it with audit entries");
         var database = Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite");
         var json = Shared.Json();
-        var command = new Command("journal", "measure the journal with and without audit entries") { writers, seconds, database, json };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            parsed.GetValue(writers), parsed.GetValue(seconds), parsed.GetValue(database), parsed.GetValue(json), cancellation));
+        var command = new Command("journal", "measure the journal with and without audit entries")
+        {
+            writers,
+            seconds,
+            database,
+            json,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                RunAsync(
+                    parsed.GetValue(writers),
+                    parsed.GetValue(seconds),
+                    parsed.GetValue(database),
+                    parsed.GetValue(json),
+                    cancellation
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(int writers, int seconds, string? server, string? json, CancellationToken cancellation)
+    private static async Task<int> RunAsync(
+        int writers,
+        int seconds,
+        string? server,
+        string? json,
+        CancellationToken cancellation
+    )
     {
         var folder = Directory.CreateTempSubdirectory("hub-journal-").FullName;
         try
@@ -58,9 +78,22 @@ internal static class JournalCommand
 
             var (plain, chained) = (Of(writers, without), Of(writers, with));
             var ratio = Math.Round(chained.BatchesPerS / plain.BatchesPerS, 2);
-            Report.Show($"the journal on {database.Product}; with an audit entry in each batch it takes {ratio} of what it takes without", [("without audit", plain), ("with audit", chained)],
-                "load: in the process of the journal, on all cores");
-            await Report.WriteAsync(new { database = database.Product, without = plain, with = chained, ratio }, json, cancellation);
+            Report.Show(
+                $"the journal on {database.Product}; with an audit entry in each batch it takes {ratio} of what it takes without",
+                [("without audit", plain), ("with audit", chained)],
+                "load: in the process of the journal, on all cores"
+            );
+            await Report.WriteAsync(
+                new
+                {
+                    database = database.Product,
+                    without = plain,
+                    with = chained,
+                    ratio,
+                },
+                json,
+                cancellation
+            );
             return 0;
         }
         finally
@@ -75,9 +108,27 @@ internal static class JournalCommand
         for (var i = 0; i < count; i++)
         {
             var charter = new GatheringCharter(
-                $"g-journal{i}", Node, $"/{Node}/", "压测支部", true, GatheringType.Flash, "学习讨论", false, "m-bench0", "成员0", now, now);
-            await store.Create(charter, new GatheringTerms(GatheringState.Open, now, now.AddHours(1), null, 0), "e-1", cancellation);
-            rows[i] = await store.Take(charter.Id, cancellation) ?? throw new InvalidOperationException("A gathering is not there.");
+                $"g-journal{i}",
+                Node,
+                $"/{Node}/",
+                "压测支部",
+                true,
+                GatheringType.Flash,
+                "学习讨论",
+                false,
+                "m-bench0",
+                "成员0",
+                now,
+                now
+            );
+            await store.Create(
+                charter,
+                new GatheringTerms(GatheringState.Open, now, now.AddHours(1), null, 0),
+                "e-1",
+                cancellation
+            );
+            rows[i] = await store.Take(charter.Id, cancellation)
+                ?? throw new InvalidOperationException("A gathering is not there.");
         }
 
         return rows;
@@ -85,12 +136,21 @@ internal static class JournalCommand
 
     // Round after round until the time is over; notes how long each took, and answers how many rounds there have been.
     private static async Task<int> AppendAsync(
-        JournalWriter journal, GatheringRow[] rows, int round, bool audit, TimeSpan length, List<double> took, CancellationToken cancellation)
+        JournalWriter journal,
+        GatheringRow[] rows,
+        int round,
+        bool audit,
+        TimeSpan length,
+        List<double> took,
+        CancellationToken cancellation
+    )
     {
         for (var clock = Stopwatch.StartNew(); clock.Elapsed < length; round++)
         {
             var started = Stopwatch.GetTimestamp();
-            var outcomes = await Task.WhenAll(rows.Select(row => journal.AppendAsync(Facts(row.Charter.Id, row.Fence, round, audit), cancellation)));
+            var outcomes = await Task.WhenAll(
+                rows.Select(row => journal.AppendAsync(Facts(row.Charter.Id, row.Fence, round, audit), cancellation))
+            );
             took.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
             if (outcomes.Any(static outcome => outcome != Commit.Done))
             {
@@ -106,11 +166,27 @@ internal static class JournalCommand
         var now = DateTimeOffset.UtcNow;
         return new GatheringFacts(gathering, fence, round, now)
         {
-            Entries = [new Entry(round + 1, EntryKind.Message, now, "m-bench0", "成员0", $"c-{round}", Text: "学习会议精神，谈一点体会。")],
+            Entries =
+            [
+                new Entry(
+                    round + 1,
+                    EntryKind.Message,
+                    now,
+                    "m-bench0",
+                    "成员0",
+                    $"c-{round}",
+                    Text: "学习会议精神，谈一点体会。"
+                ),
+            ],
             Audit = audit ? [new AuditFact(now, "m-bench0", "bench.wrote", gathering, "")] : [],
         };
     }
 
-    private static JournalFigures Of(int writers, List<double> took) => new(
-        writers, took.Count * writers, Math.Round(took.Count * writers / took.Sum()), Math.Round(took.Average() * 1_000, 2));
+    private static JournalFigures Of(int writers, List<double> took) =>
+        new(
+            writers,
+            took.Count * writers,
+            Math.Round(took.Count * writers / took.Sum()),
+            Math.Round(took.Average() * 1_000, 2)
+        );
 }

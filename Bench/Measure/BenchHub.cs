@@ -2,31 +2,45 @@ using Storage;
 
 namespace Bench;
 
-/// <summary>A hub of its own for one run: an empty folder, one branch of members who are signed in, limits lifted.</summary>
+/// <summary>
+/// A hub of its own for one run: an empty folder, one branch of members who are signed in, limits lifted.
+/// </summary>
 internal sealed class BenchHub : IAsyncDisposable
 {
     /// <summary>What a run lifts, as its report says it.</summary>
-    public const string Lifted = "Room__MemberRate=0, Room__RoomRate=0, Live__HandshakesPerCore=0, Live__ConnectionsPerAddress=0, Live__WholeRoomMost=0";
+    public const string Lifted =
+        "Room__MemberRate=0, Room__RoomRate=0, Live__HandshakesPerCore=0, Live__ConnectionsPerAddress=0, Live__WholeRoomMost=0";
 
     /// <summary>Whoever is to be called later is left out: a phone is silent until the morning.</summary>
     private static readonly TimeSpan CallMost = TimeSpan.FromMinutes(1);
-    internal static readonly Dictionary<string, string> Settings = Lifted.Split(", ").Select(static s => s.Split('=')).ToDictionary(static s => s[0], static s => s[1]);
+    internal static readonly Dictionary<string, string> Settings = Lifted
+        .Split(", ")
+        .Select(static s => s.Split('='))
+        .ToDictionary(static s => s[0], static s => s[1]);
     private readonly string _dll;
     private readonly Dictionary<string, string> _settings;
     private readonly int _branches;
 
-    private BenchHub(string folder, string dll, Dictionary<string, string> settings, int branches, string[] tokens, ServerProcess process) =>
-        (Folder, _dll, _settings, _branches, Tokens, Process) = (folder, dll, settings, branches, tokens, process);
+    private BenchHub(
+        string folder,
+        string dll,
+        Dictionary<string, string> settings,
+        int branches,
+        string[] tokens,
+        ServerProcess process
+    ) => (Folder, _dll, _settings, _branches, Tokens, Process) = (folder, dll, settings, branches, tokens, process);
 
     /// <summary>Where it keeps its data.</summary>
     public string Folder { get; }
+
     /// <summary>The members' sessions; the first are the secretaries'.</summary>
     public string[] Tokens { get; }
     public ServerProcess Process { get; private set; }
     public string Url => Process.Url;
 
     /// <param name="settings">Others than <see cref="Lifted"/> says, as <c>Name=value</c>.</param>
-    public static Task<BenchHub> StartAsync(int members, string? dll, params string[] settings) => StartAsync(members, branches: 1, dll, settings);
+    public static Task<BenchHub> StartAsync(int members, string? dll, params string[] settings) =>
+        StartAsync(members, branches: 1, dll, settings);
 
     public static async Task<BenchHub> StartAsync(int members, int branches, string? dll, params string[] settings)
     {
@@ -39,7 +53,14 @@ internal sealed class BenchHub : IAsyncDisposable
         var folder = Directory.CreateTempSubdirectory("hub-bench-").FullName;
         var tokens = await Provision.FillAsync(folder, members, branches);
         dll ??= Repository.Hub;
-        return new BenchHub(folder, dll, all, branches, tokens, await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder], all));
+        return new BenchHub(
+            folder,
+            dll,
+            all,
+            branches,
+            tokens,
+            await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder], all)
+        );
     }
 
     /// <summary>Kills it as a power cut would and starts it again at the same address.</summary>
@@ -55,11 +76,18 @@ internal sealed class BenchHub : IAsyncDisposable
     public Task<string> OpenAsync(CancellationToken cancellation, int member = 0) =>
         Summons.OpenAsync(Url, Tokens[member % _branches], cancellation, Provision.NodeOf(member, _branches));
 
-    /// <summary>Waits until everybody whom a summons calls now has been called: a command for posts measures posts.</summary>
+    /// <summary>
+    /// Waits until everybody whom a summons calls now has been called: a command for posts measures posts.
+    /// </summary>
     public async Task CalledAsync(CancellationToken cancellation)
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = Folder }, cancellation);
-        while (await database.First<long>($"select count(*) from inbox where next_at <= {DateTimeOffset.UtcNow + CallMost}", cancellation) > 0)
+        while (
+            await database.First<long>(
+                $"select count(*) from inbox where next_at <= {DateTimeOffset.UtcNow + CallMost}",
+                cancellation
+            ) > 0
+        )
         {
             await Task.Delay(TimeSpan.FromSeconds(1), cancellation);
         }

@@ -3,7 +3,9 @@ using System.Reflection;
 
 namespace Bench;
 
-/// <summary>Runs a scenario on core 1, so that the server has core 0 for itself and the figures of one run can be compared.</summary>
+/// <summary>
+/// Runs a scenario on core 1, so that the server has core 0 for itself and the figures of one run can be compared.
+/// </summary>
 internal static class Pinning
 {
     private const string Pinned = "HUB_BENCH_PINNED";
@@ -16,7 +18,10 @@ internal static class Pinning
             return await scenario(cancellation);
         }
 
-        var start = new ProcessStartInfo("taskset", ["-c", "1", "dotnet", Assembly.GetExecutingAssembly().Location, .. Environment.GetCommandLineArgs()[1..]]);
+        var start = new ProcessStartInfo(
+            "taskset",
+            ["-c", "1", "dotnet", Assembly.GetExecutingAssembly().Location, .. Environment.GetCommandLineArgs()[1..]]
+        );
         start.Environment[Pinned] = "1";
         using var again = Process.Start(start)!;
         await again.WaitForExitAsync(cancellation);

@@ -3,15 +3,20 @@ using System.Net.Sockets;
 
 namespace Bench;
 
-/// <summary>The way of many clients to a hub on this machine: one loopback address, and the bytes that pass it.</summary>
+/// <summary>
+/// The way of many clients to a hub on this machine: one loopback address, and the bytes that pass it.
+/// </summary>
 internal sealed class Uplink : IDisposable
 {
-    /// <summary>Linux's IP_BIND_ADDRESS_NO_PORT. Without it, every bind searches for a port that no connection at all uses.</summary>
+    /// <summary>
+    /// Linux's IP_BIND_ADDRESS_NO_PORT. Without it, every bind searches for a port that no connection at all uses.
+    /// </summary>
     private const int PortAtConnect = 24;
 
     private readonly IPAddress _address;
     private readonly bool _counts;
-    private long _received, _sent;
+    private long _received,
+        _sent;
 
     /// <param name="nth">Each has an address, and so some 28,000 ports, of its own.</param>
     /// <param name="counts">Counting costs an allocation for every read.</param>
@@ -19,7 +24,9 @@ internal sealed class Uplink : IDisposable
     {
         _counts = counts;
         _address = new IPAddress([127, 0, (byte)((nth + 1) >> 8), (byte)(nth + 1)]);
-        WebSockets = new HttpMessageInvoker(new SocketsHttpHandler { UseCookies = false, ConnectCallback = ConnectAsync });
+        WebSockets = new HttpMessageInvoker(
+            new SocketsHttpHandler { UseCookies = false, ConnectCallback = ConnectAsync }
+        );
     }
 
     public HttpMessageInvoker WebSockets { get; }
@@ -47,7 +54,10 @@ internal sealed class Uplink : IDisposable
 
     private sealed class Counting(Socket socket, Uplink uplink) : NetworkStream(socket, ownsSocket: true)
     {
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
             var count = await base.ReadAsync(buffer, cancellationToken);
             Interlocked.Add(ref uplink._received, count);

@@ -7,7 +7,14 @@ namespace Bench.Noon;
 /// The demo's enterprise, cut down to those who take part in a break. They are whole branches, and the others are taken off
 /// the roster, so that a member meets as full a chat and as complete a gathering at any size.
 /// </summary>
-internal sealed class Canteen(HubDatabase database, IReadOnlyList<string> people, string[] tokens, string root, string? spare, CancellationToken cancellation)
+internal sealed class Canteen(
+    HubDatabase database,
+    IReadOnlyList<string> people,
+    string[] tokens,
+    string root,
+    string? spare,
+    CancellationToken cancellation
+)
 {
     private static readonly TimeSpan Morning = TimeSpan.FromSeconds(30);
 
@@ -16,18 +23,31 @@ internal sealed class Canteen(HubDatabase database, IReadOnlyList<string> people
     public static async Task<Canteen> SetAsync(HubDatabase database, int members, CancellationToken cancellation)
     {
         await DemoTenant.EnsureAsync(database, database.Folder, cancellation);
-        var (secretary, root) = await database.First<(string, string)>($"""
-            select o.member, o.node from office o join node n on n.id = o.node where n.parent is null and n.kind = 'Committee' and o.role = 'Secretary'
-            """, cancellation);
+        var (secretary, root) = await database.First<(string, string)>(
+            $"""
+            select o.member, o.node from office o join node n on n.id = o.node where n.parent is null
+                and n.kind = 'Committee' and o.role = 'Secretary'
+            """,
+            cancellation
+        );
         Sql chosen = $"select id from member where {InParty} order by id <> {secretary}, node, id limit {members}";
         // Neighbours don't arrive together.
-        var people = await database.Query<string>($"select id from ({chosen}) chosen order by id <> {secretary}, id", cancellation);
-        var spare = await database.First<string>($"""
+        var people = await database.Query<string>(
+            $"select id from ({chosen}) chosen order by id <> {secretary}, id",
+            cancellation
+        );
+        var spare = await database.First<string>(
+            $"""
             select m.node from member m join node n on n.id = m.node
             where n.kind = 'Branch' and {InParty} and m.node not in (select node from member where id in ({chosen}))
             group by m.node order by count(*) desc, m.node limit 1
-            """, cancellation);
-        await database.Execute($"update member set category = 'Applicant' where {InParty} and node <> {spare ?? ""} and id not in ({chosen})", cancellation);
+            """,
+            cancellation
+        );
+        await database.Execute(
+            $"update member set category = 'Applicant' where {InParty} and node <> {spare ?? ""} and id not in ({chosen})",
+            cancellation
+        );
         await database.Execute($"update credential set must_change = 0", cancellation);
         return new Canteen(database, people, await Provision.SignInAsync(database, people), root, spare, cancellation);
     }
@@ -36,15 +56,22 @@ internal sealed class Canteen(HubDatabase database, IReadOnlyList<string> people
 
     public Task<string> SummonAsync(string url) => Summons.OpenAsync(url, tokens[0], cancellation, root, subtree: true);
 
-    /// <summary>The activists use the hub in the morning, and a branch meets if one is left over, so that the code is compiled by noon.</summary>
+    /// <summary>
+    /// The activists use the hub in the morning, and a branch meets if one is left over, so that the code is compiled
+    /// by noon.
+    /// </summary>
     public async Task MorningAsync(string url, Uplink uplink)
     {
-        using Lunch reading = new(url, uplink, Morning, cancellation), meeting = new(url, uplink, Morning, cancellation);
+        using Lunch reading = new(url, uplink, Morning, cancellation),
+            meeting = new(url, uplink, Morning, cancellation);
         var activists = await PhonesAsync(reading, $"category = 'Activist'");
         var branch = await PhonesAsync(meeting, $"{InParty} and node = {spare ?? ""}");
         await Task.WhenAll(
             reading.WarmUpAsync(activists),
-            branch is [] ? Task.CompletedTask : meeting.PlayAsync(branch, () => Summons.OpenAsync(url, tokens[0], cancellation, spare!)));
+            branch is []
+                ? Task.CompletedTask
+                : meeting.PlayAsync(branch, () => Summons.OpenAsync(url, tokens[0], cancellation, spare!))
+        );
         Array.ForEach(branch, static phone => phone.Dispose());
     }
 
@@ -60,7 +87,8 @@ internal sealed class Canteen(HubDatabase database, IReadOnlyList<string> people
         return lost;
     }
 
-    private static Phone[] Phones(Lunch lunch, IReadOnlyList<string> members, string[] sessions) => [.. members.Select((member, nth) => new Phone(lunch, member, sessions[nth], nth))];
+    private static Phone[] Phones(Lunch lunch, IReadOnlyList<string> members, string[] sessions) =>
+        [.. members.Select((member, nth) => new Phone(lunch, member, sessions[nth], nth))];
 
     private async Task<Phone[]> PhonesAsync(Lunch lunch, Sql which)
     {

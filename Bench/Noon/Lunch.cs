@@ -14,7 +14,12 @@ internal sealed record PageFigures(int Opened, int P50Ms, int P95Ms, double MaxK
 /// </summary>
 internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, CancellationToken cancellation) : IDisposable
 {
-    private const double Arriving = 0.75, Reading = 0.3, Tap = 0.005, Summons = 0.82, Joining = 0.1;
+    private const double Arriving = 0.75,
+        Reading = 0.3,
+        Tap = 0.005,
+        Summons = 0.82,
+        Joining = 0.1;
+
     /// <summary>One member in so many speaks in the gathering: some ten messages a second.</summary>
     private const int SpeakerEvery = 20;
 
@@ -28,17 +33,23 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
     public string Url => url;
     public Uplink Uplink => uplink;
     public CancellationToken Cancellation => cancellation;
-    /// <summary>Phones share their HTTP connections, as they do behind a proxy. Each has a WebSocket of its own.</summary>
-    public HttpClient Http { get; } = new(new SocketsHttpHandler
-    {
-        UseCookies = false,
-        MaxConnectionsPerServer = 1_000,
-        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5),
-        ConnectCallback = uplink.ConnectAsync,
-    })
-    {
-        BaseAddress = new Uri(url),
-    };
+
+    /// <summary>
+    /// Phones share their HTTP connections, as they do behind a proxy. Each has a WebSocket of its own.
+    /// </summary>
+    public HttpClient Http { get; } =
+        new(
+            new SocketsHttpHandler
+            {
+                UseCookies = false,
+                MaxConnectionsPerServer = 1_000,
+                PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5),
+                ConnectCallback = uplink.ConnectAsync,
+            }
+        )
+        {
+            BaseAddress = new Uri(url),
+        };
     public Tally Room { get; } = new() { From = 0 };
     public int MostReaders { get; private set; }
     public int Failed => _failed.Count;
@@ -83,52 +94,77 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
 
     /// <summary>A few people use the hub in the morning, so that its code is compiled by noon.</summary>
     public Task WarmUpAsync(Phone[] phones) => EachAsync(phones, async (phone, turn) =>
-    {
-        using var _ = phone;
-        await AtAsync(length * turn);
-        await phone.OpenAsync();
-        await phone.ChatAsync(TimeSpan.Zero);
-        await phone.AnswerQuizAsync(TimeSpan.Zero);
-        await phone.OpenItemAsync();
-        await phone.ReflectAsync();
-    });
+        {
+            using var _ = phone;
+            await AtAsync(length * turn);
+            await phone.OpenAsync();
+            await phone.ChatAsync(TimeSpan.Zero);
+            await phone.AnswerQuizAsync(TimeSpan.Zero);
+            await phone.OpenItemAsync();
+            await phone.ReflectAsync();
+        });
 
     /// <summary>Waits until the hub has stored the last reader's totals.</summary>
-    public Task ReadingStoredAsync() => AtAsync(_lastRead + ReadingBeats.ReportEvery + ReadingPauses.Pause + TimeSpan.FromSeconds(5));
+    public Task ReadingStoredAsync() =>
+        AtAsync(_lastRead + ReadingBeats.ReportEvery + ReadingPauses.Pause + TimeSpan.FromSeconds(5));
 
     /// <summary>What one minute of reading causes: four heartbeats and one report for each reader.</summary>
     public Task ReadOneMinuteAsync(Phone[] phones) => EachAsync(phones, async (phone, turn) =>
-    {
-        await Task.Delay(Phone.Heartbeat * turn, cancellation);
-        await Task.WhenAll(phone.ReadAsync(Phone.Heartbeat * 3), Task.Delay(ReadingBeats.ReportEvery + TimeSpan.FromSeconds(3), cancellation));
-    });
+        {
+            await Task.Delay(Phone.Heartbeat * turn, cancellation);
+            await Task.WhenAll(
+                phone.ReadAsync(Phone.Heartbeat * 3),
+                Task.Delay(ReadingBeats.ReportEvery + TimeSpan.FromSeconds(3), cancellation)
+            );
+        });
 
-    public void Record(string page, TimeSpan took, long bytes) => _opened.Add((page, (int)took.TotalMilliseconds, bytes));
+    public void Record(string page, TimeSpan took, long bytes) =>
+        _opened.Add((page, (int)took.TotalMilliseconds, bytes));
 
-    public Dictionary<string, PageFigures> Pages() => _opened.GroupBy(static it => it.Page).OrderBy(static page => page.Key).ToDictionary(static page => page.Key, static page =>
-    {
-        int[] times = [.. page.Select(static it => it.Ms).Order()];
-        return new PageFigures(times.Length, times[times.Length / 2], times[times.Length * 95 / 100], Math.Round(page.Max(static it => it.Bytes) / 1024.0, 1));
-    });
+    public Dictionary<string, PageFigures> Pages() =>
+        _opened
+            .GroupBy(static it => it.Page)
+            .OrderBy(static page => page.Key)
+            .ToDictionary(
+                static page => page.Key,
+                static page =>
+                {
+                    int[] times = [.. page.Select(static it => it.Ms).Order()];
+                    return new PageFigures(
+                        times.Length,
+                        times[times.Length / 2],
+                        times[times.Length * 95 / 100],
+                        Math.Round(page.Max(static it => it.Bytes) / 1024.0, 1)
+                    );
+                }
+            );
 
     public void Dispose() => Http.Dispose();
 
-    private Task AtAsync(TimeSpan time) => Task.Delay(TimeSpan.FromTicks(Math.Max(0, (time - _clock.Elapsed).Ticks)), cancellation);
+    private Task AtAsync(TimeSpan time) =>
+        Task.Delay(TimeSpan.FromTicks(Math.Max(0, (time - _clock.Elapsed).Ticks)), cancellation);
 
-    private Task EachAsync(Phone[] phones, Func<Phone, double, Task> act) => Task.WhenAll(phones.Where(phone => !_failed.ContainsKey(phone)).Select(async phone =>
-    {
-        try
-        {
-            await act(phone, (double)(phone.Nth - phones[0].Nth) / phones.Length);
-        }
-        catch (Exception fault) when (!cancellation.IsCancellationRequested)
-        {
-            if (_failed.TryAdd(phone, true) && Failed <= 5)
-            {
-                AnsiConsole.WriteLine($"member {phone.Nth} gave up after {_clock.Elapsed.TotalSeconds:F0} s: {fault.Message}");
-            }
-        }
-    }));
+    private Task EachAsync(Phone[] phones, Func<Phone, double, Task> act) =>
+        Task.WhenAll(
+            phones
+                .Where(phone => !_failed.ContainsKey(phone))
+                .Select(async phone =>
+                {
+                    try
+                    {
+                        await act(phone, (double)(phone.Nth - phones[0].Nth) / phones.Length);
+                    }
+                    catch (Exception fault) when (!cancellation.IsCancellationRequested)
+                    {
+                        if (_failed.TryAdd(phone, true) && Failed <= 5)
+                        {
+                            AnsiConsole.WriteLine(
+                                $"member {phone.Nth} gave up after {_clock.Elapsed.TotalSeconds:F0} s: {fault.Message}"
+                            );
+                        }
+                    }
+                })
+        );
 
     private void CountReader(int more)
     {

@@ -6,15 +6,32 @@ using Storage;
 namespace Bench.Noon;
 
 /// <param name="PageP95Ms">Of the slowest page, from its first call to its last answer.</param>
-/// <param name="Lost">Acknowledged messages, answers and reading time that are not stored, and entries that a member of the room missed.</param>
+/// <param name="Lost">
+/// Acknowledged messages, answers and reading time that are not stored, and entries that a member of the room missed.
+/// </param>
 /// <param name="Failed">Members for whom a call failed or was refused.</param>
-/// <param name="BeatsCpuShare">What the readers' heartbeats and their reports add to an idle hub, as a share of its core.</param>
+/// <param name="BeatsCpuShare">
+/// What the readers' heartbeats and their reports add to an idle hub, as a share of its core.
+/// </param>
 /// <param name="MemoryMb">The hub's peak resident memory.</param>
 internal sealed record NoonFigures(
-    int Members, int Minutes, int PageP95Ms, long Lost, int Failed, int ReadersAtOnce, double ServerCpuShare, double BeatsCpuShare, long MemoryMb, int RoomP99Ms,
-    IReadOnlyDictionary<string, PageFigures> Pages);
+    int Members,
+    int Minutes,
+    int PageP95Ms,
+    long Lost,
+    int Failed,
+    int ReadersAtOnce,
+    double ServerCpuShare,
+    double BeatsCpuShare,
+    long MemoryMb,
+    int RoomP99Ms,
+    IReadOnlyDictionary<string, PageFigures> Pages
+);
 
-/// <summary><c>noon</c>: a lunch break in the demo's enterprise. Everyone opens the app, reads, answers the quiz, chats and joins one gathering.</summary>
+/// <summary>
+/// <c>noon</c>: a lunch break in the demo's enterprise. Everyone opens the app, reads, answers the quiz, chats and
+/// joins one gathering.
+/// </summary>
 internal static class NoonCommand
 {
     public const int Everyone = 10_730;
@@ -24,42 +41,74 @@ internal static class NoonCommand
     public static Command Create()
     {
         var members = Shared.Number("--members", Everyone, $"members who take part, at most {Everyone}");
-        var minutes = Shared.Number("--minutes", 10, "length of the break; warming up and measuring the heartbeats take 5 minutes more");
+        var minutes = Shared.Number(
+            "--minutes",
+            10,
+            "length of the break; warming up and measuring the heartbeats take 5 minutes more"
+        );
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("noon", "play a lunch break") { members, minutes, json, hub };
-        command.SetAction((parsed, cancellation) => Pinning.RunAsync(
-            async stop =>
-            {
-                if (parsed.GetValue(members) is < 1 or > Everyone || parsed.GetValue(minutes) < 1)
-                {
-                    AnsiConsole.WriteLine($"--members must be between 1 and {Everyone}, and --minutes at least 1.");
-                    return 2;
-                }
+        command.SetAction(
+            (parsed, cancellation) =>
+                Pinning.RunAsync(
+                    async stop =>
+                    {
+                        if (parsed.GetValue(members) is < 1 or > Everyone || parsed.GetValue(minutes) < 1)
+                        {
+                            AnsiConsole.WriteLine(
+                                $"--members must be between 1 and {Everyone}, and --minutes at least 1."
+                            );
+                            return 2;
+                        }
 
-                var folder = Directory.CreateTempSubdirectory("hub-noon-").FullName;
-                try
-                {
-                    var figures = await RunAsync(folder, parsed.GetValue(members), parsed.GetValue(minutes), parsed.GetValue(hub) ?? Repository.Hub, stop);
-                    Report.Show("a lunch break; lifted: the limit of connections per address", [("hub", figures)]);
-                    Report.Show("pages", [.. figures.Pages.Select(static page => (page.Key, page.Value))], "the app itself comes from each phone's cache");
-                    await Report.WriteAsync(figures, parsed.GetValue(json), stop);
-                    return figures is { Lost: 0, Failed: 0, PageP95Ms: <= PageLimitMs } ? 0 : 1;
-                }
-                finally
-                {
-                    Directory.Delete(folder, recursive: true);
-                }
-            },
-            cancellation));
+                        var folder = Directory.CreateTempSubdirectory("hub-noon-").FullName;
+                        try
+                        {
+                            var figures = await RunAsync(
+                                folder,
+                                parsed.GetValue(members),
+                                parsed.GetValue(minutes),
+                                parsed.GetValue(hub) ?? Repository.Hub,
+                                stop
+                            );
+                            Report.Show(
+                                "a lunch break; lifted: the limit of connections per address",
+                                [("hub", figures)]
+                            );
+                            Report.Show(
+                                "pages",
+                                [.. figures.Pages.Select(static page => (page.Key, page.Value))],
+                                "the app itself comes from each phone's cache"
+                            );
+                            await Report.WriteAsync(figures, parsed.GetValue(json), stop);
+                            return figures is { Lost: 0, Failed: 0, PageP95Ms: <= PageLimitMs } ? 0 : 1;
+                        }
+                        finally
+                        {
+                            Directory.Delete(folder, recursive: true);
+                        }
+                    },
+                    cancellation
+                )
+        );
         return command;
     }
 
-    private static async Task<NoonFigures> RunAsync(string folder, int members, int minutes, string dll, CancellationToken cancellation)
+    private static async Task<NoonFigures> RunAsync(
+        string folder,
+        int members,
+        int minutes,
+        string dll,
+        CancellationToken cancellation
+    )
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = folder }, cancellation);
         var canteen = await Canteen.SetAsync(database, members, cancellation);
         await using var hub = await ServerProcess.StartAsync(
-            dll, ["run", "--port", "0", "--data", folder], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
+            dll,
+            ["run", "--port", "0", "--data", folder],
+            new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" }
+        );
         using var uplink = new Uplink();
         await canteen.MorningAsync(hub.Url, uplink);
 
@@ -72,13 +121,25 @@ internal static class NoonCommand
         await lunch.ReadingStoredAsync();
         var lost = await canteen.LostAsync(phones);
         var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
-        var reading = await CpuAsync(hub, () => lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..]));
+        var reading = await CpuAsync(hub, () =>
+            lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..])
+        );
         var beats = Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes;
         Array.ForEach(phones, static phone => phone.Dispose());
         var pages = lunch.Pages();
         return new NoonFigures(
-            phones.Length, minutes, pages.Values.Select(static page => page.P95Ms).DefaultIfEmpty().Max(), lost, lunch.Failed, lunch.MostReaders, Math.Round(busy.Share, 3), Math.Round(beats, 3),
-            hub.PeakResident() / 1024, lunch.Room.Delivery.Percentile(0.99), pages);
+            phones.Length,
+            minutes,
+            pages.Values.Select(static page => page.P95Ms).DefaultIfEmpty().Max(),
+            lost,
+            lunch.Failed,
+            lunch.MostReaders,
+            Math.Round(busy.Share, 3),
+            Math.Round(beats, 3),
+            hub.PeakResident() / 1024,
+            lunch.Room.Delivery.Percentile(0.99),
+            pages
+        );
     }
 
     private static async Task<(double Share, TimeSpan Took)> CpuAsync(ServerProcess hub, Func<Task> phase)

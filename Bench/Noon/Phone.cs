@@ -6,15 +6,22 @@ using Storage;
 
 namespace Bench.Noon;
 
-/// <summary>One member's phone. It makes the calls that the browser client makes for each page, and remembers what the hub acknowledged.</summary>
+/// <summary>
+/// One member's phone. It makes the calls that the browser client makes for each page, and remembers what the hub
+/// acknowledged.
+/// </summary>
 internal sealed class Phone(Lunch lunch, string member, string token, int nth) : IDisposable
 {
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15);
 
-    /// <summary>What 今天 loads once the app knows who is signed in. A browser test compares this list with the client's.</summary>
+    /// <summary>
+    /// What 今天 loads once the app knows who is signed in. A browser test compares this list with the client's.
+    /// </summary>
     internal static readonly string[] Today = ["today", "today/cards"];
 
-    /// <summary>What the client reads again if the hub says that it may have missed news before the socket was open.</summary>
+    /// <summary>
+    /// What the client reads again if the hub says that it may have missed news before the socket was open.
+    /// </summary>
     internal static readonly string[] Again = ["now", "study"];
 
     private const int ReflectsEvery = 10;
@@ -22,8 +29,10 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
 
     private readonly LeanClient _live = new(Unmeasured) { Via = lunch.Uplink.WebSockets };
     private readonly List<(string Room, long Seq)> _posts = [];
-    private string _item = "", _chat = "";
-    private long _version, _bytes;
+    private string _item = "",
+        _chat = "";
+    private long _version,
+        _bytes;
     private int _answers;
     private TimeSpan _read;
 
@@ -36,30 +45,32 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     public long Missed { get; private set; }
 
     public Task OpenAsync() => PageAsync("today", async () =>
-    {
-        await CallAsync("me");
-        var connecting = _live.ConnectAsync(lunch.Url, token, lunch.Cancellation);
-        var today = CallAsync(Today[0]);
-        await connecting;
-        var calm = false;
-        _live.OnFrame = frame => calm |= frame.IndexOf("\"calm\":true"u8) >= 0;
-        await InvokeAsync("Hello", new { locale = "zh" });
-        _live.OnFrame = null;
-        var again = calm ? [] : Again;
-        await Task.WhenAll([today, CallAsync(Today[1]), .. again.Select(path => CallAsync(path))]);
-        var pick = (await today).GetProperty("study").GetProperty("pick");
-        (_item, _version) = (pick.GetProperty("id").GetString()!, pick.GetProperty("version").GetInt64());
-        _chat = (await today).GetProperty("chats").GetProperty("chats")[0].GetProperty("id").GetString()!;
-    });
+        {
+            await CallAsync("me");
+            var connecting = _live.ConnectAsync(lunch.Url, token, lunch.Cancellation);
+            var today = CallAsync(Today[0]);
+            await connecting;
+            var calm = false;
+            _live.OnFrame = frame => calm |= frame.IndexOf("\"calm\":true"u8) >= 0;
+            await InvokeAsync("Hello", new { locale = "zh" });
+            _live.OnFrame = null;
+            var again = calm ? [] : Again;
+            await Task.WhenAll([today, CallAsync(Today[1]), .. again.Select(path => CallAsync(path))]);
+            var pick = (await today).GetProperty("study").GetProperty("pick");
+            (_item, _version) = (pick.GetProperty("id").GetString()!, pick.GetProperty("version").GetInt64());
+            _chat = (await today).GetProperty("chats").GetProperty("chats")[0].GetProperty("id").GetString()!;
+        });
 
     public Task OpenItemAsync() => PageAsync("item", async () =>
-    {
-        await CallAsync($"study/items/{_item}");
-        await InvokeAsync("WatchItem", _item, true);
-        await Task.WhenAll(
-            CallAsync($"study/items/{_item}/reflections"), CallAsync($"study/items/{_item}/script"),
-            CallAsync($"study/items/{_item}/read", new { version = _version, place = 0 }));
-    });
+        {
+            await CallAsync($"study/items/{_item}");
+            await InvokeAsync("WatchItem", _item, true);
+            await Task.WhenAll(
+                CallAsync($"study/items/{_item}/reflections"),
+                CallAsync($"study/items/{_item}/script"),
+                CallAsync($"study/items/{_item}/read", new { version = _version, place = 0 })
+            );
+        });
 
     public async Task ReadAsync(TimeSpan time)
     {
@@ -77,13 +88,17 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     {
         if (nth % ReflectsEvery == 0)
         {
-            var ownWords = string.Concat(Enumerable.Range(0, 60).Select(static _ => (char)Random.Shared.Next(0x4E00, 0x5A00)));
+            var ownWords = string.Concat(
+                Enumerable.Range(0, 60).Select(static _ => (char)Random.Shared.Next(0x4E00, 0x5A00))
+            );
             await PageAsync("reflect", () => PostAsync(_item, ownWords));
         }
 
         await Task.WhenAll(
-            InvokeAsync("WatchItem", _item, false), CallAsync($"study/items/{_item}/read", new { version = _version, place = 1000 }),
-            CallAsync("me/inbox/read", new { place = _item }));
+            InvokeAsync("WatchItem", _item, false),
+            CallAsync($"study/items/{_item}/read", new { version = _version, place = 1000 }),
+            CallAsync("me/inbox/read", new { place = _item })
+        );
     }
 
     public async Task AnswerQuizAsync(TimeSpan pause)
@@ -93,21 +108,33 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
         foreach (var card in quiz.GetProperty("cards").EnumerateArray())
         {
             await Task.Delay(pause, lunch.Cancellation);
-            await PageAsync("answer", () => CallAsync("study/quiz/answer", new { day = quiz.GetProperty("day"), nth = card.GetProperty("nth"), choice = nth % 2 }));
+            await PageAsync("answer", () => CallAsync(
+                    "study/quiz/answer",
+                    new
+                    {
+                        day = quiz.GetProperty("day"),
+                        nth = card.GetProperty("nth"),
+                        choice = nth % 2,
+                    }
+                ));
             _answers++;
         }
     }
 
     public async Task ChatAsync(TimeSpan pause)
     {
-        await PageAsync("chat", () => Task.WhenAll(_live.JoinAsync(_chat), CallAsync("me/inbox/read", new { place = _chat })));
+        await PageAsync("chat", () =>
+            Task.WhenAll(_live.JoinAsync(_chat), CallAsync("me/inbox/read", new { place = _chat }))
+        );
         await Task.Delay(pause, lunch.Cancellation);
         await PageAsync("say", () => PostAsync(_chat, "今天这篇不长，吃饭的工夫就看完了。"));
         await CallAsync("me/own/read", new { place = _chat, seq = _posts[^1].Seq });
         await InvokeAsync("Leave", _chat);
     }
 
-    /// <summary>An open page reports within eight seconds that it has shown the summons, so that the phone does not ring.</summary>
+    /// <summary>
+    /// An open page reports within eight seconds that it has shown the summons, so that the phone does not ring.
+    /// </summary>
     public async Task SeeSummonsAsync(Task<string> summoned)
     {
         var gathering = await summoned;
@@ -140,13 +167,24 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
 
     public async Task<long> LostAsync(HubDatabase database)
     {
-        var lost = Missed + Math.Max(0, _answers - await database.First<long>($"select count(choice) from quiz_answer where member = {member}"));
+        var lost =
+            Missed
+            + Math.Max(
+                0,
+                _answers - await database.First<long>($"select count(choice) from quiz_answer where member = {member}")
+            );
         foreach (var (room, seq) in _posts)
         {
-            lost += 1 - await database.First<long>($"select count(*) from message where gathering = {room} and seq = {seq} and author = {member}");
+            lost +=
+                1
+                - await database.First<long>(
+                    $"select count(*) from message where gathering = {room} and seq = {seq} and author = {member}"
+                );
         }
 
-        var read = await database.First<long>($"select coalesce(sum(read_ms), 0) from reading where member = {member} and item = {_item}");
+        var read = await database.First<long>(
+            $"select coalesce(sum(read_ms), 0) from reading where member = {member} and item = {_item}"
+        );
         return lost + (read < _read.TotalMilliseconds - 1_000 ? 1 : 0);
     }
 
@@ -179,13 +217,24 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
         using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, $"/api/{path}")
         {
             Content = body is null ? null : JsonContent.Create(body),
-            Headers = { { "Cookie", $"hub-session={token}" }, { "X-Hub-Client", "1" }, { "Origin", lunch.Url }, { "Accept-Encoding", "br" } },
+            Headers =
+            {
+                { "Cookie", $"hub-session={token}" },
+                { "X-Hub-Client", "1" },
+                { "Origin", lunch.Url },
+                { "Accept-Encoding", "br" },
+            },
         };
         using var response = await lunch.Http.SendAsync(request, lunch.Cancellation);
         var sent = await response.Content.ReadAsStreamAsync(lunch.Cancellation);
         Interlocked.Add(ref _bytes, sent.Length);
-        await using var json = response.Content.Headers.ContentEncoding.Count > 0 ? new BrotliStream(sent, CompressionMode.Decompress) : sent;
+        await using var json =
+            response.Content.Headers.ContentEncoding.Count > 0
+                ? new BrotliStream(sent, CompressionMode.Decompress)
+                : sent;
         var answer = sent.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(json);
-        return response.IsSuccessStatusCode ? answer : throw new InvalidOperationException($"{path}: {(int)response.StatusCode} {answer}");
+        return response.IsSuccessStatusCode
+            ? answer
+            : throw new InvalidOperationException($"{path}: {(int)response.StatusCode} {answer}");
     }
 }

@@ -13,16 +13,20 @@ internal abstract class Peer
     public static readonly string[] Names = ["stock", "nchan", "ws"];
 
     /// <summary>The peer of a name.</summary>
-    public static Peer Of(string name) => name switch
-    {
-        "nchan" => new Nchan(),
-        "ws" => new NodeWs(),
-        _ => new Stock(),
-    };
+    public static Peer Of(string name) =>
+        name switch
+        {
+            "nchan" => new Nchan(),
+            "ws" => new NodeWs(),
+            _ => new Stock(),
+        };
 
     public abstract string Name { get; }
 
-    /// <summary>The most seconds of warming up that it has use for. One that can't keep up would take minutes over the posts of a longer time.</summary>
+    /// <summary>
+    /// The most seconds of warming up that it has use for. One that can't keep up would take minutes over the posts of
+    /// a longer time.
+    /// </summary>
     public virtual int WarmupMost => 3;
 
     /// <summary>Starts it on core 0.</summary>
@@ -48,6 +52,7 @@ internal abstract class Peer
     private sealed class Nchan : Peer
     {
         private const string Module = "/usr/lib/nginx/modules/ngx_nchan_module.so";
+
         /// <summary>A peer that answers later than this counts as one that did not.</summary>
         private static readonly TimeSpan AnswerMost = TimeSpan.FromSeconds(30);
         private HttpClient? _publish;
@@ -64,7 +69,9 @@ internal abstract class Peer
             var folder = Directory.CreateTempSubdirectory("hub-bench-nchan-").FullName;
             var port = FreePort.Find();
             var config = Path.Combine(folder, "nginx.conf");
-            await File.WriteAllTextAsync(config, $$"""
+            await File.WriteAllTextAsync(
+                config,
+                $$"""
                 load_module {{Module}};
                 daemon off; master_process off; worker_processes 1; worker_rlimit_nofile 20000;
                 pid {{folder}}/pid; error_log stderr crit;
@@ -78,12 +85,23 @@ internal abstract class Peer
                     location = /sub { nchan_subscriber websocket; nchan_channel_id room; nchan_subscriber_first_message newest; nchan_websocket_ping_interval 15s; }
                   }
                 }
-                """, cancellation);
-            return await ServerProcess.StartAsync("nginx", ["-p", folder, "-c", config], $"http://127.0.0.1:{port}", cancellation);
+                """,
+                cancellation
+            );
+            return await ServerProcess.StartAsync(
+                "nginx",
+                ["-p", folder, "-c", config],
+                $"http://127.0.0.1:{port}",
+                cancellation
+            );
         }
 
         public override IRoomMember Member(Tally tally, string url) =>
-            new PlainMember(tally, "/sub", _publish ??= new HttpClient { BaseAddress = new Uri(url), Timeout = AnswerMost });
+            new PlainMember(
+                tally,
+                "/sub",
+                _publish ??= new HttpClient { BaseAddress = new Uri(url), Timeout = AnswerMost }
+            );
     }
 
     /// <summary>Node with ws, the package that most rooms in JavaScript stand on.</summary>
@@ -96,7 +114,13 @@ internal abstract class Peer
             var folder = Path.Combine(Repository.Root(), "Bench", "Peers", "ws");
             if (!Directory.Exists(Path.Combine(folder, "node_modules")))
             {
-                using var install = Process.Start(new ProcessStartInfo("npm", ["ci", "--no-audit", "--no-fund"]) { WorkingDirectory = folder, RedirectStandardOutput = true })!;
+                using var install = Process.Start(
+                    new ProcessStartInfo("npm", ["ci", "--no-audit", "--no-fund"])
+                    {
+                        WorkingDirectory = folder,
+                        RedirectStandardOutput = true,
+                    }
+                )!;
                 await install.WaitForExitAsync(cancellation);
             }
 

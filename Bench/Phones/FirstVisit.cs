@@ -34,10 +34,16 @@ internal sealed class FirstVisit(IPage page, Waterfall waterfall)
         var waterfall = new Waterfall(phone);
         var bytesASecond = network.Kbits * 1_000 / 8;
         await phone.SendAsync("Network.enable");
-        await phone.SendAsync("Network.emulateNetworkConditions", new()
-        {
-            ["offline"] = false, ["latency"] = network.LatencyMs, ["downloadThroughput"] = bytesASecond, ["uploadThroughput"] = bytesASecond,
-        });
+        await phone.SendAsync(
+            "Network.emulateNetworkConditions",
+            new()
+            {
+                ["offline"] = false,
+                ["latency"] = network.LatencyMs,
+                ["downloadThroughput"] = bytesASecond,
+                ["uploadThroughput"] = bytesASecond,
+            }
+        );
         await phone.SendAsync("Emulation.setCPUThrottlingRate", new() { ["rate"] = slower });
         return new FirstVisit(page, waterfall);
     }
@@ -51,7 +57,10 @@ internal sealed class FirstVisit(IPage page, Waterfall waterfall)
 
     /// <summary>The time from the start of the visit until the first of these parts was painted.</summary>
     public Task<double> FirstOfAsync(params string[] parts) =>
-        page.EvaluateAsync<double>("parts => Math.min(...parts.map(it => window.painted[it] ?? Infinity)) - performance.timeOrigin", parts);
+        page.EvaluateAsync<double>(
+            "parts => Math.min(...parts.map(it => window.painted[it] ?? Infinity)) - performance.timeOrigin",
+            parts
+        );
 
     /// <summary>Taps; the time runs from the tap until all the parts are painted.</summary>
     public async Task<Waited> TapAsync(string button, params string[] parts)
@@ -64,7 +73,14 @@ internal sealed class FirstVisit(IPage page, Waterfall waterfall)
     private async Task<Waited> PaintedAsync(string since, string[] parts)
     {
         await page.WaitForFunctionAsync("parts => parts.every(it => window.painted?.[it])", parts);
-        var times = await page.EvaluateAsync<double[]>($"parts => [{since}, Math.max(...parts.map(it => window.painted[it]))]", parts);
-        return new Waited(times[0], times[1], [.. waterfall.Transfers.Where(it => it.To > times[0] && it.To <= times[1])]);
+        var times = await page.EvaluateAsync<double[]>(
+            $"parts => [{since}, Math.max(...parts.map(it => window.painted[it]))]",
+            parts
+        );
+        return new Waited(
+            times[0],
+            times[1],
+            [.. waterfall.Transfers.Where(it => it.To > times[0] && it.To <= times[1])]
+        );
     }
 }

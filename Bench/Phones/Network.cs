@@ -1,6 +1,8 @@
 namespace Bench.Phones;
 
-/// <summary>A slow network as Chromium plays it: every request and every frame waits, and all share the bandwidth.</summary>
+/// <summary>
+/// A slow network as Chromium plays it: every request and every frame waits, and all share the bandwidth.
+/// </summary>
 internal sealed record Network(int LatencyMs, int Kbits)
 {
     /// <summary>Slow 3G as Lighthouse and WebPageTest define it.</summary>

@@ -14,32 +14,83 @@ namespace Bench.Phones;
 /// <param name="RoomAtOnceMs">The same for one who taps the instant the card is there.</param>
 /// <param name="SignInMs">From the address to the form, for somebody who is not signed in.</param>
 internal sealed record PhoneFigures(
-    double ReadableMs, double SlowestReadableMs, double TodayMs, double TodayKb, double TodayRequests, double WholeTodayMs, double RoomMs, double RoomAtOnceMs, double SignInMs);
+    double ReadableMs,
+    double SlowestReadableMs,
+    double TodayMs,
+    double TodayKb,
+    double TodayRequests,
+    double WholeTodayMs,
+    double RoomMs,
+    double RoomAtOnceMs,
+    double SignInMs
+);
 
-/// <summary><c>phone</c>: a member's first visit to the demo, on a slow phone over a slow network, while their branch meets.</summary>
+/// <summary>
+/// <c>phone</c>: a member's first visit to the demo, on a slow phone over a slow network, while their branch meets.
+/// </summary>
 internal static class PhoneCommand
 {
-    private const string Glance = "now-glance", Card = "now-live-card", Enter = "now-live-enter", Message = "room-message";
+    private const string Glance = "now-glance",
+        Card = "now-live-card",
+        Enter = "now-live-enter",
+        Message = "room-message";
     private static readonly TimeSpan Reading = TimeSpan.FromSeconds(1);
 
     public static Command Create()
     {
         var slower = Shared.Number("--slower", 4, "how many times slower than this machine the phone is");
         var runs = Shared.Number("--runs", 3, "visits of each kind");
-        var latency = new Option<int[]>("--latency") { Description = "milliseconds that a request waits; 400 and 2000 where nothing is said", HelpName = "N" };
+        var latency = new Option<int[]>("--latency")
+        {
+            Description = "milliseconds that a request waits; 400 and 2000 where nothing is said",
+            HelpName = "N",
+        };
         var waterfall = new Option<bool>("--waterfall") { Description = "list the requests of a visit" };
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("phone", "measure a first visit on a slow phone over slow 3G") { slower, runs, latency, waterfall, json, hub };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            parsed.GetValue(latency) is { Length: > 0 } asked ? [.. asked.Select(static ms => Network.Slow3G with { LatencyMs = ms })] : [Network.Slow3G, Network.DevTools],
-            parsed.GetValue(slower), parsed.GetValue(runs), parsed.GetValue(waterfall), parsed.GetValue(json), parsed.GetValue(hub), cancellation));
+        var command = new Command("phone", "measure a first visit on a slow phone over slow 3G")
+        {
+            slower,
+            runs,
+            latency,
+            waterfall,
+            json,
+            hub,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                RunAsync(
+                    parsed.GetValue(latency) is { Length: > 0 } asked
+                        ? [.. asked.Select(static ms => Network.Slow3G with { LatencyMs = ms })]
+                        : [Network.Slow3G, Network.DevTools],
+                    parsed.GetValue(slower),
+                    parsed.GetValue(runs),
+                    parsed.GetValue(waterfall),
+                    parsed.GetValue(json),
+                    parsed.GetValue(hub),
+                    cancellation
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(Network[] networks, int slower, int runs, bool waterfall, string? json, string? dll, CancellationToken cancellation)
+    private static async Task<int> RunAsync(
+        Network[] networks,
+        int slower,
+        int runs,
+        bool waterfall,
+        string? json,
+        string? dll,
+        CancellationToken cancellation
+    )
     {
         var data = Directory.CreateTempSubdirectory("hub-phone-").FullName;
-        await using (var hub = await ServerProcess.StartAsync(dll ?? Repository.Hub, ["run", "--demo", "--port", "0", "--data", data], anywhere: true))
+        await using (
+            var hub = await ServerProcess.StartAsync(
+                dll ?? Repository.Hub,
+                ["run", "--demo", "--port", "0", "--data", data],
+                anywhere: true
+            )
+        )
         {
             var member = File.ReadLines(Path.Combine(data, "demo-sign-ins.txt")).ElementAt(1).Split('\t');
             // The hub has served others before.
@@ -50,7 +101,11 @@ internal static class PhoneCommand
                 columns.Add(($"{network}", await MeasureAsync(network)));
             }
 
-            Report.Show($"a first visit on a phone {slower} times slower than this machine; medians of {runs}", columns, "Chromium without a graphics card, on the same machine as the hub");
+            Report.Show(
+                $"a first visit on a phone {slower} times slower than this machine; medians of {runs}",
+                columns,
+                "Chromium without a graphics card, on the same machine as the hub"
+            );
             await Report.WriteAsync(columns.ToDictionary(), json, cancellation);
 
             async Task<PhoneFigures> MeasureAsync(Network network)
@@ -60,9 +115,13 @@ internal static class PhoneCommand
                 for (var run = 0; run < runs; run++)
                 {
                     reads.Add(await VisitAsync(network, signedIn: true, static visit => EnterAsync(visit, Reading)));
-                    hurries.Add(await VisitAsync(network, signedIn: true, static visit => EnterAsync(visit, TimeSpan.Zero)));
+                    hurries.Add(
+                        await VisitAsync(network, signedIn: true, static visit => EnterAsync(visit, TimeSpan.Zero))
+                    );
                     whole.Add(await VisitAsync(network, signedIn: true, static visit => visit.OpenAsync("today-chat")));
-                    signIn.Add(await VisitAsync(network, signedIn: false, static visit => visit.OpenAsync("sign-in-submit")));
+                    signIn.Add(
+                        await VisitAsync(network, signedIn: false, static visit => visit.OpenAsync("sign-in-submit"))
+                    );
                 }
 
                 if (waterfall)
@@ -72,10 +131,16 @@ internal static class PhoneCommand
 
                 List<Entered> all = [.. reads, .. hurries];
                 return new PhoneFigures(
-                    Median(all, static it => it.ReadableMs), Math.Round(all.Max(static it => it.ReadableMs)), Median(all, static it => it.Today.Ms),
+                    Median(all, static it => it.ReadableMs),
+                    Math.Round(all.Max(static it => it.ReadableMs)),
+                    Median(all, static it => it.Today.Ms),
                     Median(all, static it => it.Today.Transfers.Sum(static one => one.Bytes) / 1024d),
-                    Median(all, static it => it.Today.Transfers.Length), Median(whole, static it => it.Ms), Median(reads, static it => it.Room.Ms),
-                    Median(hurries, static it => it.Room.Ms), Median(signIn, static it => it.Ms));
+                    Median(all, static it => it.Today.Transfers.Length),
+                    Median(whole, static it => it.Ms),
+                    Median(reads, static it => it.Room.Ms),
+                    Median(hurries, static it => it.Room.Ms),
+                    Median(signIn, static it => it.Ms)
+                );
             }
 
             async Task<T> VisitAsync<T>(Network network, bool signedIn, Func<FirstVisit, Task<T>> visit)
@@ -83,10 +148,14 @@ internal static class PhoneCommand
                 await using var context = await (await Chromium.SharedAsync()).NewContextAsync(Chromium.Phone(hub.Url));
                 if (signedIn)
                 {
-                    await context.APIRequest.PostAsync("/api/sign-in", new APIRequestContextOptions
-                    {
-                        DataObject = new { number = member[1], password = member[2] }, Headers = new Dictionary<string, string> { ["X-Hub-Client"] = "1" },
-                    });
+                    await context.APIRequest.PostAsync(
+                        "/api/sign-in",
+                        new APIRequestContextOptions
+                        {
+                            DataObject = new { number = member[1], password = member[2] },
+                            Headers = new Dictionary<string, string> { ["X-Hub-Client"] = "1" },
+                        }
+                    );
                 }
 
                 return await visit(await FirstVisit.BeginAsync(context, network, slower));
@@ -105,14 +174,25 @@ internal static class PhoneCommand
         return new Entered(await visit.FirstOfAsync(Glance, Card), today, room);
     }
 
-    private static double Median<T>(List<T> runs, Func<T, double> figure) => Math.Round(runs.Select(figure).Order().ElementAt(runs.Count / 2));
+    private static double Median<T>(List<T> runs, Func<T, double> figure) =>
+        Math.Round(runs.Select(figure).Order().ElementAt(runs.Count / 2));
 
     private static void Show(Entered visit)
     {
         var (readable, today, room) = visit;
         var table = new Table().AddColumns("from, ms", "to, ms", "bytes", "");
-        Transfer[] screens = [new("readable", today.From, today.From + readable, 0), new("Today", today.From, today.To, 0), new("the room", room.From, room.To, 0)];
-        foreach (var (path, from, to, bytes) in today.Transfers.Concat(room.Transfers).Concat(screens).OrderBy(static it => it.To))
+        Transfer[] screens =
+        [
+            new("readable", today.From, today.From + readable, 0),
+            new("Today", today.From, today.To, 0),
+            new("the room", room.From, room.To, 0),
+        ];
+        foreach (
+            var (path, from, to, bytes) in today
+                .Transfers.Concat(room.Transfers)
+                .Concat(screens)
+                .OrderBy(static it => it.To)
+        )
         {
             table.AddRow($"{from - today.From:F0}", $"{to - today.From:F0}", $"{bytes:#}", Markup.Escape(path));
         }

@@ -15,14 +15,24 @@ internal sealed class Waterfall
 
     public Waterfall(ICDPSession phone)
     {
-        phone.Event("Network.requestWillBeSent").OnEvent += (_, told) => _asked[IdOf(told)] = (
-            new Uri(told!.Value.GetProperty("request").GetProperty("url").GetString()!).AbsolutePath, MsOf(told, "wallTime"), MsOf(told, "timestamp"));
+        phone.Event("Network.requestWillBeSent").OnEvent += (_, told) =>
+            _asked[IdOf(told)] = (
+                new Uri(told!.Value.GetProperty("request").GetProperty("url").GetString()!).AbsolutePath,
+                MsOf(told, "wallTime"),
+                MsOf(told, "timestamp")
+            );
         phone.Event("Network.loadingFinished").OnEvent += (_, told) =>
         {
             if (_asked.TryGetValue(IdOf(told), out var asked))
             {
-                _done.Enqueue(new Transfer(
-                    asked.Path, asked.From, asked.From + MsOf(told, "timestamp") - asked.Ticks, (int)told!.Value.GetProperty("encodedDataLength").GetDouble()));
+                _done.Enqueue(
+                    new Transfer(
+                        asked.Path,
+                        asked.From,
+                        asked.From + MsOf(told, "timestamp") - asked.Ticks,
+                        (int)told!.Value.GetProperty("encodedDataLength").GetDouble()
+                    )
+                );
             }
         };
     }
@@ -31,5 +41,6 @@ internal sealed class Waterfall
 
     private static string IdOf(JsonElement? told) => told!.Value.GetProperty("requestId").GetString()!;
 
-    private static double MsOf(JsonElement? told, string seconds) => told!.Value.GetProperty(seconds).GetDouble() * 1_000;
+    private static double MsOf(JsonElement? told, string seconds) =>
+        told!.Value.GetProperty(seconds).GetDouble() * 1_000;
 }

@@ -8,14 +8,25 @@ namespace Bench.Pictures;
 /// </summary>
 internal static class BrowserFonts
 {
-    public const string Missing = "The browser needs the fonts of fonts-noto-cjk and fonts-noto-color-emoji. ./hub test fetches them.";
+    public const string Missing =
+        "The browser needs the fonts of fonts-noto-cjk and fonts-noto-color-emoji. ./hub test fetches them.";
 
     /// <summary><c>.ci/test</c> looks for the same files in the same places.</summary>
     private static readonly string[] Files =
-        ["NotoSansCJK-Regular.ttc", "NotoSansCJK-Bold.ttc", "NotoSerifCJK-Regular.ttc", "NotoSerifCJK-Bold.ttc", "NotoColorEmoji.ttf"];
+    [
+        "NotoSansCJK-Regular.ttc",
+        "NotoSansCJK-Bold.ttc",
+        "NotoSerifCJK-Regular.ttc",
+        "NotoSerifCJK-Bold.ttc",
+        "NotoColorEmoji.ttf",
+    ];
 
     private static readonly (string Generic, string Family)[] Generics =
-        [("sans-serif", "Noto Sans CJK SC"), ("serif", "Noto Serif CJK SC"), ("monospace", "Noto Sans Mono CJK SC")];
+    [
+        ("sans-serif", "Noto Sans CJK SC"),
+        ("serif", "Noto Serif CJK SC"),
+        ("monospace", "Noto Sans Mono CJK SC"),
+    ];
 
     private static readonly Lazy<string?> Written = new(Write);
 
@@ -29,8 +40,11 @@ internal static class BrowserFonts
         var search = new EnumerationOptions { RecurseSubdirectories = true };
         string[] found =
         [
-            .. places.Where(Directory.Exists).SelectMany(place => Directory.EnumerateFiles(place, "Noto*", search))
-                .Where(static file => Files.Contains(Path.GetFileName(file))).DistinctBy(Path.GetFileName),
+            .. places
+                .Where(Directory.Exists)
+                .SelectMany(place => Directory.EnumerateFiles(place, "Noto*", search))
+                .Where(static file => Files.Contains(Path.GetFileName(file)))
+                .DistinctBy(Path.GetFileName),
         ];
         if (found.Length < Files.Length)
         {
@@ -45,11 +59,18 @@ internal static class BrowserFonts
             new XElement(
                 "selectfont",
                 new XElement("acceptfont", found.Select(static file => new XElement("glob", file))),
-                new XElement("rejectfont", new XElement("glob", "*.*"))),
+                new XElement("rejectfont", new XElement("glob", "*.*"))
+            ),
             // Full hinting would round every letter to whole pixels, which no phone does.
-            XElement.Parse("""<match target="pattern"><edit name="hintstyle"><const>hintslight</const></edit></match>"""),
-            Generics.Select(static it =>
-                new XElement("alias", new XElement("family", it.Generic), new XElement("prefer", new XElement("family", it.Family)))));
+            XElement.Parse(
+                """<match target="pattern"><edit name="hintstyle"><const>hintslight</const></edit></match>"""
+            ),
+            Generics.Select(static it => new XElement(
+                "alias",
+                new XElement("family", it.Generic),
+                new XElement("prefer", new XElement("family", it.Family))
+            ))
+        );
 
         // Suites run beside each other, and none may read half a file.
         var file = Path.Combine(Directory.CreateDirectory(own).FullName, "fonts.conf");

@@ -6,33 +6,49 @@ namespace Bench.Pictures;
 /// <summary>One real Chromium, shared by the whole process. Each visitor gets a browser context of their own.</summary>
 internal static class Chromium
 {
-    /// <summary>Debian's, where it can be without the windows that nobody sees; a machine that has another names it.</summary>
+    /// <summary>
+    /// Debian's, where it can be without the windows that nobody sees; a machine that has another names it.
+    /// </summary>
     private static readonly string Program = Environment.GetEnvironmentVariable("HUB_CHROMIUM")
         ?? (File.Exists(Shell) ? Shell : "/usr/bin/chromium");
 
     private const string Shell = "/usr/bin/chromium-headless-shell";
 
-    /// <summary>Milliseconds after which a step counts as hanging. A slow machine that is busy with other things stays far below.</summary>
+    /// <summary>
+    /// Milliseconds after which a step counts as hanging. A slow machine that is busy with other things stays far
+    /// below.
+    /// </summary>
     public const float Patience = 90_000;
 
     private static readonly Lazy<Task<IBrowser>> Drawing = new(static () => LaunchAsync());
 
     // Without memory for tiles it lays pages out and takes clicks as ever, but fills in no pixels.
     private static readonly Lazy<Task<IBrowser>> Blank = new(static () =>
-        LaunchAsync("--force-gpu-mem-available-mb=0", "--default-tile-width=2048", "--default-tile-height=2048"));
+        LaunchAsync("--force-gpu-mem-available-mb=0", "--default-tile-width=2048", "--default-tile-height=2048")
+    );
 
-    /// <param name="draws">False where nobody takes pictures or counts frames: drawing is a sixth of the browser's work.</param>
+    /// <param name="draws">
+    /// False where nobody takes pictures or counts frames: drawing is a sixth of the browser's work.
+    /// </param>
     public static Task<IBrowser> SharedAsync(bool draws = true) => (draws ? Drawing : Blank).Value;
 
     /// <summary>A small phone with nothing on it.</summary>
-    public static BrowserNewContextOptions Phone(string url) => new()
-    {
-        BaseURL = url, ViewportSize = new ViewportSize { Width = 360, Height = 740 }, HasTouch = true, IsMobile = true, DeviceScaleFactor = 2, Locale = "zh-CN",
-    };
+    public static BrowserNewContextOptions Phone(string url) =>
+        new()
+        {
+            BaseURL = url,
+            ViewportSize = new ViewportSize { Width = 360, Height = 740 },
+            HasTouch = true,
+            IsMobile = true,
+            DeviceScaleFactor = 2,
+            Locale = "zh-CN",
+        };
 
     private static Dictionary<string, string> Surroundings()
     {
-        var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+        var variables = Environment
+            .GetEnvironmentVariables()
+            .Cast<DictionaryEntry>()
             .ToDictionary(static it => (string)it.Key, static it => (string?)it.Value ?? "");
         if (BrowserFonts.Configuration is { } fonts)
         {
@@ -47,20 +63,28 @@ internal static class Chromium
         // Its driver reads from this process and ends the browser at the end of what it reads, whichever way that comes.
         var playwright = await Playwright.CreateAsync();
         Assertions.SetDefaultExpectTimeout(Patience);
-        return await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
-        {
-            ExecutablePath = Program,
-            Env = Surroundings(),
-            Args =
-            [
-                "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync",
-                // A container's /dev/shm may be too small for a page; the shell without windows does not look.
-                "--disable-dev-shm-usage",
-                // A beep and a moving picture instead of what this machine does not have.
-                "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream",
-                .. more,
-            ],
-        });
+        return await playwright.Chromium.LaunchAsync(
+            new BrowserTypeLaunchOptions
+            {
+                ExecutablePath = Program,
+                Env = Surroundings(),
+                Args =
+                [
+                    "--no-sandbox",
+                    "--disable-gpu",
+                    "--disable-quic",
+                    "--no-first-run",
+                    "--disable-background-networking",
+                    "--disable-component-update",
+                    "--disable-sync",
+                    // A container's /dev/shm may be too small for a page; the shell without windows does not look.
+                    "--disable-dev-shm-usage",
+                    // A beep and a moving picture instead of what this machine does not have.
+                    "--use-fake-device-for-media-stream",
+                    "--use-fake-ui-for-media-stream",
+                    .. more,
+                ],
+            }
+        );
     }
 }

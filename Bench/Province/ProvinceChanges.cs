@@ -14,7 +14,9 @@ internal sealed class ProvinceChanges(ProvinceHttp http, ProvinceSessions sessio
     /// <summary>When each change was acknowledged, in the order of the acknowledgements.</summary>
     public List<long> Acknowledged { get; } = [];
 
-    /// <summary>Holds the censuses: members who are not registered answer, through their secretary, that they are.</summary>
+    /// <summary>
+    /// Holds the censuses: members who are not registered answer, through their secretary, that they are.
+    /// </summary>
     public async Task PrepareAsync(int changes, CancellationToken cancellation)
     {
         var each = (changes + sessions.Cities.Length - 1) / sessions.Cities.Length;
@@ -32,11 +34,18 @@ internal sealed class ProvinceChanges(ProvinceHttp http, ProvinceSessions sessio
 
     /// <summary>Sends the next one, if there is one left; answers when it is acknowledged.</summary>
     public Task NextAsync(CancellationToken cancellation) =>
-        _prepared.TryDequeue(out var next) ? ApplyAsync(next.By, next.Census, next.Member, cancellation) : Task.CompletedTask;
+        _prepared.TryDequeue(out var next)
+            ? ApplyAsync(next.By, next.Census, next.Member, cancellation)
+            : Task.CompletedTask;
 
     private async Task ApplyAsync(Signed by, string census, string member, CancellationToken cancellation)
     {
-        await http.PostAsync(by, $"/api/censuses/{census}/apply", new { requestId = Id("r-"), members = new[] { member } }, cancellation);
+        await http.PostAsync(
+            by,
+            $"/api/censuses/{census}/apply",
+            new { requestId = Id("r-"), members = new[] { member } },
+            cancellation
+        );
         var now = Stopwatch.GetTimestamp();
         lock (Acknowledged)
         {
@@ -44,14 +53,33 @@ internal sealed class ProvinceChanges(ProvinceHttp http, ProvinceSessions sessio
         }
     }
 
-    private async Task<List<(Signed By, string Census, string Member)>> HoldAsync(Signed city, int count, CancellationToken cancellation)
+    private async Task<List<(Signed By, string Census, string Member)>> HoldAsync(
+        Signed city,
+        int count,
+        CancellationToken cancellation
+    )
     {
         var (census, chosen, after) = (Id("c-"), new List<string>(), "");
         var closes = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds();
-        await http.PostAsync(city, "/api/censuses", new { id = census, node = city.Node, title = "组织关系摸排", closesAt = closes }, cancellation);
+        await http.PostAsync(
+            city,
+            "/api/censuses",
+            new
+            {
+                id = census,
+                node = city.Node,
+                title = "组织关系摸排",
+                closesAt = closes,
+            },
+            cancellation
+        );
         while (chosen.Count < count)
         {
-            var page = await http.GetAsync(city, $"/api/censuses/{census}/lines?list=unanswered&after={after}", cancellation);
+            var page = await http.GetAsync(
+                city,
+                $"/api/censuses/{census}/lines?list=unanswered&after={after}",
+                cancellation
+            );
             foreach (var line in page.GetProperty("lines").EnumerateArray())
             {
                 if (line.GetProperty("register").GetString() != "registered" && chosen.Count < count)
@@ -70,7 +98,17 @@ internal sealed class ProvinceChanges(ProvinceHttp http, ProvinceSessions sessio
 
         foreach (var member in chosen)
         {
-            await http.PostAsync(city, $"/api/censuses/{census}/answer", new { answer = "registered", evidence = "verified", member }, cancellation);
+            await http.PostAsync(
+                city,
+                $"/api/censuses/{census}/answer",
+                new
+                {
+                    answer = "registered",
+                    evidence = "verified",
+                    member,
+                },
+                cancellation
+            );
         }
 
         await http.PostAsync(city, $"/api/censuses/{census}/close", new { }, cancellation);

@@ -6,14 +6,25 @@ namespace Bench.Province;
 /// <summary>Calls the hub's API as its own pages do.</summary>
 internal sealed class ProvinceHttp(string url) : IDisposable
 {
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = new Uri(url) };
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false })
+    {
+        BaseAddress = new Uri(url),
+    };
 
-    public Task<JsonElement> GetAsync(Signed by, string path, CancellationToken cancellation) => SendAsync(HttpMethod.Get, by, path, null, cancellation);
+    public Task<JsonElement> GetAsync(Signed by, string path, CancellationToken cancellation) =>
+        SendAsync(HttpMethod.Get, by, path, null, cancellation);
 
-    public Task<JsonElement> PostAsync(Signed by, string path, object body, CancellationToken cancellation) => SendAsync(HttpMethod.Post, by, path, body, cancellation);
+    public Task<JsonElement> PostAsync(Signed by, string path, object body, CancellationToken cancellation) =>
+        SendAsync(HttpMethod.Post, by, path, body, cancellation);
 
     /// <exception cref="InvalidOperationException">Refused; the message holds the rule.</exception>
-    private async Task<JsonElement> SendAsync(HttpMethod method, Signed by, string path, object? body, CancellationToken cancellation)
+    private async Task<JsonElement> SendAsync(
+        HttpMethod method,
+        Signed by,
+        string path,
+        object? body,
+        CancellationToken cancellation
+    )
     {
         using var answer = await _http.SendAsync(Request(method, by, path, body), cancellation);
         var text = await answer.Content.ReadAsStringAsync(cancellation);

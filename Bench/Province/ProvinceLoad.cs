@@ -15,7 +15,11 @@ internal sealed class ProvinceLoad(ProvinceHttp http, ProvinceSessions sessions,
     private const int Passages = 2;
     private const int Removals = 3;
     private const int Guests = 1;
-    /// <summary>Commands of one transfer: begun by the member, agreed to by the branch, its committee and the branch that takes in.</summary>
+
+    /// <summary>
+    /// Commands of one transfer: begun by the member, agreed to by the branch, its committee and the branch that takes
+    /// in.
+    /// </summary>
     private const int Steps = 4;
 
     private int _commands;
@@ -41,7 +45,11 @@ internal sealed class ProvinceLoad(ProvinceHttp http, ProvinceSessions sessions,
     public async Task RunAsync(double rate, (string Id, long Rules)? guesthouse, CancellationToken cancellation)
     {
         var (clock, due, calls) = (Stopwatch.StartNew(), 0, new List<Task>());
-        var (passages, removals, guests) = (new Queue<Passage>(sessions.Script.Passages), new Queue<Removal>(sessions.Script.Removals), new Queue<Signed>(sessions.Joiners));
+        var (passages, removals, guests) = (
+            new Queue<Passage>(sessions.Script.Passages),
+            new Queue<Removal>(sessions.Script.Removals),
+            new Queue<Signed>(sessions.Joiners)
+        );
         async Task Start(int weight, Func<Task> work)
         {
             var wait = TimeSpan.FromSeconds(due / rate) - clock.Elapsed;
@@ -83,7 +91,18 @@ internal sealed class ProvinceLoad(ProvinceHttp http, ProvinceSessions sessions,
     {
         var id = ProvinceChanges.Id("t-");
         await http.PostAsync(
-            passage.Member, "/api/transfers", new { requestId = ProvinceChanges.Id("r-"), id, target = passage.To.Node, reason = "work", submit = true }, cancellation);
+            passage.Member,
+            "/api/transfers",
+            new
+            {
+                requestId = ProvinceChanges.Id("r-"),
+                id,
+                target = passage.To.Node,
+                reason = "work",
+                submit = true,
+            },
+            cancellation
+        );
         await AdvanceAsync(passage.From, id, "submitted", cancellation);
         await AdvanceAsync(passage.City, id, "sourceBranchOk", cancellation);
         var page = await AdvanceAsync(passage.To, id, "targetCommitteeReceived", cancellation);
@@ -98,12 +117,21 @@ internal sealed class ProvinceLoad(ProvinceHttp http, ProvinceSessions sessions,
     }
 
     private Task<JsonElement> AdvanceAsync(Signed by, string id, string from, CancellationToken cancellation) =>
-        http.PostAsync(by, $"/api/transfers/{id}/advance", new { requestId = ProvinceChanges.Id("r-"), from }, cancellation);
+        http.PostAsync(
+            by,
+            $"/api/transfers/{id}/advance",
+            new { requestId = ProvinceChanges.Id("r-"), from },
+            cancellation
+        );
 
     private async Task MoveAsync(Removal removal, CancellationToken cancellation)
     {
         await http.PostAsync(
-            removal.City, $"/api/org/nodes/{removal.Node}/move", new { requestId = ProvinceChanges.Id("r-"), parent = removal.Parent }, cancellation);
+            removal.City,
+            $"/api/org/nodes/{removal.Node}/move",
+            new { requestId = ProvinceChanges.Id("r-"), parent = removal.Parent },
+            cancellation
+        );
         Interlocked.Increment(ref _moves);
         Interlocked.Increment(ref _commands);
     }
@@ -111,7 +139,12 @@ internal sealed class ProvinceLoad(ProvinceHttp http, ProvinceSessions sessions,
     private async Task VisitAsync(Signed guest, (string Id, long Rules) house, CancellationToken cancellation)
     {
         await VirtualJoin.JoinAsync(http, guest, house.Id, house.Rules, cancellation);
-        await http.PostAsync(guest, $"/api/virtual-branches/{house.Id}/leave", new { requestId = ProvinceChanges.Id("r-") }, cancellation);
+        await http.PostAsync(
+            guest,
+            $"/api/virtual-branches/{house.Id}/leave",
+            new { requestId = ProvinceChanges.Id("r-") },
+            cancellation
+        );
         Interlocked.Increment(ref _guests);
         Interlocked.Add(ref _commands, 2);
     }

@@ -11,8 +11,10 @@ internal sealed class ProvincePlan
 {
     private const string Root = "示例省委";
     private const string Sector = "互联网行业党委";
-    private const string Surnames = "王李张刘陈杨黄赵周吴徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈";
-    private const string Given = "伟芳娜敏静强磊军洋勇艳杰娟涛明超秀霞平刚桂英华玉兰建国文斌丽红梅志海云鹏飞雪琳晨宇浩然子涵欣怡佳";
+    private const string Surnames =
+        "王李张刘陈杨黄赵周吴徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈";
+    private const string Given =
+        "伟芳娜敏静强磊军洋勇艳杰娟涛明超秀霞平刚桂英华玉兰建国文斌丽红梅志海云鹏飞雪琳晨宇浩然子涵欣怡佳";
 
     private readonly List<(string Path, string Kind, string Sector)> _nodes = [];
     private readonly List<string> _rosters = [];
@@ -67,23 +69,41 @@ internal sealed class ProvincePlan
         string[] committees = [Root, .. CityPaths];
         for (var i = 0; i < Members; i++)
         {
-            var (path, head) = i < committees.Length ? (committees[i], true)
-                : (_rosters[(i - committees.Length) % _rosters.Count], i - committees.Length < _rosters.Count);
-            var category = head ? "正式党员" : (i * 7919 % 100) switch
-            {
-                < 88 => "正式党员",
-                < 94 => "预备党员",
-                < 98 => "入党积极分子",
-                _ => "入党申请人",
-            };
-            var relation = head ? "在册" : (i * 104_729 % 100) switch { < 78 => "在册", < 86 => "临时介绍信", < 95 => "口袋党员", _ => "不明" };
-            var joined = category is "正式党员" or "预备党员" ? string.Create(CultureInfo.InvariantCulture, $"{1980 + (i % 44)}-{1 + (i / 44 % 12):D2}") : "";
+            var (path, head) =
+                i < committees.Length
+                    ? (committees[i], true)
+                    : (_rosters[(i - committees.Length) % _rosters.Count], i - committees.Length < _rosters.Count);
+            var category = head
+                ? "正式党员"
+                : (i * 7919 % 100) switch
+                {
+                    < 88 => "正式党员",
+                    < 94 => "预备党员",
+                    < 98 => "入党积极分子",
+                    _ => "入党申请人",
+                };
+            var relation = head
+                ? "在册"
+                : (i * 104_729 % 100) switch
+                {
+                    < 78 => "在册",
+                    < 86 => "临时介绍信",
+                    < 95 => "口袋党员",
+                    _ => "不明",
+                };
+            var joined = category is "正式党员" or "预备党员"
+                ? string.Create(CultureInfo.InvariantCulture, $"{1980 + (i % 44)}-{1 + (i / 44 % 12):D2}")
+                : "";
             writer.WriteLine($"{path},{NameOf(i)},{category},{relation},{joined},{(head ? "书记" : "")}");
         }
     }
 
-    private static string NameOf(int i) => string.Concat(
-        Surnames.AsSpan(i % Surnames.Length, 1), Given.AsSpan(i / Surnames.Length % Given.Length, 1), Given.AsSpan(i / 3 % Given.Length, 1));
+    private static string NameOf(int i) =>
+        string.Concat(
+            Surnames.AsSpan(i % Surnames.Length, 1),
+            Given.AsSpan(i / Surnames.Length % Given.Length, 1),
+            Given.AsSpan(i / 3 % Given.Length, 1)
+        );
 
     // Spread evenly over those above; a name is unique below its parent by its number.
     private string[] Level(int count, string[] above, string ending, string kind, Func<int, string>? sector = null)

@@ -14,7 +14,10 @@ internal sealed class RootLag(ProvinceHttp http, Signed root)
     private readonly List<(long At, int Registered)> _seen = [];
 
     public async Task<int> RegisteredAsync(CancellationToken cancellation) =>
-        (await http.GetAsync(root, $"/api/nodes/{root.Node}/counts", cancellation)).GetProperty("totals").GetProperty("registered").GetInt32();
+        (await http.GetAsync(root, $"/api/nodes/{root.Node}/counts", cancellation))
+            .GetProperty("totals")
+            .GetProperty("registered")
+            .GetInt32();
 
     public async Task WatchAsync(CancellationToken stop)
     {

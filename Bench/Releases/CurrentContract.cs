@@ -14,27 +14,42 @@ namespace Bench.Releases;
 /// <summary>The contract of this build. Tests hold the API's document and the golden messages to the code.</summary>
 internal static class CurrentContract
 {
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Default) { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Default)
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+    };
 
     /// <param name="checkout">The folder that this build was made from.</param>
-    public static Contract Read(string checkout) => new(
-    [
-        .. JsonTerms.OfApi(JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!),
-        .. OfType(new Term("GET /health/ready", Term.Gives), typeof(ReadyView)),
-        .. OfType(new Term("refusal", Term.Gives), typeof(RefusalView)),
-        .. typeof(ActivityHub).GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
-            .Where(static method => method.GetBaseDefinition() == method).SelectMany(OfMethod),
-        .. Directory.GetFiles(Path.Combine(checkout, "Web.Tests", "Live", "golden")).SelectMany(OfGolden),
-        .. OfCommand("command hub", CommandLine.Root(new ServerSettings())),
-        new Term("settings", ""),
-        .. SettingKeys.Sections.SelectMany(static section => section.Settings)
-            .Select(static setting => new Term("settings", $"{Term.Takes} {setting.Key}", $"{setting.Kind}")),
-    ]);
+    public static Contract Read(string checkout) =>
+        new([
+            .. JsonTerms.OfApi(
+                JsonNode.Parse(File.ReadAllText(Path.Combine(checkout, "Web", "ClientApp", "openapi.json")))!
+            ),
+            .. OfType(new Term("GET /health/ready", Term.Gives), typeof(ReadyView)),
+            .. OfType(new Term("refusal", Term.Gives), typeof(RefusalView)),
+            .. typeof(ActivityHub)
+                .GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+                .Where(static method => method.GetBaseDefinition() == method)
+                .SelectMany(OfMethod),
+            .. Directory.GetFiles(Path.Combine(checkout, "Web.Tests", "Live", "golden")).SelectMany(OfGolden),
+            .. OfCommand("command hub", CommandLine.Root(new ServerSettings())),
+            new Term("settings", ""),
+            .. SettingKeys
+                .Sections.SelectMany(static section => section.Settings)
+                .Select(static setting => new Term("settings", $"{Term.Takes} {setting.Key}", $"{setting.Kind}")),
+        ]);
 
     // SignalR binds arguments by their place, and wants all of them.
-    private static IEnumerable<Term> OfMethod(MethodInfo method) => method.GetParameters()
-        .SelectMany(it => OfType(new Term($"method {method.Name}", $"{Term.Takes} {it.Position + 1}", Always: true), it.ParameterType))
-        .Prepend(new Term($"method {method.Name}", ""));
+    private static IEnumerable<Term> OfMethod(MethodInfo method) =>
+        method
+            .GetParameters()
+            .SelectMany(it =>
+                OfType(
+                    new Term($"method {method.Name}", $"{Term.Takes} {it.Position + 1}", Always: true),
+                    it.ParameterType
+                )
+            )
+            .Prepend(new Term($"method {method.Name}", ""));
 
     private static IEnumerable<Term> OfType(Term term, Type type)
     {
@@ -63,14 +78,31 @@ internal static class CurrentContract
     }
 
     private static IEnumerable<Term> OfCommand(string subject, Command command) =>
-    [
-        new Term(subject, ""),
-        .. command.Arguments.Select((it, nth) => new Term(subject, $"{Term.Takes} {nth + 1}", NameOf(it.ValueType), it.Arity.MinimumNumberOfValues > 0)),
-        .. command.Options.SelectMany(
-            static option => option.Aliases.Prepend(option.Name),
-            (option, name) => new Term(subject, $"{Term.Takes} {name}", NameOf(option.ValueType), option.Required && name == option.Name)),
-        .. command.Subcommands.SelectMany(below => below.Aliases.Prepend(below.Name).SelectMany(name => OfCommand($"{subject} {name}", below))),
-    ];
+        [
+            new Term(subject, ""),
+            .. command.Arguments.Select(
+                (it, nth) =>
+                    new Term(
+                        subject,
+                        $"{Term.Takes} {nth + 1}",
+                        NameOf(it.ValueType),
+                        it.Arity.MinimumNumberOfValues > 0
+                    )
+            ),
+            .. command.Options.SelectMany(
+                static option => option.Aliases.Prepend(option.Name),
+                (option, name) =>
+                    new Term(
+                        subject,
+                        $"{Term.Takes} {name}",
+                        NameOf(option.ValueType),
+                        option.Required && name == option.Name
+                    )
+            ),
+            .. command.Subcommands.SelectMany(below =>
+                below.Aliases.Prepend(below.Name).SelectMany(name => OfCommand($"{subject} {name}", below))
+            ),
+        ];
 
     private static string NameOf(Type type) => (Nullable.GetUnderlyingType(type) ?? type).Name;
 }

@@ -7,7 +7,9 @@ using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Bench.Releases;
 
-/// <summary>A member in the <see cref="Story"/>. It knows the hub by its wire alone, so it speaks to every release.</summary>
+/// <summary>
+/// A member in the <see cref="Story"/>. It knows the hub by its wire alone, so it speaks to every release.
+/// </summary>
 internal sealed class Player : IAsyncDisposable
 {
     public const string Password = "lantern walnut harbour 47";
@@ -22,7 +24,8 @@ internal sealed class Player : IAsyncDisposable
         (_url, Number) = (url, number);
         _http = new HttpClient(new SocketsHttpHandler { CookieContainer = _cookies })
         {
-            BaseAddress = new Uri(url), DefaultRequestHeaders = { { "X-Hub-Client", "1" }, { "Origin", url } },
+            BaseAddress = new Uri(url),
+            DefaultRequestHeaders = { { "X-Hub-Client", "1" }, { "Origin", url } },
         };
     }
 
@@ -53,9 +56,15 @@ internal sealed class Player : IAsyncDisposable
     public async Task<JsonNode> PostAsync(string path, object body) =>
         await ReadAsync(await _http.PostAsync(path, body as HttpContent ?? JsonContent.Create(body)));
 
-    public Task<JsonNode> UploadAsync(string gathering, string kind, byte[] bytes) => PostAsync(
-        $"/api/media?gathering={gathering}",
-        new MultipartFormDataContent { { new StringContent("2"), "seconds" }, { new ByteArrayContent(bytes), kind, kind } });
+    public Task<JsonNode> UploadAsync(string gathering, string kind, byte[] bytes) =>
+        PostAsync(
+            $"/api/media?gathering={gathering}",
+            new MultipartFormDataContent
+            {
+                { new StringContent("2"), "seconds" },
+                { new ByteArrayContent(bytes), kind, kind },
+            }
+        );
 
     /// <summary>False where the gathering is not for this member.</summary>
     public async Task<bool> JoinAsync(string gathering)
@@ -74,7 +83,9 @@ internal sealed class Player : IAsyncDisposable
     public async Task<JsonElement> CallAsync(string method, params object?[] arguments)
     {
         var answer = await _live!.Ask(method, arguments);
-        return answer.TryGetProperty("refusal", out var refusal) ? throw new InvalidOperationException($"{method}: {refusal}") : answer;
+        return answer.TryGetProperty("refusal", out var refusal)
+            ? throw new InvalidOperationException($"{method}: {refusal}")
+            : answer;
     }
 
     public async Task HangUpAsync()
@@ -96,13 +107,15 @@ internal sealed class Player : IAsyncDisposable
         {
             if (!response.IsSuccessStatusCode)
             {
-                var told = $"{response.RequestMessage!.RequestUri!.AbsolutePath}: {await response.Content.ReadAsStringAsync()}";
+                var told =
+                    $"{response.RequestMessage!.RequestUri!.AbsolutePath}: {await response.Content.ReadAsStringAsync()}";
                 throw new HttpRequestException(told, null, response.StatusCode);
             }
 
             var bytes = await response.Content.ReadAsByteArrayAsync();
             return response.Content.Headers.ContentType?.MediaType == "application/json"
-                ? JsonNode.Parse(bytes)! : JsonValue.Create(Convert.ToHexStringLower(SHA256.HashData(bytes)));
+                ? JsonNode.Parse(bytes)!
+                : JsonValue.Create(Convert.ToHexStringLower(SHA256.HashData(bytes)));
         }
     }
 }

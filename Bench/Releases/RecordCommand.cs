@@ -6,17 +6,28 @@ using Storage.Migrations;
 
 namespace Bench.Releases;
 
-/// <summary><c>./hub release record</c>: keeps this commit's contract and data, to which the tests hold every later one.</summary>
+/// <summary>
+/// <c>./hub release record</c>: keeps this commit's contract and data, to which the tests hold every later one.
+/// </summary>
 internal static class RecordCommand
 {
     public static Command Create()
     {
-        var name = new Argument<string?>("NAME") { Description = "default: the schema and the commit", Arity = ArgumentArity.ZeroOrOne };
+        var name = new Argument<string?>("NAME")
+        {
+            Description = "default: the schema and the commit",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         var hub = new Option<string>("--hub")
         {
-            Description = "Silo.dll of a release whose contract is recorded and whose data is not", DefaultValueFactory = static _ => Repository.Hub,
+            Description = "Silo.dll of a release whose contract is recorded and whose data is not",
+            DefaultValueFactory = static _ => Repository.Hub,
         };
-        var command = new Command("record", "keep this commit's contract and a data set in release/recorded") { name, hub };
+        var command = new Command("record", "keep this commit's contract and a data set in release/recorded")
+        {
+            name,
+            hub,
+        };
         command.SetAction((parsed, _) => RecordAsync(parsed.GetValue(name), parsed.GetRequiredValue(hub)));
         return command;
     }
@@ -29,7 +40,9 @@ internal static class RecordCommand
             return 2;
         }
 
-        var release = new Release(name ?? $"{Migration.All[^1].Version:0000}-{await RunAsync("git", "rev-parse", "--short", "HEAD")}");
+        var release = new Release(
+            name ?? $"{Migration.All[^1].Version:0000}-{await RunAsync("git", "rev-parse", "--short", "HEAD")}"
+        );
         if (File.Exists(release.DataFile(postgres: true)))
         {
             await Console.Error.WriteLineAsync($"hub: {release.Name} is recorded already, and a record never changes");
@@ -45,7 +58,9 @@ internal static class RecordCommand
         await using var server = await PostgresServer.StartAsync();
         await WriteDataAsync(release, hub, postgres: null);
         await WriteDataAsync(release, hub, await server.CreateDatabaseAsync());
-        await Console.Error.WriteLineAsync($"hub: recorded {release.Folder}; give it its section in CHANGELOG.md and commit both");
+        await Console.Error.WriteLineAsync(
+            $"hub: recorded {release.Folder}; give it its section in CHANGELOG.md and commit both"
+        );
         return 0;
     }
 
@@ -54,21 +69,36 @@ internal static class RecordCommand
         var work = Directory.CreateTempSubdirectory("hub-release-").FullName;
         try
         {
-            var (data, roster, codes) = (Path.Combine(work, "data"), Path.Combine(work, "roster.csv"), Path.Combine(work, "codes.csv"));
+            var (data, roster, codes) = (
+                Path.Combine(work, "data"),
+                Path.Combine(work, "roster.csv"),
+                Path.Combine(work, "codes.csv")
+            );
             string[] place = postgres is null ? ["--data", data] : ["--data", data, "--database", postgres];
             await File.WriteAllLinesAsync(roster, Story.Roster());
             await RunAsync("dotnet", [hub, "import", roster, "--codes", codes, .. place]);
-            await using (var running = await ServerProcess.StartAsync(hub, ["run", "--port", "0", .. place], anywhere: true))
+            await using (
+                var running = await ServerProcess.StartAsync(hub, ["run", "--port", "0", .. place], anywhere: true)
+            )
             {
-                var readings = await Story.PlayAsync(running.Url, await File.ReadAllLinesAsync(codes), release.ReadContract());
+                var readings = await Story.PlayAsync(
+                    running.Url,
+                    await File.ReadAllLinesAsync(codes),
+                    release.ReadContract()
+                );
                 await running.StopAsync();
                 await File.WriteAllTextAsync(
-                    Path.Combine(data, Release.ReadingsFile), JsonSerializer.Serialize(new Readings(TimeProvider.System.GetUtcNow(), readings)));
+                    Path.Combine(data, Release.ReadingsFile),
+                    JsonSerializer.Serialize(new Readings(TimeProvider.System.GetUtcNow(), readings))
+                );
             }
 
             if (postgres is not null)
             {
-                await File.WriteAllLinesAsync(Path.Combine(data, Release.DumpFile), await DumpAsync(new NpgsqlConnectionStringBuilder(postgres)));
+                await File.WriteAllLinesAsync(
+                    Path.Combine(data, Release.DumpFile),
+                    await DumpAsync(new NpgsqlConnectionStringBuilder(postgres))
+                );
             }
 
             await release.PackAsync(data, postgres is not null);
@@ -81,14 +111,35 @@ internal static class RecordCommand
 
     // Without psql's own commands and the time-outs, of which each version of PostgreSQL knows others.
     private static async Task<IEnumerable<string>> DumpAsync(NpgsqlConnectionStringBuilder of) =>
-        (await RunAsync("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=200", "-h", of.Host!, "-U", of.Username!, of.Database!))
-        .Split('\n').Where(static line => !line.StartsWith('\\') && !line.EndsWith("_timeout = 0;", StringComparison.Ordinal));
+        (
+            await RunAsync(
+                "pg_dump",
+                "--no-owner",
+                "--no-privileges",
+                "--rows-per-insert=200",
+                "-h",
+                of.Host!,
+                "-U",
+                of.Username!,
+                of.Database!
+            )
+        )
+            .Split('\n')
+            .Where(static line => !line.StartsWith('\\') && !line.EndsWith("_timeout = 0;", StringComparison.Ordinal));
 
     private static async Task<string> RunAsync(string program, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, WorkingDirectory = Repository.Root() })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments)
+            {
+                RedirectStandardOutput = true,
+                WorkingDirectory = Repository.Root(),
+            }
+        )!;
         var output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
-        return process.ExitCode == 0 ? output.Trim() : throw new InvalidOperationException($"{program} ended with {process.ExitCode}.");
+        return process.ExitCode == 0
+            ? output.Trim()
+            : throw new InvalidOperationException($"{program} ended with {process.ExitCode}.");
     }
 }

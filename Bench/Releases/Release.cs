@@ -18,13 +18,19 @@ internal sealed record Readings(DateTimeOffset At, Reading[] All);
 /// <param name="Name">Its schema and its commit, such as <c>0021-d581292</c>.</param>
 internal sealed record Release(string Name)
 {
-    public const string DumpFile = "dump.sql", ReadingsFile = "readings.json";
+    public const string DumpFile = "dump.sql",
+        ReadingsFile = "readings.json";
 
     public static string Shelf => Path.Combine(Repository.Root(), "release", "recorded");
 
     /// <summary>The oldest first.</summary>
     public static Release[] All =>
-        [.. Directory.GetDirectories(Shelf).Order(StringComparer.Ordinal).Select(static it => new Release(Path.GetFileName(it)))];
+        [
+            .. Directory
+                .GetDirectories(Shelf)
+                .Order(StringComparer.Ordinal)
+                .Select(static it => new Release(Path.GetFileName(it))),
+        ];
 
     public string Folder => Path.Combine(Shelf, Name);
 
@@ -40,12 +46,21 @@ internal sealed record Release(string Name)
         await TarFile.CreateFromDirectoryAsync(folder, packed, includeBaseDirectory: false);
     }
 
-    /// <summary>Lays the data set out as the release left it: in a data folder and, if one is given, an empty PostgreSQL database.</summary>
+    /// <summary>
+    /// Lays the data set out as the release left it: in a data folder and, if one is given, an empty PostgreSQL
+    /// database.
+    /// </summary>
     public async Task<Readings> UnpackAsync(string folder, string? postgres)
     {
-        await using (var packed = new GZipStream(File.OpenRead(DataFile(postgres is not null)), CompressionMode.Decompress))
+        await using (
+            var packed = new GZipStream(File.OpenRead(DataFile(postgres is not null)), CompressionMode.Decompress)
+        )
         {
-            await TarFile.ExtractToDirectoryAsync(packed, Directory.CreateDirectory(folder).FullName, overwriteFiles: false);
+            await TarFile.ExtractToDirectoryAsync(
+                packed,
+                Directory.CreateDirectory(folder).FullName,
+                overwriteFiles: false
+            );
         }
 
         if (postgres is not null)

@@ -11,9 +11,27 @@ namespace Bench.Releases;
 internal sealed partial class Story(List<Player> people, Contract contract)
 {
     /// <summary>Places on the roster. The absentee comes to nothing.</summary>
-    public const int Head = 0, Secretary = 3, Deputy = 4, GroupLeader = 6, Finance = 7, Member = 8, Absentee = 9;
+    public const int Head = 0,
+        Secretary = 3,
+        Deputy = 4,
+        GroupLeader = 6,
+        Finance = 7,
+        Member = 8,
+        Absentee = 9;
 
-    private static readonly string[] Posts = ["党委书记", "党委副书记", "党委组织委员", "支部书记", "支部副书记", "支部组织委员", "组长", "党委财务", "", ""];
+    private static readonly string[] Posts =
+    [
+        "党委书记",
+        "党委副书记",
+        "党委组织委员",
+        "支部书记",
+        "支部副书记",
+        "支部组织委员",
+        "组长",
+        "党委财务",
+        "",
+        "",
+    ];
 
     private readonly List<(Player Reader, string Path)> _toRead = [];
 
@@ -21,9 +39,13 @@ internal sealed partial class Story(List<Player> people, Contract contract)
 
     public static string MeetingOf(string kind) => Id("g", kind);
 
-    public static IEnumerable<string> Roster() => Posts
-        .Select(static (post, nth) => $"远山党委/青禾党支部{(nth is GroupLeader or Finance ? "/第一党小组" : "")},党员{"甲乙丙丁戊己庚辛壬癸"[nth]},正式党员,2016-03-05,{NumberOf(nth)},{post}")
-        .Prepend("组织路径,姓名,类别,入党日期,登记号码,党内职务");
+    public static IEnumerable<string> Roster() =>
+        Posts
+            .Select(
+                static (post, nth) =>
+                    $"远山党委/青禾党支部{(nth is GroupLeader or Finance ? "/第一党小组" : "")},党员{"甲乙丙丁戊己庚辛壬癸"[nth]},正式党员,2016-03-05,{NumberOf(nth)},{post}"
+            )
+            .Prepend("组织路径,姓名,类别,入党日期,登记号码,党内职务");
 
     /// <param name="codes">The lines of the import's file of first sign-in codes.</param>
     public static async Task<Reading[]> PlayAsync(string url, string[] codes, Contract contract)
@@ -49,7 +71,8 @@ internal sealed partial class Story(List<Player> people, Contract contract)
     /// <param name="depth">0 is the committee, 1 the branch and 2 the group.</param>
     private string Node(int depth) => $"{people[GroupLeader].Me["nodePath"]![depth]!["id"]}";
 
-    private void ReadLater(Player reader, params string[] paths) => _toRead.AddRange(paths.Select(path => (reader, path)));
+    private void ReadLater(Player reader, params string[] paths) =>
+        _toRead.AddRange(paths.Select(path => (reader, path)));
 
     private async Task<Reading[]> PlayAsync()
     {
@@ -85,7 +108,17 @@ internal sealed partial class Story(List<Player> people, Contract contract)
     {
         var (id, inside) = (MeetingOf(kind), new List<Player>());
         var route = $"/api/gatherings/{id}";
-        await chair.PostAsync("/api/gatherings", new { id, node, subtree = node == Node(1), type = kind, topic = $"冬季安全 {kind}" });
+        await chair.PostAsync(
+            "/api/gatherings",
+            new
+            {
+                id,
+                node,
+                subtree = node == Node(1),
+                type = kind,
+                topic = $"冬季安全 {kind}",
+            }
+        );
         if (kind == "lesson")
         {
             await people[Absentee].PostAsync($"{route}/excuse", new { reason = "出差" });
@@ -109,11 +142,27 @@ internal sealed partial class Story(List<Player> people, Contract contract)
         await chair.PostAsync($"{route}/minutes", new { version = 1, remarks = "讨论充分。" });
         if (kind == "themeDay")
         {
-            await chair.PostAsync($"{route}/minutes", new { version = 2, remarks = "讨论充分，下月复查。", reason = "补记复查" });
+            await chair.PostAsync(
+                $"{route}/minutes",
+                new
+                {
+                    version = 2,
+                    remarks = "讨论充分，下月复查。",
+                    reason = "补记复查",
+                }
+            );
         }
 
         await Task.WhenAll(people.Select(static it => it.HangUpAsync()));
-        ReadLater(chair, route, $"{route}/minutes", $"{route}/log", $"{route}/roster", $"{route}/polls", $"{route}/polls/named/ballots");
+        ReadLater(
+            chair,
+            route,
+            $"{route}/minutes",
+            $"{route}/log",
+            $"{route}/roster",
+            $"{route}/polls",
+            $"{route}/polls/named/ballots"
+        );
         ReadLater(speaker, $"{route}/minutes");
     }
 
@@ -125,11 +174,46 @@ internal sealed partial class Story(List<Player> people, Contract contract)
         var picture = await speaker.UploadAsync(id, "picture", png.ToArray());
         var voice = await speaker.UploadAsync(id, "voice", SampleRecordings.Read("aac.m4a"));
         var video = await chair.UploadAsync(id, "video", SampleRecordings.Read("h264.mp4"));
-        var seq = (await speaker.CallAsync("Post", id, new { clientId = "text", text = "仓库的通道又堆了货。", picture })).GetProperty("seq").GetInt64();
-        await speaker.CallAsync("Post", id, new { clientId = "voice", text = "", clip = voice });
-        await chair.CallAsync("Post", id, new { clientId = "video", text = "今天就清。", replyTo = seq, clip = video });
+        var seq = (
+            await speaker.CallAsync(
+                "Post",
+                id,
+                new
+                {
+                    clientId = "text",
+                    text = "仓库的通道又堆了货。",
+                    picture,
+                }
+            )
+        ).GetProperty("seq").GetInt64();
+        await speaker.CallAsync(
+            "Post",
+            id,
+            new
+            {
+                clientId = "voice",
+                text = "",
+                clip = voice,
+            }
+        );
+        await chair.CallAsync(
+            "Post",
+            id,
+            new
+            {
+                clientId = "video",
+                text = "今天就清。",
+                replyTo = seq,
+                clip = video,
+            }
+        );
         await chair.CallAsync("React", id, seq, "👍", true);
-        ReadLater(speaker, $"/api/media/{picture["media"]}", $"/api/media/{voice["media"]}", $"/api/media/{video["media"]}");
+        ReadLater(
+            speaker,
+            $"/api/media/{picture["media"]}",
+            $"/api/media/{voice["media"]}",
+            $"/api/media/{video["media"]}"
+        );
     }
 
     private static async Task PollAsync(string id, Player chair, Player voter)
@@ -138,7 +222,18 @@ internal sealed partial class Story(List<Player> people, Contract contract)
         {
             string[] options = ["周一", "周五"];
             await chair.CallAsync(
-                "PreparePoll", id, new { id = poll, title = "哪天检查", options, most = 1, anonymous = poll == "anonymous", electorate = "everyone" });
+                "PreparePoll",
+                id,
+                new
+                {
+                    id = poll,
+                    title = "哪天检查",
+                    options,
+                    most = 1,
+                    anonymous = poll == "anonymous",
+                    electorate = "everyone",
+                }
+            );
             await chair.CallAsync("OpenPoll", id, poll);
             await voter.CallAsync("Vote", id, poll, poll, (int[])[1]);
             await chair.CallAsync("ClosePoll", id, poll);
@@ -148,7 +243,16 @@ internal sealed partial class Story(List<Player> people, Contract contract)
     private async Task VoteAsync(string id, Player chair, List<Player> voters)
     {
         var route = $"/api/gatherings/{id}/votes";
-        await chair.PostAsync(route, new { id = "plan", topic = "resolution", method = "open", title = "年度计划" });
+        await chair.PostAsync(
+            route,
+            new
+            {
+                id = "plan",
+                topic = "resolution",
+                method = "open",
+                title = "年度计划",
+            }
+        );
         foreach (var (nth, voter) in voters.Index())
         {
             await voter.CallAsync("Cast", id, "plan", "ballot", (int[])[Math.Max(0, 2 - nth)], null);
@@ -161,13 +265,50 @@ internal sealed partial class Story(List<Player> people, Contract contract)
     private async Task AskAndMoveAsync(Player member)
     {
         var (thread, transfer, club) = (Id("q", "question"), Id("t", "transfer"), Id("l", "club"));
-        await member.PostAsync("/api/consultations", new { id = thread, topic = "care", subject = "家里有事", clientId = "first", text = "想请一段长假。" });
+        await member.PostAsync(
+            "/api/consultations",
+            new
+            {
+                id = thread,
+                topic = "care",
+                subject = "家里有事",
+                clientId = "first",
+                text = "想请一段长假。",
+            }
+        );
         await people[Secretary].PostAsync($"/api/consultations/{thread}/take", new { });
-        await people[Secretary].PostAsync($"/api/consultations/{thread}/messages", new { clientId = "answer", text = "明天来谈。" });
-        await member.PostAsync("/api/life-groups", new { id = club, requestId = "club", name = "读书会", topic = "读书", about = "每月一本", openJoining = true });
-        await member.PostAsync("/api/transfers", new { requestId = "move", id = transfer, place = "河西街道党工委", reason = "work" });
+        await people[Secretary]
+            .PostAsync($"/api/consultations/{thread}/messages", new { clientId = "answer", text = "明天来谈。" });
+        await member.PostAsync(
+            "/api/life-groups",
+            new
+            {
+                id = club,
+                requestId = "club",
+                name = "读书会",
+                topic = "读书",
+                about = "每月一本",
+                openJoining = true,
+            }
+        );
+        await member.PostAsync(
+            "/api/transfers",
+            new
+            {
+                requestId = "move",
+                id = transfer,
+                place = "河西街道党工委",
+                reason = "work",
+            }
+        );
         await member.PostAsync($"/api/transfers/{transfer}/withdraw", new { requestId = "stay" });
-        ReadLater(member, $"/api/consultations/{thread}/log", $"/api/transfers/{transfer}", "/api/life-groups", "/api/attendance");
+        ReadLater(
+            member,
+            $"/api/consultations/{thread}/log",
+            $"/api/transfers/{transfer}",
+            "/api/life-groups",
+            "/api/attendance"
+        );
         ReadLater(people[Deputy], $"/api/consultations/{thread}/log", $"/api/nodes/{Node(1)}/members");
     }
 
@@ -176,8 +317,25 @@ internal sealed partial class Story(List<Player> people, Contract contract)
         var today = new HubCalendar().DateOf(TimeProvider.System.GetUtcNow());
         var month = new DateOnly(today.Year, today.Month, 1);
         await finance.PostAsync($"/api/books/{Node(0)}", new { requestId = "books", firstMonth = month });
-        await finance.PostAsync($"/api/members/{member.Id}/dues/base", new { requestId = "base", income = "monthly", fen = 500_000, since = month });
-        await finance.PostAsync($"/api/members/{member.Id}/dues/cash", new { requestId = "cash", upTo = month, fen = 5_000 });
+        await finance.PostAsync(
+            $"/api/members/{member.Id}/dues/base",
+            new
+            {
+                requestId = "base",
+                income = "monthly",
+                fen = 500_000,
+                since = month,
+            }
+        );
+        await finance.PostAsync(
+            $"/api/members/{member.Id}/dues/cash",
+            new
+            {
+                requestId = "cash",
+                upTo = month,
+                fen = 5_000,
+            }
+        );
         ReadLater(member, $"/api/me/dues/receipts/{(await member.GetAsync("/api/me/dues"))["receipts"]![0]!["id"]}");
     }
 

@@ -37,11 +37,14 @@ internal sealed class FrameLog
     public static async Task<FrameLog> StartAsync(ICDPSession phone)
     {
         var log = new FrameLog(phone);
-        await phone.SendAsync("Tracing.start", new()
-        {
-            ["transferMode"] = "ReportEvents",
-            ["traceConfig"] = new Dictionary<string, object> { ["includedCategories"] = Categories },
-        });
+        await phone.SendAsync(
+            "Tracing.start",
+            new()
+            {
+                ["transferMode"] = "ReportEvents",
+                ["traceConfig"] = new Dictionary<string, object> { ["includedCategories"] = Categories },
+            }
+        );
         return log;
     }
 
@@ -53,10 +56,13 @@ internal sealed class FrameLog
 
     private void Count(JsonElement line)
     {
-        if (line.GetProperty("name").GetString() != "PipelineReporter"
+        if (
+            line.GetProperty("name").GetString() != "PipelineReporter"
             || !line.GetProperty("args").TryGetProperty("frame_reporter", out var frame)
             || frame.GetProperty("scroll_state").GetString() == "SCROLL_NONE"
-            || frame.GetProperty("state").GetString() is not { } state || state == "STATE_NO_UPDATE_DESIRED")
+            || frame.GetProperty("state").GetString() is not { } state
+            || state == "STATE_NO_UPDATE_DESIRED"
+        )
         {
             return;
         }

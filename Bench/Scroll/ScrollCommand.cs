@@ -9,12 +9,28 @@ namespace Bench.Scroll;
 /// <param name="Shown">Their share that was shown, whole and in its turn, in percent.</param>
 /// <param name="Blank">Those among them that lacked a part which was not drawn yet.</param>
 /// <param name="Frames">Frames that the page itself had a part in.</param>
-/// <param name="OnTime">Their share that the next one followed within one and a half of its 16.7 ms, in percent.</param>
+/// <param name="OnTime">
+/// Their share that the next one followed within one and a half of its 16.7 ms, in percent.
+/// </param>
 /// <param name="LongestMs">The longest wait for a frame.</param>
 /// <param name="MainMs">Processor time that the page's main thread took for each frame, in milliseconds.</param>
 /// <param name="Passed">How many messages the flings led past.</param>
 /// <param name="Loaded">How many entries of the log the page had been scrolled through before, and held.</param>
-internal sealed record ScrollFigures(int Due, double Shown, int Blank, int Frames, double OnTime, double MedianMs, double P95Ms, double LongestMs, double MainMs, double ScriptMs, double LayoutMs, int Passed, int Loaded);
+internal sealed record ScrollFigures(
+    int Due,
+    double Shown,
+    int Blank,
+    int Frames,
+    double OnTime,
+    double MedianMs,
+    double P95Ms,
+    double LongestMs,
+    double MainMs,
+    double ScriptMs,
+    double LayoutMs,
+    int Passed,
+    int Loaded
+);
 
 /// <summary><c>scroll</c>: flings through a large room's log on a slow phone while people write.</summary>
 internal static class ScrollCommand
@@ -22,7 +38,8 @@ internal static class ScrollCommand
     private const int Writers = 20;
     private const int PostsASecond = 10;
     private const int PostsAtOnce = 200;
-    private const string Words = "同志们好，今天我们学习文件精神，谈谈各自的体会。旺季夜班人手紧，三号门的灯和叉车分道要先改，大家看看还有什么补充。";
+    private const string Words =
+        "同志们好，今天我们学习文件精神，谈谈各自的体会。旺季夜班人手紧，三号门的灯和叉车分道要先改，大家看看还有什么补充。";
 
     public static Command Create()
     {
@@ -31,13 +48,39 @@ internal static class ScrollCommand
         var slower = Shared.Number("--slower", 4, "how many times slower than this machine the phone is");
         var flings = Shared.Number("--flings", 12, "flings up, and a third as many down again");
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("scroll", "measure the frames of a phone that scrolls through a large room") { members, messages, slower, flings, json, hub };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            parsed.GetValue(members), parsed.GetValue(messages), parsed.GetValue(slower), parsed.GetValue(flings), parsed.GetValue(json), parsed.GetValue(hub), cancellation));
+        var command = new Command("scroll", "measure the frames of a phone that scrolls through a large room")
+        {
+            members,
+            messages,
+            slower,
+            flings,
+            json,
+            hub,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                RunAsync(
+                    parsed.GetValue(members),
+                    parsed.GetValue(messages),
+                    parsed.GetValue(slower),
+                    parsed.GetValue(flings),
+                    parsed.GetValue(json),
+                    parsed.GetValue(hub),
+                    cancellation
+                )
+        );
         return command;
     }
 
-    private static async Task<int> RunAsync(int members, int messages, int slower, int flings, string? json, string? dll, CancellationToken cancellation)
+    private static async Task<int> RunAsync(
+        int members,
+        int messages,
+        int slower,
+        int flings,
+        string? json,
+        string? dll,
+        CancellationToken cancellation
+    )
     {
         await using var hub = await BenchHub.StartAsync(members, dll);
         var room = await hub.OpenAsync(cancellation);
@@ -51,16 +94,28 @@ internal static class ScrollCommand
         for (var at = 0; at < messages; at += PostsAtOnce)
         {
             // The hub ends a connection that sends more than 100 messages a second.
-            await Task.WhenAll([Task.Delay(125, cancellation), .. Enumerable.Range(at, Math.Min(PostsAtOnce, messages - at)).Select(SayAsync)]);
+            await Task.WhenAll([
+                Task.Delay(125, cancellation),
+                .. Enumerable.Range(at, Math.Min(PostsAtOnce, messages - at)).Select(SayAsync),
+            ]);
         }
 
         var browser = await Chromium.SharedAsync();
-        await using var context = await browser.NewContextAsync(new BrowserNewContextOptions(Chromium.Phone(hub.Url))
-        {
-            // It keeps the app for later once a device, and takes the processor meanwhile.
-            ServiceWorkers = ServiceWorkerPolicy.Block,
-        });
-        await context.AddCookiesAsync([new Cookie { Name = "hub-session", Value = hub.Tokens[1], Url = hub.Url }]);
+        await using var context = await browser.NewContextAsync(
+            new BrowserNewContextOptions(Chromium.Phone(hub.Url))
+            {
+                // It keeps the app for later once a device, and takes the processor meanwhile.
+                ServiceWorkers = ServiceWorkerPolicy.Block,
+            }
+        );
+        await context.AddCookiesAsync([
+            new Cookie
+            {
+                Name = "hub-session",
+                Value = hub.Tokens[1],
+                Url = hub.Url,
+            },
+        ]);
         var page = await context.NewPageAsync();
         await page.GotoAsync($"/room/{room}");
         await page.GetByTestId("room-message").Last.WaitForAsync();
@@ -90,10 +145,25 @@ internal static class ScrollCommand
         var sorted = waits.Order().ToArray();
         double Each(int metric) => Math.Round((after[metric] - before[metric]) * 1_000 / waits.Length, 1);
         var figures = new ScrollFigures(
-            frames.Due, Math.Round(100d * (frames.Due - frames.Dropped - frames.Blank) / frames.Due, 1), frames.Blank, waits.Length, Math.Round(100d * waits.Count(static wait => wait < 25) / waits.Length, 1),
-            Math.Round(sorted[sorted.Length / 2], 1), Math.Round(sorted[(int)(sorted.Length * 0.95)], 1),
-            Math.Round(sorted[^1], 1), Each(0), Each(1), Each(2), passed, loaded);
-        Report.Show($"a phone {slower} times slower than this machine, {messages} messages, {PostsASecond} more a second", [("phone", figures)], "Chromium without a graphics card, on the same machine as the hub");
+            frames.Due,
+            Math.Round(100d * (frames.Due - frames.Dropped - frames.Blank) / frames.Due, 1),
+            frames.Blank,
+            waits.Length,
+            Math.Round(100d * waits.Count(static wait => wait < 25) / waits.Length, 1),
+            Math.Round(sorted[sorted.Length / 2], 1),
+            Math.Round(sorted[(int)(sorted.Length * 0.95)], 1),
+            Math.Round(sorted[^1], 1),
+            Each(0),
+            Each(1),
+            Each(2),
+            passed,
+            loaded
+        );
+        Report.Show(
+            $"a phone {slower} times slower than this machine, {messages} messages, {PostsASecond} more a second",
+            [("phone", figures)],
+            "Chromium without a graphics card, on the same machine as the hub"
+        );
         await Report.WriteAsync(figures, json, cancellation);
         foreach (var writer in writers)
         {
@@ -126,18 +196,35 @@ internal static class ScrollCommand
             for (var i = 0; i < times; i++)
             {
                 // By wheel: a finger that the browser plays moves nothing in Chromium without windows.
-                await phone.SendAsync("Input.synthesizeScrollGesture", new()
-                {
-                    ["x"] = 180, ["y"] = 400, ["yDistance"] = up ? 1_500 : -1_500, ["speed"] = 3_000, ["gestureSourceType"] = "mouse",
-                });
+                await phone.SendAsync(
+                    "Input.synthesizeScrollGesture",
+                    new()
+                    {
+                        ["x"] = 180,
+                        ["y"] = 400,
+                        ["yDistance"] = up ? 1_500 : -1_500,
+                        ["speed"] = 3_000,
+                        ["gestureSourceType"] = "mouse",
+                    }
+                );
             }
         }
 
         async Task<double[]> SpentAsync()
         {
-            var metrics = (await phone.SendAsync("Performance.getMetrics"))!.Value.GetProperty("metrics").EnumerateArray()
-                .ToDictionary(static m => m.GetProperty("name").GetString()!, static m => m.GetProperty("value").GetDouble());
-            return [metrics["TaskDuration"], metrics["ScriptDuration"], metrics["LayoutDuration"] + metrics["RecalcStyleDuration"]];
+            var metrics = (await phone.SendAsync("Performance.getMetrics"))!
+                .Value.GetProperty("metrics")
+                .EnumerateArray()
+                .ToDictionary(
+                    static m => m.GetProperty("name").GetString()!,
+                    static m => m.GetProperty("value").GetDouble()
+                );
+            return
+            [
+                metrics["TaskDuration"],
+                metrics["ScriptDuration"],
+                metrics["LayoutDuration"] + metrics["RecalcStyleDuration"],
+            ];
         }
     }
 

@@ -7,17 +7,35 @@ using Storage;
 namespace Bench.Sizing;
 
 /// <summary>Plays the lunch break of <c>noon</c> on processes that can be measured apart.</summary>
-internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink uplink, StatementProfile? profile, CancellationToken cancellation)
+internal sealed class BreakRun(
+    ClusterStage stage,
+    HubDatabase database,
+    Uplink uplink,
+    StatementProfile? profile,
+    CancellationToken cancellation
+)
 {
     private const double Mega = 1024 * 1024;
     private const int Parts = 10;
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
 
-    /// <param name="statements">How many of the costliest to list. Counting them takes PostgreSQL some time of its own.</param>
-    public static async Task<MeasuredBreak> MeasureAsync(int members, TimeSpan length, string hub, int statements, CancellationToken cancellation)
+    /// <param name="statements">
+    /// How many of the costliest to list. Counting them takes PostgreSQL some time of its own.
+    /// </param>
+    public static async Task<MeasuredBreak> MeasureAsync(
+        int members,
+        TimeSpan length,
+        string hub,
+        int statements,
+        CancellationToken cancellation
+    )
     {
         AnsiConsole.WriteLine($"{DateTime.Now:T}  a break of {members} members in {length.TotalSeconds} s: setting up");
-        await using var stage = await ClusterStage.SetAsync(hub, ["silo", "web"], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
+        await using var stage = await ClusterStage.SetAsync(
+            hub,
+            ["silo", "web"],
+            new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" }
+        );
         var profile = statements > 0 ? await StatementProfile.PrepareAsync(stage, statements) : null;
         await using var database = await HubDatabase.OpenAsync(stage.Storage, cancellation);
         using var uplink = new Uplink();
@@ -53,33 +71,48 @@ internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink 
             phones.Length,
             Each(flow => readings[^1].Totals[flow] - readings[0].Totals[flow]),
             Each(flow => readings.Skip(1).Zip(readings, (now, before) => now.RateSince(before, flow)).Max()),
-            new() { [Tier.Web] = stage.Nodes[1].Process.PeakResident() / 1024, [Tier.Silo] = stage.Nodes[0].Process.PeakResident() / 1024 },
-            Math.Round(readings[0].Totals[Flow.DatabaseGrowth] * 1024 / people, 1), lunch.Pages().Values.Select(static it => it.P95Ms).DefaultIfEmpty().Max(),
-            lunch.Failed + phones.Count(static it => it.Missed > 0));
+            new()
+            {
+                [Tier.Web] = stage.Nodes[1].Process.PeakResident() / 1024,
+                [Tier.Silo] = stage.Nodes[0].Process.PeakResident() / 1024,
+            },
+            Math.Round(readings[0].Totals[Flow.DatabaseGrowth] * 1024 / people, 1),
+            lunch.Pages().Values.Select(static it => it.P95Ms).DefaultIfEmpty().Max(),
+            lunch.Failed + phones.Count(static it => it.Missed > 0)
+        );
     }
 
-    private static Dictionary<Flow, double> Each(Func<Flow, double> figure) => Enum.GetValues<Flow>().ToDictionary(static it => it, it => Math.Round(figure(it), 4));
+    private static Dictionary<Flow, double> Each(Func<Flow, double> figure) =>
+        Enum.GetValues<Flow>().ToDictionary(static it => it, it => Math.Round(figure(it), 4));
 
     private async Task<Reading> ReadAsync()
     {
-        var (size, log, transactions) = await database.First<(long, long, long)>($"""
-            select pg_database_size(datname), cast(pg_current_wal_lsn() - '0/0' as bigint), xact_commit from pg_stat_database where datname = current_database()
-            """, cancellation);
-        return new Reading(Stopwatch.GetTimestamp(), new()
-        {
-            [Flow.WebCpu] = stage.Nodes[1].Process.Cpu(),
-            [Flow.SiloCpu] = stage.Nodes[0].Process.Cpu(),
-            [Flow.DatabaseCpu] = stage.Postgres.Cpu(),
-            [Flow.ToPhones] = uplink.Received / Mega,
-            [Flow.FromPhones] = uplink.Sent / Mega,
-            [Flow.DatabaseGrowth] = size / Mega,
-            [Flow.DatabaseLog] = log / Mega,
-            [Flow.Transactions] = transactions,
-        });
+        var (size, log, transactions) = await database.First<(long, long, long)>(
+            $"""
+            select pg_database_size(datname), cast(pg_current_wal_lsn() - '0/0' as bigint), xact_commit
+                from pg_stat_database where datname = current_database()
+            """,
+            cancellation
+        );
+        return new Reading(
+            Stopwatch.GetTimestamp(),
+            new()
+            {
+                [Flow.WebCpu] = stage.Nodes[1].Process.Cpu(),
+                [Flow.SiloCpu] = stage.Nodes[0].Process.Cpu(),
+                [Flow.DatabaseCpu] = stage.Postgres.Cpu(),
+                [Flow.ToPhones] = uplink.Received / Mega,
+                [Flow.FromPhones] = uplink.Sent / Mega,
+                [Flow.DatabaseGrowth] = size / Mega,
+                [Flow.DatabaseLog] = log / Mega,
+                [Flow.Transactions] = transactions,
+            }
+        );
     }
 
     private sealed record Reading(long At, Dictionary<Flow, double> Totals)
     {
-        public double RateSince(Reading before, Flow flow) => (Totals[flow] - before.Totals[flow]) / Stopwatch.GetElapsedTime(before.At, At).TotalSeconds;
+        public double RateSince(Reading before, Flow flow) =>
+            (Totals[flow] - before.Totals[flow]) / Stopwatch.GetElapsedTime(before.At, At).TotalSeconds;
     }
 }

@@ -28,21 +28,40 @@ internal sealed partial class StatementProfile(string database, int most)
     public async Task ShowAsync(int members)
     {
         await using var source = NpgsqlDataSource.Create(database);
-        await using var command = source.CreateCommand("""
+        await using var command = source.CreateCommand(
+            """
             select calls, plans, total_plan_time, total_exec_time, query from pg_stat_statements
-            union all select cast(sum(calls) as bigint), cast(sum(plans) as bigint), sum(total_plan_time), sum(total_exec_time), 'all' from pg_stat_statements
-            """);
+            union all select cast(sum(calls) as bigint), cast(sum(plans) as bigint), sum(total_plan_time),
+                sum(total_exec_time), 'all' from pg_stat_statements
+            """
+        );
         await using var rows = await command.ExecuteReaderAsync();
         var statements = new List<(double Calls, double Plans, double Planning, double Running, string Text)>();
         while (await rows.ReadAsync())
         {
-            statements.Add((rows.GetInt64(0), rows.GetInt64(1), rows.GetDouble(2), rows.GetDouble(3), Spaces().Replace(rows.GetString(4), " ")));
+            statements.Add(
+                (
+                    rows.GetInt64(0),
+                    rows.GetInt64(1),
+                    rows.GetDouble(2),
+                    rows.GetDouble(3),
+                    Spaces().Replace(rows.GetString(4), " ")
+                )
+            );
         }
 
-        AnsiConsole.WriteLine($"{statements.Count - 1} different statements; for each member:{Environment.NewLine}  calls   plans  planning, ms  running, ms");
-        foreach (var (calls, plans, planning, running, text) in statements.OrderByDescending(static it => it.Planning + it.Running).Take(most + 1))
+        AnsiConsole.WriteLine(
+            $"{statements.Count - 1} different statements; for each member:{Environment.NewLine}  calls   plans  planning, ms  running, ms"
+        );
+        foreach (
+            var (calls, plans, planning, running, text) in statements
+                .OrderByDescending(static it => it.Planning + it.Running)
+                .Take(most + 1)
+        )
         {
-            await Console.Error.WriteLineAsync($"{calls / members,7:F2} {plans / members,7:F2} {planning / members,13:F2} {running / members,12:F2}  {text[..Math.Min(text.Length, TextMost)]}");
+            await Console.Error.WriteLineAsync(
+                $"{calls / members, 7:F2} {plans / members, 7:F2} {planning / members, 13:F2} {running / members, 12:F2}  {text[..Math.Min(text.Length, TextMost)]}"
+            );
         }
     }
 

@@ -8,7 +8,9 @@ namespace Bench.Study;
 /// <summary>Times run from the start of the officer's request.</summary>
 internal sealed record EmergencyFigures(int Connected, int Reached, long FirstMs, long LastMs);
 
-/// <summary><c>emergency</c>: how long an emergency item, and then its withdrawal, takes to reach every connected member.</summary>
+/// <summary>
+/// <c>emergency</c>: how long an emergency item, and then its withdrawal, takes to reach every connected member.
+/// </summary>
 internal static class EmergencyCommand
 {
     private const string Item = "/api/study/items/s-emergency0000000000000";
@@ -20,8 +22,13 @@ internal static class EmergencyCommand
         var members = Shared.Number("--members", 2_000, "connected members");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("emergency", "measure how fast an emergency item arrives") { members, json, hub };
-        command.SetAction((parsed, cancellation) => Pinning.RunAsync(
-            stop => RunAsync(parsed.GetValue(members), parsed.GetValue(json), parsed.GetValue(hub), stop), cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                Pinning.RunAsync(
+                    stop => RunAsync(parsed.GetValue(members), parsed.GetValue(json), parsed.GetValue(hub), stop),
+                    cancellation
+                )
+        );
         return command;
     }
 
@@ -37,13 +44,38 @@ internal static class EmergencyCommand
         try
         {
             await Parallel.ForAsync(
-                0, count, new ParallelOptions { MaxDegreeOfParallelism = 48, CancellationToken = cancellation },
-                async (i, stop) => await members[i].ConnectAsync(hub.Url, hub.Tokens[i], stop));
-            await PostAsync("work", new { revision = 0, node = Provision.Node, column = "affairs", title = "台风", body = "今晚登陆。" });
+                0,
+                count,
+                new ParallelOptions { MaxDegreeOfParallelism = 48, CancellationToken = cancellation },
+                async (i, stop) => await members[i].ConnectAsync(hub.Url, hub.Tokens[i], stop)
+            );
+            await PostAsync(
+                "work",
+                new
+                {
+                    revision = 0,
+                    node = Provision.Node,
+                    column = "affairs",
+                    title = "台风",
+                    body = "今晚登陆。",
+                }
+            );
             var emergency = await MeasureAsync("urgent", "\"kind\":\"urgent\""u8.ToArray());
             var withdrawal = await MeasureAsync("withdraw", "\"kind\":\"gone\""u8.ToArray());
-            Report.Show($"an emergency for {count} connected members; lifted: {BenchHub.Lifted}", [("emergency", emergency), ("withdrawal", withdrawal)]);
-            await Report.WriteAsync(new { lifted = BenchHub.Lifted, emergency, withdrawal }, json, cancellation);
+            Report.Show(
+                $"an emergency for {count} connected members; lifted: {BenchHub.Lifted}",
+                [("emergency", emergency), ("withdrawal", withdrawal)]
+            );
+            await Report.WriteAsync(
+                new
+                {
+                    lifted = BenchHub.Lifted,
+                    emergency,
+                    withdrawal,
+                },
+                json,
+                cancellation
+            );
             return new[] { emergency, withdrawal }.All(it => it.Reached == count && it.LastMs <= LimitMs) ? 0 : 1;
         }
         finally
@@ -55,16 +87,31 @@ internal static class EmergencyCommand
         {
             var arrivals = new ConcurrentDictionary<LeanClient, long>();
             var clock = Stopwatch.StartNew();
-            members.ForEach(member => member.OnFrame = frame =>
-            {
-                if (frame.IndexOf(expected) >= 0)
+            members.ForEach(member =>
+                member.OnFrame = frame =>
                 {
-                    arrivals.TryAdd(member, clock.ElapsedMilliseconds);
+                    if (frame.IndexOf(expected) >= 0)
+                    {
+                        arrivals.TryAdd(member, clock.ElapsedMilliseconds);
+                    }
                 }
-            });
-            await PostAsync(step, new { requestId = step, revision = 1, why = "台风今晚登陆，请马上回站" });
+            );
+            await PostAsync(
+                step,
+                new
+                {
+                    requestId = step,
+                    revision = 1,
+                    why = "台风今晚登陆，请马上回站",
+                }
+            );
             await Task.Delay(Watch, cancellation);
-            return new EmergencyFigures(count, arrivals.Count, arrivals.Values.DefaultIfEmpty().Min(), arrivals.Values.DefaultIfEmpty().Max());
+            return new EmergencyFigures(
+                count,
+                arrivals.Count,
+                arrivals.Values.DefaultIfEmpty().Min(),
+                arrivals.Values.DefaultIfEmpty().Max()
+            );
         }
 
         async Task PostAsync(string step, object body)

@@ -7,7 +7,10 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>The last half-year's assessments, an audit with two findings, a task book, and the goals of the secretary who can sign in.</summary>
+/// <summary>
+/// The last half-year's assessments, an audit with two findings, a task book, and the goals of the secretary who can
+/// sign in.
+/// </summary>
 /// <param name="branch">The branch of that secretary.</param>
 internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTimeOffset now)
 {
@@ -17,7 +20,9 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
     private readonly Changes _changes = new();
     private readonly RosterNode _root = plan.Nodes.First(static it => it.Parent is null);
     private readonly RosterNode _headquarters = plan.Nodes.First(static it => it.Name == DemoTree.Headquarters);
-    private readonly Dictionary<string, string> _secretaries = plan.Offices.Where(static it => it.Role == Role.Secretary).ToDictionary(static it => it.Node, static it => it.Member);
+    private readonly Dictionary<string, string> _secretaries = plan
+        .Offices.Where(static it => it.Role == Role.Secretary)
+        .ToDictionary(static it => it.Node, static it => it.Member);
 
     private DateOnly Today => Calendar.DateOf(now);
 
@@ -39,38 +44,102 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
     {
         var organisation = services.GetRequiredService<IOrganisationStore>();
         var parent = (await organisation.Node(branch, default))!.Parent!;
-        var secretary = await services.GetRequiredService<HubDatabase>().First<string>($"select member from office where node = {parent} and role = 'Secretary' and ended_at is null");
+        var secretary = await services
+            .GetRequiredService<HubDatabase>()
+            .First<string>(
+                $"select member from office where node = {parent} and role = 'Secretary' and ended_at is null"
+            );
         if (secretary is not null && await organisation.Actor(secretary, default) is { } by)
         {
             await services.GetRequiredService<DutyBooks>().Settle();
-            await services.GetRequiredService<AssessmentService>().Confirm(by, parent, new ConfirmAssessments("demo-assessment", services.GetRequiredService<Schemes>().Running.Previous.Id));
+            await services
+                .GetRequiredService<AssessmentService>()
+                .Confirm(
+                    by,
+                    parent,
+                    new ConfirmAssessments(
+                        "demo-assessment",
+                        services.GetRequiredService<Schemes>().Running.Previous.Id
+                    )
+                );
         }
     }
 
     private void Judge()
     {
         var (period, by) = (Period.Of(Cycle.HalfYear, Today).Previous, _secretaries[_headquarters.Id]);
-        string[] criteria = [.. Scheme.Default.Criteria.Where(static it => it.Figures.Length == 0).Select(static it => it.Name)];
-        var judged = plan.Nodes.Where(it => it.Parent == branch.Parent).SelectMany(node => criteria.Zip(Facts, (name, fact) => (node.Id, Name: name, Fact: fact)));
+        string[] criteria =
+        [
+            .. Scheme.Default.Criteria.Where(static it => it.Figures.Length == 0).Select(static it => it.Name),
+        ];
+        var judged = plan
+            .Nodes.Where(it => it.Parent == branch.Parent)
+            .SelectMany(node => criteria.Zip(Facts, (name, fact) => (node.Id, Name: name, Fact: fact)));
         _changes.Insert(
-            $"assessment_judgement (node, period, sector, criterion, version, score, fact, judged_by, at)", judged.Index(),
-            it => $"{it.Item.Id}, {period.Id}, '', {it.Item.Name}, 1, {65 + (5 * (it.Index % 7))}, {it.Item.Fact}, {by}, {period.Ends(Calendar)}");
+            $"assessment_judgement (node, period, sector, criterion, version, score, fact, judged_by, at)",
+            judged.Index(),
+            it =>
+                $"{it.Item.Id}, {period.Id}, '', {it.Item.Name}, 1, {65 + (5 * (it.Index % 7))}, {it.Item.Fact}, {by}, {period.Ends(Calendar)}"
+        );
     }
 
-    /// <summary>By the secretary of the branch beside it. One finding is being put right, and one waits for its plan.</summary>
+    /// <summary>
+    /// By the secretary of the branch beside it. One finding is being put right, and one waits for its plan.
+    /// </summary>
     private void Audit()
     {
         var (rules, held) = (new FindingRules(Days), now.AddDays(-3));
-        var auditor = _secretaries[plan.Nodes.First(it => it.Kind == NodeKind.Branch && it.Parent == branch.Parent && it.Id != branch.Id).Id];
-        var raised = rules.Raise("fd-demo-agreed", "ba-demo", branch.Id, major: false, "两次会议的纪要过了一周才签署", held);
+        var auditor = _secretaries[
+            plan.Nodes.First(it => it.Kind == NodeKind.Branch && it.Parent == branch.Parent && it.Id != branch.Id).Id
+        ];
+        var raised = rules.Raise(
+            "fd-demo-agreed",
+            "ba-demo",
+            branch.Id,
+            major: false,
+            "两次会议的纪要过了一周才签署",
+            held
+        );
         var planned = rules.Take(raised, FindingStep.Plan, Today.AddDays(20), now.AddDays(-2));
         var agreed = rules.Take(planned, FindingStep.Agree, null, now.AddDays(-1));
-        _changes.Must(BranchAuditService.Announced("ba-demo", branch.Id, auditor, Calendar.DateOf(held), _secretaries[_headquarters.Id], now.AddDays(-12)))
-            .Must($"update branch_audit set reported_at = {held}, summary = '台账齐全，组织生活正常。有两处需要改进。' where id = 'ba-demo'")
+        _changes
+            .Must(
+                BranchAuditService.Announced(
+                    "ba-demo",
+                    branch.Id,
+                    auditor,
+                    Calendar.DateOf(held),
+                    _secretaries[_headquarters.Id],
+                    now.AddDays(-12)
+                )
+            )
+            .Must(
+                $"update branch_audit set reported_at = {held}, summary = '台账齐全，组织生活正常。有两处需要改进。' where id = 'ba-demo'"
+            )
             .Must(BranchAuditService.Stored(agreed))
-            .Must(BranchAuditService.Stepped(planned, FindingStep.Plan, "散会前当场核对并签署", "记录人会后才整理", _secretaries[branch.Id], planned.Since))
+            .Must(
+                BranchAuditService.Stepped(
+                    planned,
+                    FindingStep.Plan,
+                    "散会前当场核对并签署",
+                    "记录人会后才整理",
+                    _secretaries[branch.Id],
+                    planned.Since
+                )
+            )
             .Must(BranchAuditService.Stepped(agreed, FindingStep.Agree, "", "", auditor, agreed.Since))
-            .Must(BranchAuditService.Stored(rules.Raise("fd-demo-open", "ba-demo", branch.Id, major: false, "夜班党员很少能参加中午的组织生活", held.AddMinutes(5))));
+            .Must(
+                BranchAuditService.Stored(
+                    rules.Raise(
+                        "fd-demo-open",
+                        "ba-demo",
+                        branch.Id,
+                        major: false,
+                        "夜班党员很少能参加中午的组织生活",
+                        held.AddMinutes(5)
+                    )
+                )
+            );
     }
 
     private void IssueTasks()
@@ -78,31 +147,125 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
         var (issued, account) = (now.AddDays(-60), new Proof(ProofKind.Account, "", 0, 1));
         (string Area, string Task, string Title, RosterNode Node, Role Role, int Days, Proof Proof)[] measures =
         [
-            ("组织建设", "把党员组织起来", "在册率提高到 25%", _root, Role.Organisation, 120, new(ProofKind.Ratio, "registered", 198, 250)),
-            ("组织建设", "把党员组织起来", "各支部班子配齐", _headquarters, Role.Secretary, 30, new(ProofKind.Ratio, AssessmentFigures.PostsFilled.Id, Proof.NoOrigin, 1_000)),
-            ("组织建设", "严格组织生活", "书记带头讲党课", branch, Role.Secretary, 45, new(ProofKind.Gatherings, "Lesson", 0, 3)),
+            (
+                "组织建设",
+                "把党员组织起来",
+                "在册率提高到 25%",
+                _root,
+                Role.Organisation,
+                120,
+                new(ProofKind.Ratio, "registered", 198, 250)
+            ),
+            (
+                "组织建设",
+                "把党员组织起来",
+                "各支部班子配齐",
+                _headquarters,
+                Role.Secretary,
+                30,
+                new(ProofKind.Ratio, AssessmentFigures.PostsFilled.Id, Proof.NoOrigin, 1_000)
+            ),
+            (
+                "组织建设",
+                "严格组织生活",
+                "书记带头讲党课",
+                branch,
+                Role.Secretary,
+                45,
+                new(ProofKind.Gatherings, "Lesson", 0, 3)
+            ),
             ("服务发展", "服务一线职工", "建成骑手驿站", _headquarters, Role.Secretary, 20, account),
             ("服务发展", "服务一线职工", "开通夜班通勤车", branch, Role.Deputy, 60, account),
-            ("服务发展", "党员攻坚", "形成两项攻坚成果", _headquarters, Role.Deputy, 90, new(ProofKind.Results, "", 0, 2)),
+            (
+                "服务发展",
+                "党员攻坚",
+                "形成两项攻坚成果",
+                _headquarters,
+                Role.Deputy,
+                90,
+                new(ProofKind.Results, "", 0, 2)
+            ),
         ];
         _changes.Must(TaskService.Opened("tb-demo", _root.Id, Role.Secretary, "集团党建工作任务书", issued));
         foreach (var (nth, it) in measures.Index())
         {
-            var measure = new MeasurePlan(it.Area, it.Task, it.Title, new TaskPost(it.Node.Id, it.Role), [], Today.AddDays(it.Days), null);
-            _changes.Must(TaskService.Added($"tm-demo-{nth}", "tb-demo", nth, measure, it.Proof, issued, Calendar.At(Today.AddDays(it.Days - TaskQueries.SoonDays), default)));
+            var measure = new MeasurePlan(
+                it.Area,
+                it.Task,
+                it.Title,
+                new TaskPost(it.Node.Id, it.Role),
+                [],
+                Today.AddDays(it.Days),
+                null
+            );
+            _changes.Must(
+                TaskService.Added(
+                    $"tm-demo-{nth}",
+                    "tb-demo",
+                    nth,
+                    measure,
+                    it.Proof,
+                    issued,
+                    Calendar.At(Today.AddDays(it.Days - TaskQueries.SoonDays), default)
+                )
+            );
         }
 
-        _changes.Must($"insert into task_support (measure, node, role) values ('tm-demo-3', {branch.Id}, {Role.Secretary})")
+        _changes
+            .Must($"insert into task_support (measure, node, role) values ('tm-demo-3', {branch.Id}, {Role.Secretary})")
             .Must($"update task_measure set version = 1 where id = 'tm-demo-4'")
-            .Must(TaskService.Stepped("tm-demo-4", 1, MeasureStep.Move, "车辆采购推迟了一个月", Today.AddDays(30), _secretaries[_root.Id], now.AddDays(-9)));
+            .Must(
+                TaskService.Stepped(
+                    "tm-demo-4",
+                    1,
+                    MeasureStep.Move,
+                    "车辆采购推迟了一个月",
+                    Today.AddDays(30),
+                    _secretaries[_root.Id],
+                    now.AddDays(-9)
+                )
+            );
     }
 
     private void AgreeGoals()
     {
         var (secretary, january) = (_secretaries[branch.Id], Calendar.At(new DateOnly(Today.Year, 1, 1), default));
-        var term = new FileTerm(secretary, "", branch.Id, branch.Name, branch.Path, IsBranch: true, Role.Secretary, january, null);
-        _changes.Must(Goals.Proposed("go-demo-0", term, Today.Year, "每季度讲一次党课", new(ProofKind.Gatherings, "Lesson", 0, 4), secretary, january))
-            .Must(Goals.Proposed("go-demo-1", term, Today.Year, "到会率达到八成", new(ProofKind.Ratio, DutyQueries.Attendance.Id, Proof.NoOrigin, 800), secretary, january))
-            .Must($"update goal set version = 1, agreed_by = {_secretaries[_headquarters.Id]} where member = {secretary}");
+        var term = new FileTerm(
+            secretary,
+            "",
+            branch.Id,
+            branch.Name,
+            branch.Path,
+            IsBranch: true,
+            Role.Secretary,
+            january,
+            null
+        );
+        _changes
+            .Must(
+                Goals.Proposed(
+                    "go-demo-0",
+                    term,
+                    Today.Year,
+                    "每季度讲一次党课",
+                    new(ProofKind.Gatherings, "Lesson", 0, 4),
+                    secretary,
+                    january
+                )
+            )
+            .Must(
+                Goals.Proposed(
+                    "go-demo-1",
+                    term,
+                    Today.Year,
+                    "到会率达到八成",
+                    new(ProofKind.Ratio, DutyQueries.Attendance.Id, Proof.NoOrigin, 800),
+                    secretary,
+                    january
+                )
+            )
+            .Must(
+                $"update goal set version = 1, agreed_by = {_secretaries[_headquarters.Id]} where member = {secretary}"
+            );
     }
 }

@@ -7,7 +7,10 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>The headquarters' venues with a few bookings, its branches' registered places, and the directory's agencies on duty on Tuesdays and Thursdays.</summary>
+/// <summary>
+/// The headquarters' venues with a few bookings, its branches' registered places, and the directory's agencies on duty
+/// on Tuesdays and Thursdays.
+/// </summary>
 internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateTimeOffset now)
 {
     private static readonly DutyHours Hours = new(14 * 60, 17 * 60, 15, "创业会客厅");
@@ -18,14 +21,24 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
 
     private DateOnly Today => _days.Calendar.DateOf(now);
 
-    private string[] Branches => [.. roster.Nodes.Where(it => it.Kind == NodeKind.Branch && it.Path.Contains(_node, StringComparison.Ordinal)).Select(static it => it.Id)];
+    private string[] Branches =>
+        [
+            .. roster
+                .Nodes.Where(it => it.Kind == NodeKind.Branch && it.Path.Contains(_node, StringComparison.Ordinal))
+                .Select(static it => it.Id),
+        ];
 
     public async Task RecordAsync(HubDatabase database)
     {
         AddVenues();
-        AddDuty(await database.Query<(string, string?)>($"""
-            select a.id, (select min(s.id) from agency_service s where s.agency = a.id) from agency a where a.node = {_node} and a.kind = 'Agency' order by a.position
-            """));
+        AddDuty(
+            await database.Query<(string, string?)>(
+                $"""
+                select a.id, (select min(s.id) from agency_service s where s.agency = a.id) from agency a
+                    where a.node = {_node} and a.kind = 'Agency' order by a.position
+                """
+            )
+        );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         if (await journal.AppendAsync(new RelationFacts { Writes = _changes.Writes }) != Commit.Done)
         {
@@ -51,15 +64,56 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
         foreach (var (nth, branch) in Branches.SkipLast(1).Index())
         {
             var isFar = nth % 5 == 4;
-            _changes.Then(Circle.Place(branch, $"{(isFar ? "北清路" : "创业路")} {nth + 1} 号", new Position((isFar ? 40.075 : 40.04) + (nth % 9 * 0.0008), 116.3 + (nth % 4 * 0.001))));
+            _changes.Then(
+                Circle.Place(
+                    branch,
+                    $"{(isFar ? "北清路" : "创业路")} {nth + 1} 号",
+                    new Position((isFar ? 40.075 : 40.04) + (nth % 9 * 0.0008), 116.3 + (nth % 4 * 0.001))
+                )
+            );
         }
 
-        void Venue(string id, VenueKind kind, string name, string address, int seats, double latitude, double longitude) => _changes.Then(VenueService.Insert(
-            id, _node, new VenuePlan(kind, name, address, kind == VenueKind.Centre ? "010-5555 0100" : "", seats, 9 * 60, 21 * 60, true, true, new Coordinates(CoordinateSystem.Wgs84, latitude, longitude))));
+        void Venue(
+            string id,
+            VenueKind kind,
+            string name,
+            string address,
+            int seats,
+            double latitude,
+            double longitude
+        ) =>
+            _changes.Then(
+                VenueService.Insert(
+                    id,
+                    _node,
+                    new VenuePlan(
+                        kind,
+                        name,
+                        address,
+                        kind == VenueKind.Centre ? "010-5555 0100" : "",
+                        seats,
+                        9 * 60,
+                        21 * 60,
+                        true,
+                        true,
+                        new Coordinates(CoordinateSystem.Wgs84, latitude, longitude)
+                    )
+                )
+            );
 
-        void Book(string id, string unit, string purpose, DateTimeOffset? heldUntil, params int[] inDays) => _changes.Then(VenueBookings.Insert(
-            id, "vn-demo", unit, unit == member.Node ? member.Id : roster.Members.First(it => it.Node == unit).Id, purpose,
-            [.. inDays.Select(day => new TimeRange(Midnight(day).AddHours(14), Midnight(day).AddHours(16)))], heldUntil, now));
+        void Book(string id, string unit, string purpose, DateTimeOffset? heldUntil, params int[] inDays) =>
+            _changes.Then(
+                VenueBookings.Insert(
+                    id,
+                    "vn-demo",
+                    unit,
+                    unit == member.Node ? member.Id : roster.Members.First(it => it.Node == unit).Id,
+                    purpose,
+                    [.. inDays.Select(day => new TimeRange(Midnight(day).AddHours(14), Midnight(day).AddHours(16)))],
+                    heldUntil,
+                    now
+                )
+            );
     }
 
     /// <summary>Where nobody has had a turn, the rota deals the days in the order of the directory.</summary>
@@ -70,17 +124,48 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
             return;
         }
 
-        int[] days = [.. Enumerable.Range(1, DutyRota.DaysAhead).Where(day => Plan.Weekdays.Contains((int)Today.AddDays(day).DayOfWeek) && !_days.IsHoliday(Today.AddDays(day)))];
+        int[] days =
+        [
+            .. Enumerable
+                .Range(1, DutyRota.DaysAhead)
+                .Where(day =>
+                    Plan.Weekdays.Contains((int)Today.AddDays(day).DayOfWeek) && !_days.IsHoliday(Today.AddDays(day))
+                ),
+        ];
         _changes.Then(DutyRota.Save(_node, Plan, 0, Today));
         foreach (var (nth, day) in days.Index())
         {
-            _changes.Then(DutyDays.Insert(nth == 0 ? "dd-demo" : $"dd-demo-{nth}", agencies[nth % agencies.Count].Id, Midnight(day), Hours, byRota: true));
+            _changes.Then(
+                DutyDays.Insert(
+                    nth == 0 ? "dd-demo" : $"dd-demo-{nth}",
+                    agencies[nth % agencies.Count].Id,
+                    Midnight(day),
+                    Hours,
+                    byRota: true
+                )
+            );
         }
 
-        foreach (var (nth, person) in roster.Members.Where(it => it.Node == member.Node && it.Id != member.Id).TakeLast(4).Prepend(member).Index())
+        foreach (
+            var (nth, person) in roster
+                .Members.Where(it => it.Node == member.Node && it.Id != member.Id)
+                .TakeLast(4)
+                .Prepend(member)
+                .Index()
+        )
         {
             var at = Midnight(days[0]).AddMinutes(Hours.Starts + (2 * nth * Hours.SlotMinutes));
-            _changes.Then(AppointmentService.Insert($"ap-demo-{nth}", "dd-demo", agencies[0].Id, person.Id, agencies[0].Service, new TimeRange(at, at.AddMinutes(Hours.SlotMinutes)), now));
+            _changes.Then(
+                AppointmentService.Insert(
+                    $"ap-demo-{nth}",
+                    "dd-demo",
+                    agencies[0].Id,
+                    person.Id,
+                    agencies[0].Service,
+                    new TimeRange(at, at.AddMinutes(Hours.SlotMinutes)),
+                    now
+                )
+            );
         }
     }
 

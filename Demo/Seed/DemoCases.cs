@@ -6,7 +6,10 @@ using Storage;
 
 namespace Demo.Seed;
 
-/// <summary>Appeals at three stages, and a decision that the member who can sign in may appeal against. All by the way anybody takes.</summary>
+/// <summary>
+/// Appeals at three stages, and a decision that the member who can sign in may appeal against. All by the way anybody
+/// takes.
+/// </summary>
 internal sealed class DemoCases(IServiceProvider services)
 {
     private readonly IOrganisationStore _organisation = services.GetRequiredService<IOrganisationStore>();
@@ -23,39 +26,108 @@ internal sealed class DemoCases(IServiceProvider services)
             return;
         }
 
-        var own = await ActorAsync(await database.First<string>($"""
-            select m.id from member m join credential c on c.member = m.id
-            where m.node = {members[0].Node} and m.category = 'Full' and m.relation = 'Registered' and c.must_change = 0 and m.id not in (select member from office) order by m.number
-            """) ?? members[0].Member);
-        var (answered, reviewer) = await AppealAsync(12, own, 0, DecisionKind.Appraisal, "对年度鉴定的一句话不服", "鉴定写我「多次无故缺席」。那两次都在外地配送，事先请过假。");
+        var own = await ActorAsync(
+            await database.First<string>(
+                $"""
+                select m.id from member m join credential c on c.member = m.id
+                where m.node = {members[
+                    0
+                ].Node} and m.category = 'Full' and m.relation = 'Registered' and c.must_change = 0 and m.id not in (select member from office) order by m.number
+                """
+            ) ?? members[0].Member
+        );
+        var (answered, reviewer) = await AppealAsync(
+            12,
+            own,
+            0,
+            DecisionKind.Appraisal,
+            "对年度鉴定的一句话不服",
+            "鉴定写我「多次无故缺席」。那两次都在外地配送，事先请过假。"
+        );
         await TakeAsync(11, reviewer, answered, CaseStep.Accept);
         await TakeAsync(9, secretary, answered, CaseStep.Write, "鉴定依据的是当时的签到表，表上没有请假记录。");
         await TakeAsync(8, own, answered, CaseStep.Write, "请假是发给小组长的，聊天记录还在。");
-        await TakeAsync(1, reviewer, answered, CaseStep.Answer, answer: new WrittenAnswer(
-            "changed", "两次缺席都事先向小组长请过假，小组长没有转告支部。", "删去鉴定中「多次无故缺席」一句，由支部重新出具。", "《中国共产党党员权利保障条例》", "不服的，可以在 30 天内向上一级提出。"));
+        await TakeAsync(
+            1,
+            reviewer,
+            answered,
+            CaseStep.Answer,
+            answer: new WrittenAnswer(
+                "changed",
+                "两次缺席都事先向小组长请过假，小组长没有转告支部。",
+                "删去鉴定中「多次无故缺席」一句，由支部重新出具。",
+                "《中国共产党党员权利保障条例》",
+                "不服的，可以在 30 天内向上一级提出。"
+            )
+        );
 
-        var (running, other) = await AppealAsync(6, members[1], 1, DecisionKind.Other, "对调整党小组的决定不服", "我上夜班，新小组都在白天活动，调整前没有问过我。");
+        var (running, other) = await AppealAsync(
+            6,
+            members[1],
+            1,
+            DecisionKind.Other,
+            "对调整党小组的决定不服",
+            "我上夜班，新小组都在白天活动，调整前没有问过我。"
+        );
         await TakeAsync(2, other, running, CaseStep.Accept);
-        var (waiting, first) = await AppealAsync(1, members[2], 1, DecisionKind.Sanction, "对 2019 年的警告处分不服", "处分认定的事实有误，现在找到了当时的排班表。");
+        var (waiting, first) = await AppealAsync(
+            1,
+            members[2],
+            1,
+            DecisionKind.Sanction,
+            "对 2019 年的警告处分不服",
+            "处分认定的事实有误，现在找到了当时的排班表。"
+        );
         await TakeAsync(0.5, first, waiting, CaseStep.Release);
         await new DemoDialogue(services, secretary, own, members).TalkAsync();
 
-        var correction = await Ago<CorrectionService>(20).File(own.Member, new FileCorrection(Request, CorrectionField.StaffNumber, "A20417", "换部门后工号变了"));
-        await Ago<CorrectionService>(18).Decide(secretary, correction.Result, new DecideCorrection(Request, false, "人事系统里还是原来的工号", null));
+        var correction = await Ago<CorrectionService>(20)
+            .File(own.Member, new FileCorrection(Request, CorrectionField.StaffNumber, "A20417", "换部门后工号变了"));
+        await Ago<CorrectionService>(18)
+            .Decide(
+                secretary,
+                correction.Result,
+                new DecideCorrection(Request, false, "人事系统里还是原来的工号", null)
+            );
     }
 
-    /// <param name="level">Of the body that decided: 0 is the branch. Appeals against the next come to the headquarters.</param>
-    private async Task<(string Id, Actor Reviewer)> AppealAsync(int days, Actor by, int level, DecisionKind kind, string subject, string text)
+    /// <param name="level">
+    /// Of the body that decided: 0 is the branch. Appeals against the next come to the headquarters.
+    /// </param>
+    private async Task<(string Id, Actor Reviewer)> AppealAsync(
+        int days,
+        Actor by,
+        int level,
+        DecisionKind kind,
+        string subject,
+        string text
+    )
     {
         var appeals = Ago<AppealService>(days);
-        var typed = new TypedDecision(kind, (await appeals.Choices(by)).Bodies[level].Id, kind == DecisionKind.Sanction ? new DateOnly(2019, 4, 18) : DateOnly.FromDateTime(DateTime.UtcNow.AddDays(-40)), null);
+        var typed = new TypedDecision(
+            kind,
+            (await appeals.Choices(by)).Bodies[level].Id,
+            kind == DecisionKind.Sanction
+                ? new DateOnly(2019, 4, 18)
+                : DateOnly.FromDateTime(DateTime.UtcNow.AddDays(-40)),
+            null
+        );
         var (refusal, id) = await appeals.File(by, new FileAppeal(Request, null, typed, subject, text));
-        var file = await services.GetRequiredService<CaseService>().Open(CaseCaller.Hub, id) ?? throw new InvalidOperationException($"The demo's appeal was refused: {refusal?.Rule}.");
+        var file = await services.GetRequiredService<CaseService>().Open(CaseCaller.Hub, id)
+            ?? throw new InvalidOperationException($"The demo's appeal was refused: {refusal?.Rule}.");
         return (id, await ActorAsync((file.Handler ?? file.Officers[0]).Member));
     }
 
-    private Task<Refusal?> TakeAsync(double days, Actor by, string id, CaseStep step, string? text = null, WrittenAnswer? answer = null) =>
-        Ago<CaseService>(days).Take(CaseCaller.Of(by), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
+    private Task<Refusal?> TakeAsync(
+        double days,
+        Actor by,
+        string id,
+        CaseStep step,
+        string? text = null,
+        WrittenAnswer? answer = null
+    ) =>
+        Ago<CaseService>(days)
+            .Take(CaseCaller.Of(by), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
 
     private async Task<Actor> ActorAsync(string member) => (await _organisation.Actor(member, default))!;
 

@@ -29,51 +29,89 @@ internal sealed class DemoContacts(RosterPlan plan, RosterMember member, DateTim
 
     public async Task RecordAsync(HubDatabase database)
     {
-        var (secretary, head) = (SecretaryOf(member.Node), SecretaryOf(plan.Nodes.First(static it => it.Parent is null).Id));
-        var changes = Link(Contact, Own, "周文", secretary).Then(Link("ec-demo-joint", Joint, "吴海", head))
-            .Must($"""
-                insert into contract_filing (id, node, member, named, contact, kind, effective_on, text, at, late, due_at, state)
-                values ('cf-demo', {member.Node}, {secretary}, {plan.Members.First(it => it.Id == secretary).Name}, {Contact}, 'Change', {_calendar.DateOf(now).AddDays(25)},
-                    '岗位由运营经理调整为质量经理，薪酬不变。', {now.AddDays(-2)}, 0, {new WorkingDays(_calendar, [], []).EndOf(now.AddDays(-2), 10)}, 'Open')
-                """)
-            .Must($"""
+        var (secretary, head) = (
+            SecretaryOf(member.Node),
+            SecretaryOf(plan.Nodes.First(static it => it.Parent is null).Id)
+        );
+        var changes = Link(Contact, Own, "周文", secretary)
+            .Then(Link("ec-demo-joint", Joint, "吴海", head))
+            .Must(
+                $"""
+                insert into contract_filing (id, node, member, named, contact, kind, effective_on, text, at, late,
+                    due_at, state)
+                values ('cf-demo', {member.Node}, {secretary}, {plan.Members.First(it =>
+                    it.Id == secretary
+                ).Name}, {Contact}, 'Change', {_calendar.DateOf(now).AddDays(25)},
+                    '岗位由运营经理调整为质量经理，薪酬不变。', {now.AddDays(-2)}, 0, {new WorkingDays(
+                    _calendar,
+                    [],
+                    []
+                ).EndOf(now.AddDays(-2), 10)}, 'Open')
+                """
+            )
+            .Must(
+                $"""
                 insert into attestation (id, enterprise, node, bank, purpose, days, at, contact, until)
-                values ('at-demo', {Own}, {member.Node}, '西岸农商银行', '申请流动资金贷款', 90, {now.AddDays(-1)}, {Contact}, {now.AddDays(29)})
-                """)
+                values ('at-demo', {Own}, {member.Node}, '西岸农商银行', '申请流动资金贷款', 90, {now.AddDays(
+                    -1
+                )}, {Contact}, {now.AddDays(29)})
+                """
+            )
             .Then(Post("sl-demo-public", Own, "远山数智专职党支部书记", -3))
-            .Then(Post("sl-demo", Joint, "科创园联合党支部书记", -16)).Then(Candidates("sl-demo", head, secretary));
+            .Then(Post("sl-demo", Joint, "科创园联合党支部书记", -16))
+            .Then(Candidates("sl-demo", head, secretary));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
     }
 
     private static string Unknown() => Guid.NewGuid().ToString("N");
 
-    private string SecretaryOf(string node) => plan.Offices.First(it => it.Node == node && it.Role == Role.Secretary).Member;
+    private string SecretaryOf(string node) =>
+        plan.Offices.First(it => it.Node == node && it.Role == Role.Secretary).Member;
 
-    private Changes Link(string id, string enterprise, string name, string by) => new Changes().Must($"""
-        insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until) values ({id}, {enterprise}, {name}, {Unknown()}, {by}, {now.AddDays(-40)}, {now.AddDays(320)})
-        """);
+    private Changes Link(string id, string enterprise, string name, string by) =>
+        new Changes().Must(
+            $"""
+            insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until) values ({id}, {enterprise}, {name}, {Unknown()}, {by}, {now.AddDays(
+                -40
+            )}, {now.AddDays(320)})
+            """
+        );
 
-    private Changes Post(string id, string enterprise, string title, int day) => new Changes().Must($"""
-        insert into selection (id, enterprise, title, text, questions, pass_mark, at, closes_at, state)
-        values ({id}, {enterprise}, {title}, '主持支部工作，联系企业和职工。要求党龄三年以上，有企业或基层工作经历。任期三年。', '', 60, {now.AddDays(day)},
-            {_calendar.At(_calendar.DateOf(now).AddDays(day + 14), TimeOnly.MinValue)}, 'Open')
-        """);
+    private Changes Post(string id, string enterprise, string title, int day) =>
+        new Changes().Must(
+            $"""
+            insert into selection (id, enterprise, title, text, questions, pass_mark, at, closes_at, state)
+            values ({id}, {enterprise}, {title}, '主持支部工作，联系企业和职工。要求党龄三年以上，有企业或基层工作经历。任期三年。', '', 60, {now.AddDays(
+                day
+            )},
+                {_calendar.At(_calendar.DateOf(now).AddDays(day + 14), TimeOnly.MinValue)}, 'Open')
+            """
+        );
 
     private Changes Candidates(string id, string head, string secretary)
     {
         string[] givers = [head, secretary, member.Id];
-        var changes = new Changes().Must($"update selection set first_examiner = {secretary}, second_examiner = {member.Id}, examiners_at = {now.AddDays(-31)} where id = {id}");
+        var changes = new Changes().Must(
+            $"update selection set first_examiner = {secretary}, second_examiner = {member.Id}, examiners_at = {now.AddDays(-31)} where id = {id}"
+        );
         foreach (var (nth, (name, statement, scores)) in Applicants.Index())
         {
             var (application, phone, at) = ($"ap-demo-{nth}", $"1380013800{nth}", now.AddDays(nth - 15));
-            changes.Must($"""
-                insert into selection_application (id, selection, link, name, phone, statement, at, agreed_at, enterprise_yes)
-                values ({application}, {id}, {Unknown()}, {name}, {phone}, {statement}, {at}, {at}, {(nth == 0 ? true : (bool?)null)})
-                """);
+            changes.Must(
+                $"""
+                insert into selection_application (id, selection, link, name, phone, statement, at, agreed_at,
+                    enterprise_yes)
+                values ({application}, {id}, {Unknown()}, {name}, {phone}, {statement}, {at}, {at}, {(
+                    nth == 0 ? true : (bool?)null
+                )})
+                """
+            );
             foreach (var (part, score) in scores.Index())
             {
-                changes.Must($"insert into selection_score (application, part, score, given_by, at) values ({application}, {(ScorePart)part}, {score}, {givers[part]}, {now.AddDays(-1)})");
+                changes.Must(
+                    $"insert into selection_score (application, part, score, given_by, at) values ({application}, {(ScorePart)part}, {score}, {givers[part]}, {now.AddDays(-1)})"
+                );
             }
         }
 

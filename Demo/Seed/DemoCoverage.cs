@@ -13,6 +13,7 @@ internal static class DemoCoverage
     private const int Days = 60;
     private const int Step = 10;
     private const int Gained = 180;
+
     /// <summary>One branch in so many is a demonstration unit.</summary>
     private const int Every = 90;
     private const int UnitsMost = 5;
@@ -25,28 +26,63 @@ internal static class DemoCoverage
         var root = plan.Nodes.First(static node => node.Parent is null);
         var by = plan.Offices.First(office => office.Node == root.Id && office.Role == Role.Secretary).Member;
         var members = plan.Members.Count(static member => Rights.IsPartyMember(member.Category));
-        var registered = plan.Members.Count(static member => Rights.IsPartyMember(member.Category) && member.Relation == Relation.Registered);
-        var midnight = new DateTimeOffset(today.AddDays(1).ToDateTime(TimeOnly.MinValue), calendar.Offset).ToUniversalTime();
+        var registered = plan.Members.Count(static member =>
+            Rights.IsPartyMember(member.Category) && member.Relation == Relation.Registered
+        );
+        var midnight = new DateTimeOffset(
+            today.AddDays(1).ToDateTime(TimeOnly.MinValue),
+            calendar.Offset
+        ).ToUniversalTime();
         var target = new CoverageTarget(
-            "o-demo", root.Id, Definitions.Registered.Id, 300, today.AddDays(-Days), today.AddDays(120), "年度组织工作要点", by, now.AddDays(-Days),
-            registered - Gained, members, midnight);
+            "o-demo",
+            root.Id,
+            Definitions.Registered.Id,
+            300,
+            today.AddDays(-Days),
+            today.AddDays(120),
+            "年度组织工作要点",
+            by,
+            now.AddDays(-Days),
+            registered - Gained,
+            members,
+            midnight
+        );
         var changes = new Changes().Must(CoverageService.Begun(target)).Must(Sample(target.Since, 0));
         for (var day = Step; day < Days; day += Step)
         {
             changes.Must(Sample(target.Since.AddDays(day), Gained * day / Days));
         }
 
-        var branches = plan.Nodes.Where(static node => node.Kind == NodeKind.Branch).Where(static (_, nth) => nth % Every == 0);
+        var branches = plan
+            .Nodes.Where(static node => node.Kind == NodeKind.Branch)
+            .Where(static (_, nth) => nth % Every == 0);
         foreach (var (nth, node) in branches.Take(UnitsMost).Index())
         {
-            changes.Must(CoverageService.Awarded(
-                $"x-demo-{nth}", node.Id, "党建示范配送站", "组织生活规范、服务骑手有台账，经评选授予", now.AddDays(-200), now.AddDays(500), by));
+            changes.Must(
+                CoverageService.Awarded(
+                    $"x-demo-{nth}",
+                    node.Id,
+                    "党建示范配送站",
+                    "组织生活规范、服务骑手有台账，经评选授予",
+                    now.AddDays(-200),
+                    now.AddDays(500),
+                    by
+                )
+            );
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
 
-        Sql Sample(DateOnly day, int gained) => CoverageService.Measured(new CoverageSample(
-            target.Id, day, new DateTimeOffset(day.ToDateTime(new TimeOnly(23, 59)), calendar.Offset).ToUniversalTime(), registered - Gained + gained, members));
+        Sql Sample(DateOnly day, int gained) =>
+            CoverageService.Measured(
+                new CoverageSample(
+                    target.Id,
+                    day,
+                    new DateTimeOffset(day.ToDateTime(new TimeOnly(23, 59)), calendar.Offset).ToUniversalTime(),
+                    registered - Gained + gained,
+                    members
+                )
+            );
     }
 }

@@ -18,19 +18,38 @@ internal static class DemoDevelopment
         var now = TimeProvider.System.GetUtcNow();
         var today = new HubCalendar().DateOf(now);
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts
-        {
-            Writes =
-            [
-                .. plan.Members.Where(static member => member.Category == Category.Probationary || Rights.IsInDevelopment(member.Category)).Select((member, nth) =>
-                {
-                    // Spread over the last year and a little, so that some are overdue, some due soon and most have time.
-                    var day = today.AddDays(-(nth * Step % Span));
-                    return new DevelopmentTaken(
-                        new DevelopmentFile(member.Id, 1, member.Category, day, DevelopmentRules.DueOf(member.Category, day), false, null),
-                        new TakeStep(null, DevelopmentStep.Recorded, day, "支部大会记录"), "", now);
-                }),
-            ],
-        });
+        await journal.AppendAsync(
+            new RelationFacts
+            {
+                Writes =
+                [
+                    .. plan
+                        .Members.Where(static member =>
+                            member.Category == Category.Probationary || Rights.IsInDevelopment(member.Category)
+                        )
+                        .Select(
+                            (member, nth) =>
+                            {
+                                // Spread over the last year and a little, so that some are overdue, some due soon and most have time.
+                                var day = today.AddDays(-(nth * Step % Span));
+                                return new DevelopmentTaken(
+                                    new DevelopmentFile(
+                                        member.Id,
+                                        1,
+                                        member.Category,
+                                        day,
+                                        DevelopmentRules.DueOf(member.Category, day),
+                                        false,
+                                        null
+                                    ),
+                                    new TakeStep(null, DevelopmentStep.Recorded, day, "支部大会记录"),
+                                    "",
+                                    now
+                                );
+                            }
+                        ),
+                ],
+            }
+        );
     }
 }

@@ -48,17 +48,31 @@ internal static class DemoDirectory
 
     public static async Task RecordAsync(HubDatabase database, RosterPlan plan, DateTimeOffset now)
     {
-        var (node, since, changes) = (plan.Nodes.First(static it => it.Name == DemoTree.Headquarters).Id, now.AddYears(-1), new Changes());
+        var (node, since, changes) = (
+            plan.Nodes.First(static it => it.Name == DemoTree.Headquarters).Id,
+            now.AddYears(-1),
+            new Changes()
+        );
         foreach (var (nth, it) in Entries.Index())
         {
             var (id, contact, phone) = ($"ap-demo-{nth}", $"{Surnames[nth]}老师", $"010-5555 01{nth:00}");
             var partners = nth == Permit ? $"{AgencyId(1)}\n{AgencyId(2)}" : "";
-            changes.Must($"insert into agency (id, node, kind, name, position, created_at) values ({AgencyId(nth)}, {node}, {it.Kind}, {it.Name}, {nth + 1}, {since})")
-                .Must($"""
+            changes
+                .Must(
+                    $"insert into agency (id, node, kind, name, position, created_at) values ({AgencyId(nth)}, {node}, {it.Kind}, {it.Name}, {nth + 1}, {since})"
+                )
+                .Must(
+                    $"""
                     insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
-                    values ({ServiceId(nth)}, {AgencyId(nth)}, {it.Service}, {it.Papers.Replace(' ', '\n')}, {it.Days}, {partners}, {since})
-                    """)
-                .Must($"insert into agency_contact (id, agency, name, phone, created_at) values ({id}, {AgencyId(nth)}, {contact}, {phone}, {since})");
+                    values ({ServiceId(nth)}, {AgencyId(nth)}, {it.Service}, {it.Papers.Replace(
+                        ' ',
+                        '\n'
+                    )}, {it.Days}, {partners}, {since})
+                    """
+                )
+                .Must(
+                    $"insert into agency_contact (id, agency, name, phone, created_at) values ({id}, {AgencyId(nth)}, {contact}, {phone}, {since})"
+                );
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);

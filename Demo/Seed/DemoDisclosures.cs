@@ -7,10 +7,14 @@ using Storage;
 
 namespace Demo.Seed;
 
-/// <summary>Two confidential reports at the headquarters' desk, sent the way anybody sends one. One is being checked.</summary>
+/// <summary>
+/// Two confidential reports at the headquarters' desk, sent the way anybody sends one. One is being checked.
+/// </summary>
 internal static class DemoDisclosures
 {
-    /// <summary>Of both inspectors who can sign in. It is printed at the start, so guessing it need not be slow.</summary>
+    /// <summary>
+    /// Of both inspectors who can sign in. It is printed at the start, so guessing it need not be slow.
+    /// </summary>
     public const string Passphrase = "lantern walnut harbour";
 
     private const string Session = "demo";
@@ -27,25 +31,62 @@ internal static class DemoDisclosures
                 await before.GetRequiredService<ReaderKeys>().Set(inspector.Id, Session, Passphrase, null, anew: false);
             }
 
-            await before.GetRequiredService<DisclosureBox>().File("DEM0DEM0DEM0DEM00001", new FileDisclosure(
-                null, branch.Id, null, ["贾正经"], "十一月的主题党日没有去成，租车和餐费却照样报销了，一共 4,800 元。签到表是事后补的。", null, null));
+            await before
+                .GetRequiredService<DisclosureBox>()
+                .File(
+                    "DEM0DEM0DEM0DEM00001",
+                    new FileDisclosure(
+                        null,
+                        branch.Id,
+                        null,
+                        ["贾正经"],
+                        "十一月的主题党日没有去成，租车和餐费却照样报销了，一共 4,800 元。签到表是事后补的。",
+                        null,
+                        null
+                    )
+                );
         }
 
         await using var later = Services(database, days: 2);
         var (keys, desk) = (later.GetRequiredService<ReaderKeys>(), later.GetRequiredService<DisclosureDesk>());
-        var reader = (await later.GetRequiredService<IOrganisationStore>().Actor(inspectors[0].Id, CancellationToken.None))!;
-        using var reading = (await keys.Resume(reader, Session, (await keys.Unlock(reader.Member, Session, Passphrase))!.Token))!;
+        var reader = (
+            await later.GetRequiredService<IOrganisationStore>().Actor(inspectors[0].Id, CancellationToken.None)
+        )!;
+        using var reading = (
+            await keys.Resume(reader, Session, (await keys.Unlock(reader.Member, Session, Passphrase))!.Token)
+        )!;
         var first = (await desk.List(reading)).Own[0].Id;
         await desk.Open(reading, first);
-        await desk.Do(reading, first, new DeskStep("demo-accept", DeskAct.Accept, "已经受理。你还记得报销单大约是哪天交的吗？", null, null));
-        await later.GetRequiredService<DisclosureBox>().File("DEM0DEM0DEM0DEM00002", new FileDisclosure(
-            null, branch.Id, null, [], "今年确定发展对象没有开支委会，也没有公示，名单是一个人定的。", null, null));
+        await desk.Do(
+            reading,
+            first,
+            new DeskStep("demo-accept", DeskAct.Accept, "已经受理。你还记得报销单大约是哪天交的吗？", null, null)
+        );
+        await later
+            .GetRequiredService<DisclosureBox>()
+            .File(
+                "DEM0DEM0DEM0DEM00002",
+                new FileDisclosure(
+                    null,
+                    branch.Id,
+                    null,
+                    [],
+                    "今年确定发展对象没有开支委会，也没有公示，名单是一个人定的。",
+                    null,
+                    null
+                )
+            );
     }
 
     // No silo runs yet, and reports call no grain.
-    private static ServiceProvider Services(HubDatabase database, int days) => new ServiceCollection()
-        .AddSingleton<TimeProvider>(DemoTime.Ago(days)).AddSingleton<IConfiguration>(new ConfigurationBuilder().Build()).AddLogging()
-        .AddSingleton<IGrainFactory>(static _ => null!)
-        .Configure<PasswordHasherOptions>(static hashing => hashing.IterationCount = 100)
-        .AddHubStorage(database).AddHubGrains().BuildServiceProvider();
+    private static ServiceProvider Services(HubDatabase database, int days) =>
+        new ServiceCollection()
+            .AddSingleton<TimeProvider>(DemoTime.Ago(days))
+            .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
+            .AddLogging()
+            .AddSingleton<IGrainFactory>(static _ => null!)
+            .Configure<PasswordHasherOptions>(static hashing => hashing.IterationCount = 100)
+            .AddHubStorage(database)
+            .AddHubGrains()
+            .BuildServiceProvider();
 }

@@ -19,23 +19,46 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
     private const int LeftOut = 5;
     private const int AwayMonths = 7;
     private const int Minutes = 60;
+
     /// <summary>Of so many members one is excused, and at the end of a year so many have had no talk yet.</summary>
     private const int OneOf = 8;
-    private static readonly string[] Themes = ["重温入党誓词", "走进红色展馆", "岗位建功交流", "社区志愿服务", "安全生产大家谈", "读一本好书"];
+    private static readonly string[] Themes =
+    [
+        "重温入党誓词",
+        "走进红色展馆",
+        "岗位建功交流",
+        "社区志愿服务",
+        "安全生产大家谈",
+        "读一本好书",
+    ];
 
     private readonly HubCalendar _calendar = new();
     private readonly Changes _changes = new();
 
-    /// <param name="absent">The number of somebody who can sign in. They come to none of the demo's later gatherings either.</param>
+    /// <param name="absent">
+    /// The number of somebody who can sign in. They come to none of the demo's later gatherings either.
+    /// </param>
     public async Task RecordAsync(HubDatabase database, string own, string absent)
     {
         var (home, month) = (plan.Nodes.First(it => it.Id == own), Period.Of(Cycle.Month, _calendar.DateOf(now)));
-        var arrived = (await database.Query<(string Member, DateTimeOffset Since)>(
-            $"select s.member, s.since from node n join membership s on s.node = n.id where n.parent = {home.Parent} and s.kind = 'Home' and s.until is null")).ToDictionary();
-        foreach (var (nth, branch) in plan.Nodes.Where(it => it.Parent == home.Parent && it.Kind == NodeKind.Branch).Index())
+        var arrived = (
+            await database.Query<(string Member, DateTimeOffset Since)>(
+                $"select s.member, s.since from node n join membership s on s.node = n.id where n.parent = {home.Parent} and s.kind = 'Home' and s.until is null"
+            )
+        ).ToDictionary();
+        foreach (
+            var (nth, branch) in plan.Nodes.Where(it => it.Parent == home.Parent && it.Kind == NodeKind.Branch).Index()
+        )
         {
-            var people = plan.Members.Where(it => it.Node == branch.Id && Rights.IsPartyMember(it.Category)).OrderBy(static it => it.Number, StringComparer.Ordinal).ToList();
-            var committee = people.FindAll(it => plan.Offices.Any(post => post.Member == it.Id && post.Node == branch.Id && Rights.CommitteeRoles.Contains(post.Role)));
+            var people = plan
+                .Members.Where(it => it.Node == branch.Id && Rights.IsPartyMember(it.Category))
+                .OrderBy(static it => it.Number, StringComparer.Ordinal)
+                .ToList();
+            var committee = people.FindAll(it =>
+                plan.Offices.Any(post =>
+                    post.Member == it.Id && post.Node == branch.Id && Rights.CommitteeRoles.Contains(post.Role)
+                )
+            );
             var away = people.Where(it => it.Number == absent).ToHashSet();
             foreach (var ago in Enumerable.Range(1, branch == home ? Months : NeighbourMonths))
             {
@@ -43,31 +66,62 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
                 var there = people.FindAll(it => arrived[it.Id] < friday);
                 if (branch == home ? ago != LeftOut : (nth + ago) % 4 != 0)
                 {
-                    string[] agenda = friday.Month % 3 == 2 ? ["学习", "书记讲党课", "党员大会：通报支部工作"] : ["学习", "活动", "议定事项"];
-                    Hold(branch, GatheringType.ThemeDay, Themes[friday.Month % Themes.Length], friday, there, ago <= AwayMonths ? away : [], agenda);
+                    string[] agenda =
+                        friday.Month % 3 == 2
+                            ? ["学习", "书记讲党课", "党员大会：通报支部工作"]
+                            : ["学习", "活动", "议定事项"];
+                    Hold(
+                        branch,
+                        GatheringType.ThemeDay,
+                        Themes[friday.Month % Themes.Length],
+                        friday,
+                        there,
+                        ago <= AwayMonths ? away : [],
+                        agenda
+                    );
                 }
 
                 if (committee.Count >= GatheringTypes.SmallestCommittee)
                 {
-                    Hold(branch, GatheringType.BranchCommittee, "研究本月工作", friday.AddDays(-7), committee, [], ["汇报", "讨论", "决定"]);
+                    Hold(
+                        branch,
+                        GatheringType.BranchCommittee,
+                        "研究本月工作",
+                        friday.AddDays(-7),
+                        committee,
+                        [],
+                        ["汇报", "讨论", "决定"]
+                    );
                 }
             }
 
             if (branch == home)
             {
-                Hold(branch, GatheringType.OrganisationalLife, "年度组织生活会", now.AddDays(-2).WholeMilliseconds(), people, away, ["会前情况", "班子检查", "整改"], isSigned: false);
+                Hold(
+                    branch,
+                    GatheringType.OrganisationalLife,
+                    "年度组织生活会",
+                    now.AddDays(-2).WholeMilliseconds(),
+                    people,
+                    away,
+                    ["会前情况", "班子检查", "整改"],
+                    isSigned: false
+                );
                 Talk(branch, people.Except(away).SkipLast(OneOf));
             }
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        if (await journal.AppendAsync(new RelationFacts { Writes = _changes.Writes }) is var outcome and not Commit.Done)
+        if (
+            await journal.AppendAsync(new RelationFacts { Writes = _changes.Writes }) is var outcome and not Commit.Done
+        )
         {
             throw new InvalidOperationException($"The demo's year could not be recorded: {outcome}.");
         }
     }
 
-    private DateTimeOffset ThirdFriday(DateOnly first) => _calendar.At(first.AddDays(((DayOfWeek.Friday - first.DayOfWeek + 7) % 7) + 14), new TimeOnly(16, 0));
+    private DateTimeOffset ThirdFriday(DateOnly first) =>
+        _calendar.At(first.AddDays(((DayOfWeek.Friday - first.DayOfWeek + 7) % 7) + 14), new TimeOnly(16, 0));
 
     private RosterMember SecretaryOf(RosterNode branch)
     {
@@ -77,32 +131,66 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
 
     // As rows, because a room for each would take seconds of the first start.
     private void Hold(
-        RosterNode branch, GatheringType type, string topic, DateTimeOffset at, List<RosterMember> roster, HashSet<RosterMember> away, string[] agenda, bool isSigned = true)
+        RosterNode branch,
+        GatheringType type,
+        string topic,
+        DateTimeOffset at,
+        List<RosterMember> roster,
+        HashSet<RosterMember> away,
+        string[] agenda,
+        bool isSigned = true
+    )
     {
         var (id, end, by) = ($"g-{Guid.NewGuid():N}"[..24], at.AddMinutes(Minutes), SecretaryOf(branch));
-        var excused = roster.Where((it, nth) => (nth + at.Month) % OneOf == 0 && it != by && !away.Contains(it)).ToList();
+        var excused = roster
+            .Where((it, nth) => (nth + at.Month) % OneOf == 0 && it != by && !away.Contains(it))
+            .ToList();
         var came = roster.Except(excused).Except(away).ToList();
-        var proceedings = Proceedings.None with { Agenda = [.. agenda.Select(static it => new AgendaItem(it))], Current = agenda.Length };
-        var body = JsonSerializer.Serialize(new MinutesBody(new Counts(roster.Count, came.Count, excused.Count, 0, 0, 0), at, end, [], ""), JsonSerializerOptions.Web);
+        var proceedings = Proceedings.None with
+        {
+            Agenda = [.. agenda.Select(static it => new AgendaItem(it))],
+            Current = agenda.Length,
+        };
+        var body = JsonSerializer.Serialize(
+            new MinutesBody(new Counts(roster.Count, came.Count, excused.Count, 0, 0, 0), at, end, [], ""),
+            JsonSerializerOptions.Web
+        );
         _changes
-            .Must($"""
+            .Must(
+                $"""
                 insert into gathering (
-                    id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at, state, opened_at, closes_at, closed_at,
+                    id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at,
+                        summoned_at, state, opened_at, closes_at, closed_at,
                     slow_seconds, epoch, head, fence, alive_at, frozen, chaired, place, proceedings)
                 values (
-                    {id}, {branch.Id}, {branch.Path}, {branch.Name}, {!type.IsCommittee()}, {type}, {topic}, 0, {by.Id}, {by.Name}, {at}, {at.AddDays(-7)},
-                    {(isSigned ? GatheringState.Signed : GatheringState.Closed)}, {at}, {end}, {end}, 0, 'demo', 0, 0, {end}, 1, 1, '三楼会议室', {proceedings.ToJson()})
-                """)
+                    {id}, {branch.Id}, {branch.Path}, {branch.Name}, {!type.IsCommittee()}, {type}, {topic}, 0, {by.Id}, {by.Name}, {at}, {at.AddDays(
+                    -7
+                )},
+                    {(
+                    isSigned ? GatheringState.Signed : GatheringState.Closed
+                )}, {at}, {end}, {end}, 0, 'demo', 0, 0, {end}, 1, 1, '三楼会议室', {proceedings.ToJson()})
+                """
+            )
             .Must($"insert into minutes (gathering, version, at, body) values ({id}, 1, {end}, {body})")
-            .May($"""
+            .May(
+                $"""
                 insert into minutes (gathering, version, at, body, signed_by, signed_by_name, signed_at)
                 select {id}, 2, {end}, {body}, {by.Id}, {by.Name}, {end} where {isSigned} = 1
-                """)
-            .Insert($"roster_line (gathering, member, name, unit, category, relation, expected, eligible)", roster, it =>
-                $"{id}, {it.Id}, {it.Name}, {branch.Name}, {it.Category}, {it.Relation}, 1, {it is { Category: Category.Full, Relation: Relation.Registered }}")
-            .Insert($"excuse (gathering, member, reason, excused_by, at)", excused, it => $"{id}, {it.Id}, {DemoTalk.Away}, {it.Id}, {at}")
+                """
+            )
+            .Insert(
+                $"roster_line (gathering, member, name, unit, category, relation, expected, eligible)",
+                roster,
+                it =>
+                    $"{id}, {it.Id}, {it.Name}, {branch.Name}, {it.Category}, {it.Relation}, 1, {it is { Category: Category.Full, Relation: Relation.Registered }}"
+            )
+            .Insert($"excuse (gathering, member, reason, excused_by, at)", excused, it =>
+                $"{id}, {it.Id}, {DemoTalk.Away}, {it.Id}, {at}"
+            )
             .Insert($"attendance_mark (gathering, member, inside, at)", came, it => $"{id}, {it.Id}, 1, {at}")
-            .Must($"insert into attendance_mark (gathering, member, inside, at) select gathering, member, 0, {end} from attendance_mark where gathering = {id}")
+            .Must(
+                $"insert into attendance_mark (gathering, member, inside, at) select gathering, member, 0, {end} from attendance_mark where gathering = {id}"
+            )
             .TouchGathering(id);
     }
 
@@ -110,7 +198,10 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
     {
         var (by, today) = (SecretaryOf(branch), _calendar.DateOf(now));
         _changes.Insert(
-            $"talk (id, node, officer, member, day, at)", people.Where(it => it != by).Select((it, nth) => (it.Id, Day: today.AddDays(-31 - (nth * 5)))),
-            it => $"{"tk-" + it.Id}, {branch.Id}, {by.Id}, {it.Id}, {it.Day}, {_calendar.At(it.Day, new TimeOnly(12, 30))}");
+            $"talk (id, node, officer, member, day, at)",
+            people.Where(it => it != by).Select((it, nth) => (it.Id, Day: today.AddDays(-31 - (nth * 5)))),
+            it =>
+                $"{"tk-" + it.Id}, {branch.Id}, {by.Id}, {it.Id}, {it.Day}, {_calendar.At(it.Day, new TimeOnly(12, 30))}"
+        );
     }
 }

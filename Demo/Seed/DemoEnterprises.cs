@@ -13,11 +13,23 @@ internal static class DemoEnterprises
     private const string Park = "西岸科创园";
     private const string Quarter = "南岸街区";
     private const string Social = "社会服务";
-    /// <summary>In the demo, staff says what a unit is: below the first a sole trader, from the second on 规模以上.</summary>
-    private const int Few = 10, Many = 60;
+
+    /// <summary>
+    /// In the demo, staff says what a unit is: below the first a sole trader, from the second on 规模以上.
+    /// </summary>
+    private const int Few = 10,
+        Many = 60;
 
     /// <summary>Industry, staff, and how many full and probationary members are declared.</summary>
-    private static readonly (string Name, string Region, string Industry, int Staff, UnitCover Cover, int Full, int Probationary)[] All =
+    private static readonly (
+        string Name,
+        string Region,
+        string Industry,
+        int Staff,
+        UnitCover Cover,
+        int Full,
+        int Probationary
+    )[] All =
     [
         ("西岸智造科技有限公司", Park, "智能制造", 180, UnitCover.Regional, 4, 1),
         ("青禾生物医药有限公司", Park, "生物医药", 64, UnitCover.Regional, 2, 0),
@@ -36,23 +48,65 @@ internal static class DemoEnterprises
         var committee = tenant.Nodes.First(static node => node.Name == Committee);
         var mint = RosterOptions.Now(110108);
         var id = mint.MintNode();
-        var joint = new RosterNode(id, committee.Id, NodeKind.JointBranch, "西岸科创园联合党支部", $"{committee.Path}{id}/") { Region = Park };
+        var joint = new RosterNode(
+            id,
+            committee.Id,
+            NodeKind.JointBranch,
+            "西岸科创园联合党支部",
+            $"{committee.Path}{id}/"
+        )
+        {
+            Region = Park,
+        };
         var clusterId = mint.MintNode();
-        var cluster = new RosterNode(clusterId, committee.Id, NodeKind.Cluster, "北湖文创园集群", $"{committee.Path}{clusterId}/");
+        var cluster = new RosterNode(
+            clusterId,
+            committee.Id,
+            NodeKind.Cluster,
+            "北湖文创园集群",
+            $"{committee.Path}{clusterId}/"
+        );
         var random = new Random(7);
         return RosterPlan.Empty with
         {
             Nodes = [joint, cluster],
             Enterprises =
             [
-                .. All.Select((one, nth) => new RosterEnterprise(
-                    $"e-{nth + 1:D22}", one.Name, one.Region, one.Industry, one.Staff, one.Cover == UnitCover.Joint ? joint.Id : committee.Id, one.Cover,
-                    [
-                        .. Enumerable.Range(0, one.Full).Select(_ => new RosterDeclared(DemoNames.Make(random), Category.Full)),
-                        .. Enumerable.Range(0, one.Probationary).Select(_ => new RosterDeclared(DemoNames.Make(random), Category.Probationary)),
-                    ],
-                    one.Industry == Social ? UnitKind.Social : one.Staff < Few ? UnitKind.Individual : UnitKind.Company, one.Staff >= Many)),
-                new RosterEnterprise($"e-{All.Length + 1:D22}", "远山数智科技有限公司", "海淀区", "软件", 420, own, UnitCover.Own, [], Large: true),
+                .. All.Select(
+                    (one, nth) =>
+                        new RosterEnterprise(
+                            $"e-{nth + 1:D22}",
+                            one.Name,
+                            one.Region,
+                            one.Industry,
+                            one.Staff,
+                            one.Cover == UnitCover.Joint ? joint.Id : committee.Id,
+                            one.Cover,
+                            [
+                                .. Enumerable
+                                    .Range(0, one.Full)
+                                    .Select(_ => new RosterDeclared(DemoNames.Make(random), Category.Full)),
+                                .. Enumerable
+                                    .Range(0, one.Probationary)
+                                    .Select(_ => new RosterDeclared(DemoNames.Make(random), Category.Probationary)),
+                            ],
+                            one.Industry == Social ? UnitKind.Social
+                                : one.Staff < Few ? UnitKind.Individual
+                                : UnitKind.Company,
+                            one.Staff >= Many
+                        )
+                ),
+                new RosterEnterprise(
+                    $"e-{All.Length + 1:D22}",
+                    "远山数智科技有限公司",
+                    "海淀区",
+                    "软件",
+                    420,
+                    own,
+                    UnitCover.Own,
+                    [],
+                    Large: true
+                ),
             ],
         };
     }

@@ -6,7 +6,10 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>A grid with eight branches on its sector line and a centre enterprise. Every secretary has named their deputy to chair.</summary>
+/// <summary>
+/// A grid with eight branches on its sector line and a centre enterprise. Every secretary has named their deputy to
+/// chair.
+/// </summary>
 internal static class DemoGrid
 {
     private const string Id = "b-demogrid00000000000000";
@@ -16,14 +19,21 @@ internal static class DemoGrid
     {
         var root = plan.Nodes.First(static node => node.Parent is null);
         await new RosterWriter(database, TimeProvider.System).ImportAsync(
-            RosterPlan.Empty with { Nodes = [new RosterNode(Id, root.Id, NodeKind.Grid, "产业园网格", $"{root.Path}{Id}/")] });
+            RosterPlan.Empty with
+            {
+                Nodes = [new RosterNode(Id, root.Id, NodeKind.Grid, "产业园网格", $"{root.Path}{Id}/")],
+            }
+        );
         var units = plan.Nodes.Where(static node => node.Kind == NodeKind.Branch).TakeLast(Units).ToList();
         var changes = new Changes()
             .Must($"insert into grid_centre (grid, unit) values ({Id}, {units[0].Id})")
-            .Must($"""
-                update office set named_by = (select s.member from office s where s.node = office.node and s.role = 'Secretary' and s.ended_at is null)
+            .Must(
+                $"""
+                update office set named_by = (select s.member from office s where s.node = office.node
+                    and s.role = 'Secretary' and s.ended_at is null)
                 where role = 'Deputy'
-                """);
+                """
+            );
         units.ForEach(unit => changes.Must($"update node set sector_parent = {Id} where id = {unit.Id}"));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });

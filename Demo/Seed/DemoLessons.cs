@@ -20,7 +20,11 @@ internal static class DemoLessons
     {
         var calendar = new HubCalendar();
         var (branch, committee) = (member.Node, plan.Nodes.First(node => node.Name == DemoTree.Headquarters).Id);
-        var people = plan.Members.Where(it => it.Node == branch && it.Id != member.Id && it.Category == Category.Full).Select(static it => it.Id).TakeLast(4).ToList();
+        var people = plan
+            .Members.Where(it => it.Node == branch && it.Id != member.Id && it.Category == Category.Full)
+            .Select(static it => it.Id)
+            .TakeLast(4)
+            .ToList();
         var lastMonth = calendar.At(Month.Of(calendar.DateOf(now)).Add(-1).First.AddDays(17), new TimeOnly(12, 40));
         (string File, string Title, string Speaker, DateTimeOffset At, bool Released)[] lessons =
         [
@@ -30,24 +34,40 @@ internal static class DemoLessons
             ("probation", Voiced, people[2], now, true),
         ];
         var changes = new Changes()
-            .Must($"insert into lesson_call (id, node, topic, last_day) values ({Call}, {committee}, '我在岗位上的一件小事', {calendar.DateOf(now).AddDays(14)})")
-            .Must($"insert into lesson_script (item, at) select id, {now} from study_item where title in ({Voiced}, '三个党员，就能有自己的支部')");
+            .Must(
+                $"insert into lesson_call (id, node, topic, last_day) values ({Call}, {committee}, '我在岗位上的一件小事', {calendar.DateOf(now).AddDays(14)})"
+            )
+            .Must(
+                $"insert into lesson_script (item, at) select id, {now} from study_item where title in ({Voiced}, '三个党员，就能有自己的支部')"
+            );
         foreach (var (nth, (file, title, speaker, at, released)) in lessons.Index())
         {
             var media = await SaveAsync(database, speaker, file);
-            changes.Must($"""
-                insert into lesson (id, member, node, title, media, at, call, released_at)
-                values ({Id(nth)}, {speaker}, {branch}, {title}, {media}, {at}, {(title == Voiced ? null : Call)}, {(released ? at : (DateTimeOffset?)null)})
-                """)
-                .Must($"insert into lesson_review (lesson, node, state, at) values ({Id(nth)}, {committee}, {(released ? LessonReviewState.Released : LessonReviewState.Waiting)}, {at})");
+            changes
+                .Must(
+                    $"""
+                    insert into lesson (id, member, node, title, media, at, call, released_at)
+                    values ({Id(nth)}, {speaker}, {branch}, {title}, {media}, {at}, {(
+                        title == Voiced ? null : Call
+                    )}, {(released ? at : (DateTimeOffset?)null)})
+                    """
+                )
+                .Must(
+                    $"insert into lesson_review (lesson, node, state, at) values ({Id(nth)}, {committee}, {(released ? LessonReviewState.Released : LessonReviewState.Waiting)}, {at})"
+                );
         }
 
-        changes.Must($"update lesson set (item, text_author) = (select i.id, n.name from study_item i join node n on n.id = i.node where i.title = {Voiced}) where title = {Voiced}");
+        changes.Must(
+            $"update lesson set (item, text_author) = (select i.id, n.name from study_item i join node n on n.id = i.node where i.title = {Voiced}) where title = {Voiced}"
+        );
         foreach (var sharer in people.Skip(1))
         {
             var at = lastMonth.AddDays(1);
-            changes.Must($"insert into lesson_share (lesson, member, node, at) values ({Id(0)}, {sharer}, {branch}, {at})")
-                .Must($"insert into lesson_listener (lesson, member, version, played, times, first_at, sharer_at) values ({Id(0)}, {sharer}, 1, 1, 1, {at}, {at})");
+            changes
+                .Must($"insert into lesson_share (lesson, member, node, at) values ({Id(0)}, {sharer}, {branch}, {at})")
+                .Must(
+                    $"insert into lesson_listener (lesson, member, version, played, times, first_at, sharer_at) values ({Id(0)}, {sharer}, 1, 1, 1, {at}, {at})"
+                );
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
@@ -63,7 +83,10 @@ internal static class DemoLessons
     {
         await using var sound = typeof(DemoLessons).Assembly.GetManifestResourceStream($"Lessons.{file}")!;
         var recording = Recording.Probe(sound)!;
-        var media = new NewMedia(speaker, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0) { Seconds = recording.Seconds };
+        var media = new NewMedia(speaker, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0)
+        {
+            Seconds = recording.Seconds,
+        };
         return (await new MediaStore(database, TimeProvider.System).SaveAsync(media, sound)).Id;
     }
 }

@@ -4,7 +4,9 @@ using Grains.Registry;
 
 namespace Demo.Seed;
 
-/// <summary>What waits for the demo's officers: asked once, by the way any member asks, at times that are told.</summary>
+/// <summary>
+/// What waits for the demo's officers: asked once, by the way any member asks, at times that are told.
+/// </summary>
 internal static class DemoMatters
 {
     /// <param name="members">Of the branch whose secretary can sign in.</param>
@@ -13,19 +15,49 @@ internal static class DemoMatters
         // One is late, the others have time.
         await CorrectAsync(17, members[3], CorrectionField.Phone, "13800138000", "换了手机号");
         await CorrectAsync(2, members[7], CorrectionField.Joined, "2012-07-01", "档案里是 2012 年 7 月 1 日");
-        await DeclareAsync(3, "q-demo-returned", new Declare(
-            "demo-returned-0001", null, "沈远航", Category.Full, "2009-06", null, "城南云桥社区", "自由职业", "13900139000", "回国后一直没有找到组织，想把关系接上。"));
+        await DeclareAsync(
+            3,
+            "q-demo-returned",
+            new Declare(
+                "demo-returned-0001",
+                null,
+                "沈远航",
+                Category.Full,
+                "2009-06",
+                null,
+                "城南云桥社区",
+                "自由职业",
+                "13900139000",
+                "回国后一直没有找到组织，想把关系接上。"
+            )
+        );
         const string Question = "q-DemoProbationPapers001";
-        await services.GetRequiredService<IGrainFactory>().GetGrain<IConsultationGrain>(Question).Open(new Ask(
-            members[5], ConsultationTopic.Development, "转正要交哪几份材料", "demo-1", "预备期下个月满，想提前准备。", null, Question));
+        await services
+            .GetRequiredService<IGrainFactory>()
+            .GetGrain<IConsultationGrain>(Question)
+            .Open(
+                new Ask(
+                    members[5],
+                    ConsultationTopic.Development,
+                    "转正要交哪几份材料",
+                    "demo-1",
+                    "预备期下个月满，想提前准备。",
+                    null,
+                    Question
+                )
+            );
 
         async Task CorrectAsync(int days, Actor by, CorrectionField field, string wanted, string reason) =>
-            await ActivatorUtilities.CreateInstance<CorrectionService>(services, Commands(days))
+            await ActivatorUtilities
+                .CreateInstance<CorrectionService>(services, Commands(days))
                 .File(by.Member, new FileCorrection($"demo-{field}", field, wanted, reason));
 
         async Task DeclareAsync(int days, string id, Declare asked) =>
-            await ActivatorUtilities.CreateInstance<DeclarationService>(services, Commands(days), DemoTime.Ago(days)).Declare(id, null, asked, null);
+            await ActivatorUtilities
+                .CreateInstance<DeclarationService>(services, Commands(days), DemoTime.Ago(days))
+                .Declare(id, null, asked, null);
 
-        CommandRunner Commands(int days) => ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(days));
+        CommandRunner Commands(int days) =>
+            ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(days));
     }
 }

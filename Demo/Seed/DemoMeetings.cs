@@ -20,9 +20,11 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     private static readonly TimeSpan Length = TimeSpan.FromMinutes(60);
     private static readonly TimeSpan Arriving = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Talking = TimeSpan.FromMinutes(14);
+
     /// <summary>How long the gathering has gone on when the hub starts.</summary>
     private static readonly TimeSpan Underway = TimeSpan.FromMinutes(18);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(25);
+
     /// <summary>Of so many who are called one is missing, and one has asked to be excused.</summary>
     private const int OneOf = 9;
     private const int Hands = 2;
@@ -36,8 +38,18 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     public async Task<string> EnsureAsync(DateTimeOffset now)
     {
         var number = signIns.First(static signIn => signIn.Role == DemoTenant.BranchSecretary).Number;
-        var secretary = _secretary = (await _organisation.Actor((await database.First<string>($"select id from member where number = {number}"))!, default))!;
-        if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Open' and closes_at > {now}") is { } running)
+        var secretary = _secretary = (
+            await _organisation.Actor(
+                (await database.First<string>($"select id from member where number = {number}"))!,
+                default
+            )
+        )!;
+        if (
+            await database.First<string>(
+                $"select id from gathering where node = {secretary.Node} and state = 'Open' and closes_at > {now}"
+            ) is
+            { } running
+        )
         {
             return running;
         }
@@ -45,8 +57,16 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         var node = (await _organisation.Node(secretary.Node, default))!;
         var calendar = new HubCalendar();
-        var noon = new DateTimeOffset(calendar.DateOf(now).ToDateTime(new TimeOnly(12, 10)), calendar.Offset).ToUniversalTime();
-        if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Planned'") is null)
+        var noon = new DateTimeOffset(
+            calendar.DateOf(now).ToDateTime(new TimeOnly(12, 10)),
+            calendar.Offset
+        ).ToUniversalTime();
+        if (
+            await database.First<string>(
+                $"select id from gathering where node = {secretary.Node} and state = 'Planned'"
+            )
+            is null
+        )
         {
             await FinishAsync(GatheringType.Lesson, DemoTalk.Lesson, noon.AddDays(-8), Length - Pause);
             await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Length / 2);
@@ -62,17 +82,40 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         await HoldAsync(today.Gathering, now - Underway, DemoTalk.Today);
         return today.Id;
 
-        async Task<(string Id, ToldGathering Gathering)> PlanAsync(GatheringType type, string topic, DateTimeOffset opens)
+        async Task<(string Id, ToldGathering Gathering)> PlanAsync(
+            GatheringType type,
+            string topic,
+            DateTimeOffset opens
+        )
         {
             var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
-            return (id, await ToldGathering.PlanAsync(
-                _store, journal,
-                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens < now ? opens : now)
-                {
-                    Place = "三楼会议室", Guests = true,
-                }.ByKind(),
-                Length,
-                opens > now ? Proceedings.None with { Agenda = type.OfferedAgenda() } : null));
+            return (
+                id,
+                await ToldGathering.PlanAsync(
+                    _store,
+                    journal,
+                    new GatheringCharter(
+                        id,
+                        node.Id,
+                        node.Path,
+                        node.Name,
+                        Subtree: false,
+                        type,
+                        topic,
+                        Activists: false,
+                        secretary.Member,
+                        secretary.Name,
+                        opens,
+                        opens < now ? opens : now
+                    )
+                    {
+                        Place = "三楼会议室",
+                        Guests = true,
+                    }.ByKind(),
+                    Length,
+                    opens > now ? Proceedings.None with { Agenda = type.OfferedAgenda() } : null
+                )
+            );
         }
 
         async Task FinishAsync(GatheringType type, DemoTalk talk, DateTimeOffset opened, TimeSpan lasted)
@@ -90,7 +133,11 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             {
                 await gathering.TellAsync(
                     opened + (Arriving * nth * OneOf / called.Count),
-                    [new ExcuseMember(some[0], some[0].Member, DemoTalk.Away), .. some.Skip(1).Select(static who => new Enter(who, Device))]);
+                    [
+                        new ExcuseMember(some[0], some[0].Member, DemoTalk.Away),
+                        .. some.Skip(1).Select(static who => new Enter(who, Device)),
+                    ]
+                );
             }
 
             await gathering.TellAsync(opened + Arriving, new Enter(secretary, Device));
@@ -98,15 +145,22 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await gathering.TellAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
             (RoomCommand Command, int Likes)[] said =
             [
-                .. talk.Lines.Select((line, nth) => (new Post(people[line.Who], $"said-{nth}", line.Text, null, null), line.Likes)),
-                .. talk.Questions.Select((line, nth) => (new AskQuestion(people[line.Who], $"asked-{nth}", line.Text), line.Likes)),
+                .. talk.Lines.Select(
+                    (line, nth) => (new Post(people[line.Who], $"said-{nth}", line.Text, null, null), line.Likes)
+                ),
+                .. talk.Questions.Select(
+                    (line, nth) => (new AskQuestion(people[line.Who], $"asked-{nth}", line.Text), line.Likes)
+                ),
                 .. talk.Decisions.Select((text, nth) => (new Decide(secretary, $"decided-{nth}", text), 0)),
             ];
             foreach (var (nth, (command, likes)) in said.Index())
             {
                 var at = opened + Arriving + (Talking * nth / said.Length);
                 var seq = await gathering.TellAsync(at, command);
-                await gathering.TellAsync(at.AddSeconds(20), people.Except([command.By]).Take(likes).Select(who => new React(who, seq, Liked, On: true)));
+                await gathering.TellAsync(
+                    at.AddSeconds(20),
+                    people.Except([command.By]).Take(likes).Select(who => new React(who, seq, Liked, On: true))
+                );
             }
 
             if (talk.Poll is { } poll)
@@ -116,14 +170,25 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         }
     }
 
-    /// <summary>Those who are there come back after the hub's start, ask what they have to ask, and go on talking for a while.</summary>
+    /// <summary>
+    /// Those who are there come back after the hub's start, ask what they have to ask, and go on talking for a while.
+    /// </summary>
     public async Task GoOnAsync(string id, IServiceProvider services, CancellationToken stopping)
     {
         var room = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);
-        var there = (await room.Roster(0, RoomLimits.RosterPage, Presence.Present)).Lines.Select(static line => line.Line.Member);
-        Actor[] people = [_secretary, .. (await _organisation.Actors([.. there.Except([_secretary.Member])], stopping)).Values];
+        var there = (await room.Roster(0, RoomLimits.RosterPage, Presence.Present)).Lines.Select(static line =>
+            line.Line.Member
+        );
+        Actor[] people =
+        [
+            _secretary,
+            .. (await _organisation.Actors([.. there.Except([_secretary.Member])], stopping)).Values,
+        ];
         await room.Submit(Device, [.. people.Select(static who => new Enter(who, Device))]);
-        await room.Submit(Device, [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]);
+        await room.Submit(
+            Device,
+            [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]
+        );
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
         await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
@@ -140,20 +205,46 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     }
 
     private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>
-    [
-        new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
-        new NameRecorder(chair, NamedPerson.Of(recorder)),
-        .. talk.Agenda.TakeWhile(static item => item.Gist.Length > 0)
-            .SelectMany((item, nth) => new RoomCommand[] { new GoToItem(chair, nth + 1), new WriteGist(recorder, nth + 1, item.Gist) }),
-    ];
+        [
+            new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
+            new NameRecorder(chair, NamedPerson.Of(recorder)),
+            .. talk
+                .Agenda.TakeWhile(static item => item.Gist.Length > 0)
+                .SelectMany(
+                    (item, nth) =>
+                        new RoomCommand[] { new GoToItem(chair, nth + 1), new WriteGist(recorder, nth + 1, item.Gist) }
+                ),
+        ];
 
-    private static async Task PollAsync(ToldGathering gathering, DateTimeOffset at, string title, (string Option, int Share)[] options, Actor[] people)
+    private static async Task PollAsync(
+        ToldGathering gathering,
+        DateTimeOffset at,
+        string title,
+        (string Option, int Share)[] options,
+        Actor[] people
+    )
     {
         const string Id = "demo-poll";
-        await gathering.TellAsync(at, new PreparePoll(people[0], new PollForm(Id, title, [.. options.Select(static o => o.Option)], 1, Anonymous: false, Electorate.Everyone)));
+        await gathering.TellAsync(
+            at,
+            new PreparePoll(
+                people[0],
+                new PollForm(
+                    Id,
+                    title,
+                    [.. options.Select(static o => o.Option)],
+                    1,
+                    Anonymous: false,
+                    Electorate.Everyone
+                )
+            )
+        );
         await gathering.TellAsync(at, new OpenPoll(people[0], Id));
         var voters = people.Take(people.Length * 4 / 5).ToList();
-        await gathering.TellAsync(at, voters.Select((who, nth) => new Vote(who, Id, $"vote-{nth}", [Choice(100 * nth / voters.Count)])));
+        await gathering.TellAsync(
+            at,
+            voters.Select((who, nth) => new Vote(who, Id, $"vote-{nth}", [Choice(100 * nth / voters.Count)]))
+        );
 
         int Choice(int share)
         {
@@ -167,12 +258,19 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         }
     }
 
-    /// <summary>Who is called but for those who can sign in, and but for one in so many, in an order that is no roster's.</summary>
+    /// <summary>
+    /// Who is called but for those who can sign in, and but for one in so many, in an order that is no roster's.
+    /// </summary>
     private async Task<List<Actor>> ComersAsync(string[] called)
     {
         var numbers = signIns.Select(static signIn => signIn.Number);
         var own = await database.Query<string>($"select id from member where number in {numbers}");
         var actors = await _organisation.Actors([.. called.Except(own)], default);
-        return [.. actors.Values.OrderBy(static who => who.Member, StringComparer.Ordinal).Where(static (_, nth) => nth % OneOf != OneOf - 1)];
+        return
+        [
+            .. actors
+                .Values.OrderBy(static who => who.Member, StringComparer.Ordinal)
+                .Where(static (_, nth) => nth % OneOf != OneOf - 1),
+        ];
     }
 }

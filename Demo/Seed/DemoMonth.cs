@@ -6,7 +6,9 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>Who came by and read something since the first of last month. The hub itself closes that month as it starts.</summary>
+/// <summary>
+/// Who came by and read something since the first of last month. The hub itself closes that month as it starts.
+/// </summary>
 internal static class DemoMonth
 {
     public static async Task RecordAsync(HubDatabase database, string branch, DateTimeOffset now)
@@ -19,21 +21,27 @@ internal static class DemoMonth
         var calendar = new HubCalendar();
         var (today, last) = (calendar.DateOf(now), Month.Of(calendar.DateOf(now)).Add(-1));
         var items = await database.Query<(string Id, StudyColumn Column, DateTimeOffset At)>(
-            $"select i.id, i.col, p.at from study_item i join study_place p on p.item = i.id and p.node = i.node where i.col <> {StudyColumn.News} order by p.at desc, i.id");
+            $"select i.id, i.col, p.at from study_item i join study_place p on p.item = i.id and p.node = i.node where i.col <> {StudyColumn.News} order by p.at desc, i.id"
+        );
         var changes = new Changes().Must($"insert into month_close (month, at) values ({last.Add(-1).Text}, {now})");
         for (var day = last.First; day < today; day = day.AddDays(1))
         {
             var (noon, nth, visit) = (calendar.At(day, new TimeOnly(12, 30)), day.DayNumber, $"visit/{day:yyyy-MM-dd}");
-            changes.Must($"""
+            changes.Must(
+                $"""
                 insert into participation (member, kind, key, at) select id, 'login', {visit}, {noon}
                 from ({people}) m where (nth * 7 + {nth}) % 11 < 3
-                """);
+                """
+            );
             if (items.FirstOrDefault(it => it.At < noon) is { Id: not null } item)
             {
-                changes.Must($"""
-                    insert into reading (member, day, nth, item, read_ms, heard_ms, col, counted) select id, {day}, 1, {item.Id}, 150000, 0, {item.Column}, 1
+                changes.Must(
+                    $"""
+                    insert into reading (member, day, nth, item, read_ms, heard_ms, col, counted) select id, {day}, 1,
+                        {item.Id}, 150000, 0, {item.Column}, 1
                     from ({people}) m where (nth * 7 + {nth}) % 11 = 0
-                    """);
+                    """
+                );
             }
         }
 

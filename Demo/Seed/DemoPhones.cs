@@ -1,15 +1,22 @@
 using System.Security.Cryptography;
-using Microsoft.Extensions.Configuration;
 using Demo.Simulate;
+using Microsoft.Extensions.Configuration;
 using Storage;
 
 namespace Demo.Seed;
 
-/// <summary>Everybody's phone, on a page beside the demo: messages ring there, and a tap leads into the room. This machine alone sees it.</summary>
+/// <summary>
+/// Everybody's phone, on a page beside the demo: messages ring there, and a tap leads into the room. This machine alone
+/// sees it.
+/// </summary>
 internal static class DemoPhones
 {
     /// <summary>Null where a real 企业微信 is set up.</summary>
-    public static async Task<WebApplication?> StartAsync(IConfiguration configuration, HubDatabase database, CancellationToken cancellation)
+    public static async Task<WebApplication?> StartAsync(
+        IConfiguration configuration,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
     {
         if (configuration["WeCom:Secret"] is { Length: > 0 })
         {
@@ -17,11 +24,16 @@ internal static class DemoPhones
         }
 
         var company = new Simulator(TimeProvider.System);
-        foreach (var (user, staffNumber) in await database.Query<(string, string?)>(
-            $"""
-            select coalesce(c.address, m.staff_number), m.staff_number from member m left join contact c on c.member = m.id and c.channel = 'WeCom'
-            where m.staff_number is not null
-            """, cancellation))
+        foreach (
+            var (user, staffNumber) in await database.Query<(string, string?)>(
+                $"""
+                select coalesce(c.address, m.staff_number), m.staff_number from member m
+                    left join contact c on c.member = m.id and c.channel = 'WeCom'
+                where m.staff_number is not null
+                """,
+                cancellation
+            )
+        )
         {
             company.Staff[user] = new Employee(staffNumber, user);
         }
@@ -29,14 +41,24 @@ internal static class DemoPhones
         var phones = await Simulator.StartAsync(company, 0, cancellation);
         if (configuration["Oidc:Issuer"] is null)
         {
-            (configuration["Oidc:Issuer"], configuration["Oidc:Inside"]) = (phones.Urls.First() + OidcPlayed.Path, "true");
+            (configuration["Oidc:Issuer"], configuration["Oidc:Inside"]) = (
+                phones.Urls.First() + OidcPlayed.Path,
+                "true"
+            );
             (configuration["Oidc:Client"], configuration["Oidc:Secret"]) = (OidcPlayed.Client, OidcPlayed.Secret);
         }
 
         if (configuration["Directory:Url"] is null && configuration["Directory:File"] is null)
         {
-            (configuration["Directory:Url"], configuration["Directory:Tls"], configuration["Directory:Base"]) = ($"{company.Directory.Url}", "false", DirectoryPlayed.Base);
-            (configuration["Directory:User"], configuration["Directory:Password"]) = (DirectoryPlayed.User, DirectoryPlayed.Password);
+            (configuration["Directory:Url"], configuration["Directory:Tls"], configuration["Directory:Base"]) = (
+                $"{company.Directory.Url}",
+                "false",
+                DirectoryPlayed.Base
+            );
+            (configuration["Directory:User"], configuration["Directory:Password"]) = (
+                DirectoryPlayed.User,
+                DirectoryPlayed.Password
+            );
         }
 
         configuration["Platforms:Gateway"] ??= phones.Urls.First() + PlatformsPlayed.Path;

@@ -9,7 +9,9 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>Next week's 党员大会 with a paper, replies and a proposed item, and the 支委会 that prepared it and published one decision.</summary>
+/// <summary>
+/// Next week's 党员大会 with a paper, replies and a proposed item, and the 支委会 that prepared it and published one decision.
+/// </summary>
 internal sealed class DemoPlans(HubDatabase database, Actor secretary, string branch, DateTimeOffset now)
 {
     private const string Planned = "g-demo-plan0000000000000";
@@ -21,7 +23,16 @@ internal sealed class DemoPlans(HubDatabase database, Actor secretary, string br
     /// <summary>Runs before the hub starts, whose clock would open a meeting that is planned for the past.</summary>
     public async Task RecordAsync(IJournal journal)
     {
-        await PlanAsync(journal, Planned, GatheringType.BranchMeeting, "审议明年工作计划", inDays: 7, "通报今年的工作", "讨论明年工作计划", "表决");
+        await PlanAsync(
+            journal,
+            Planned,
+            GatheringType.BranchMeeting,
+            "审议明年工作计划",
+            inDays: 7,
+            "通报今年的工作",
+            "讨论明年工作计划",
+            "表决"
+        );
         await HoldCommitteeAsync(journal);
     }
 
@@ -30,17 +41,27 @@ internal sealed class DemoPlans(HubDatabase database, Actor secretary, string br
     public async Task PrepareAsync(IServiceProvider services, Actor[] members)
     {
         var meeting = (await Get<GatheringQueries>().One(Planned))!;
-        using var paper = Paper("明年工作计划（草案）", "一、每月一次主题党日，夜班同志另排一场。", "二、每季度排查一次卸货口的照明和通道。");
+        using var paper = Paper(
+            "明年工作计划（草案）",
+            "一、每月一次主题党日，夜班同志另排一场。",
+            "二、每季度排查一次卸货口的照明和通道。"
+        );
         await Get<MeetingPapers>().Add(secretary, Planned, "demo-paper", null, "明年工作计划（草案）.docx", paper);
-        await Get<AgendaProposals>().Propose(members[0], meeting, new ProposeItem("demo-proposal", "夜班同志怎样参加主题党日"));
+        await Get<AgendaProposals>()
+            .Propose(members[0], meeting, new ProposeItem("demo-proposal", "夜班同志怎样参加主题党日"));
         foreach (var (nth, member) in members.Take(6).Index())
         {
-            await Get<PlanService>().Reply(meeting.Charter, nth == 1 ? new ExcuseMember(member, member.Member, "当天值班") : new AcceptInvitation(member));
+            await Get<PlanService>()
+                .Reply(
+                    meeting.Charter,
+                    nth == 1 ? new ExcuseMember(member, member.Member, "当天值班") : new AcceptInvitation(member)
+                );
         }
 
         var committee = (await Get<GatheringQueries>().One(Committee))!;
         var decision = (await Get<MinutesService>().Items(committee))[0].Decisions[0];
-        await Get<PublishedDecisions>().Set(secretary, committee, new PublishDecision("demo-publish", decision.Id, true));
+        await Get<PublishedDecisions>()
+            .Set(secretary, committee, new PublishDecision("demo-publish", decision.Id, true));
 
         T Get<T>()
             where T : notnull => services.GetRequiredService<T>();
@@ -48,31 +69,82 @@ internal sealed class DemoPlans(HubDatabase database, Actor secretary, string br
 
     private async Task HoldCommitteeAsync(IJournal journal)
     {
-        var (meeting, opened) = (await PlanAsync(journal, Committee, GatheringType.BranchCommittee, "筹备党员大会", inDays: -3, "商定会期和议程"), Afternoon(-3));
+        var (meeting, opened) = (
+            await PlanAsync(
+                journal,
+                Committee,
+                GatheringType.BranchCommittee,
+                "筹备党员大会",
+                inDays: -3,
+                "商定会期和议程"
+            ),
+            Afternoon(-3)
+        );
         var roster = await meeting.OpenAsync(_store);
-        var holders = await new OrganisationStore(database, TimeProvider.System).Actors([.. roster.Select(static line => line.Member)], default);
-        await meeting.TellAsync(opened, [.. holders.Values.Select(static who => new Enter(who, "demo")), new GoToItem(secretary, 1)]);
-        await meeting.TellAsync(opened.AddMinutes(30), new Decide(secretary, "demo", "下周召开党员大会审议明年工作计划，草案提前发给每位党员。"));
+        var holders = await new OrganisationStore(database, TimeProvider.System).Actors(
+            [.. roster.Select(static line => line.Member)],
+            default
+        );
+        await meeting.TellAsync(
+            opened,
+            [.. holders.Values.Select(static who => new Enter(who, "demo")), new GoToItem(secretary, 1)]
+        );
+        await meeting.TellAsync(
+            opened.AddMinutes(30),
+            new Decide(secretary, "demo", "下周召开党员大会审议明年工作计划，草案提前发给每位党员。")
+        );
         await meeting.TellAsync(opened.AddMinutes(40), new Close(secretary));
         await meeting.SignAsync(opened.AddHours(1), secretary);
     }
 
-    private Task<ToldGathering> PlanAsync(IJournal journal, string id, GatheringType type, string topic, int inDays, params string[] agenda)
+    private Task<ToldGathering> PlanAsync(
+        IJournal journal,
+        string id,
+        GatheringType type,
+        string topic,
+        int inDays,
+        params string[] agenda
+    )
     {
         var charter = new GatheringCharter(
-            id, secretary.Node, secretary.Path, branch, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, Afternoon(inDays), Afternoon(-3));
+            id,
+            secretary.Node,
+            secretary.Path,
+            branch,
+            Subtree: false,
+            type,
+            topic,
+            Activists: false,
+            secretary.Member,
+            secretary.Name,
+            Afternoon(inDays),
+            Afternoon(-3)
+        );
         return ToldGathering.PlanAsync(
-            _store, journal, charter.ByKind() with { Place = "二楼党员活动室" }, TimeSpan.FromHours(1),
-            Proceedings.None with { Agenda = [.. agenda.Select(static title => new AgendaItem(title))] });
+            _store,
+            journal,
+            charter.ByKind() with
+            {
+                Place = "二楼党员活动室",
+            },
+            TimeSpan.FromHours(1),
+            Proceedings.None with
+            {
+                Agenda = [.. agenda.Select(static title => new AgendaItem(title))],
+            }
+        );
     }
 
-    private DateTimeOffset Afternoon(int inDays) => _calendar.At(_calendar.DateOf(now).AddDays(inDays), new TimeOnly(16, 0));
+    private DateTimeOffset Afternoon(int inDays) =>
+        _calendar.At(_calendar.DateOf(now).AddDays(inDays), new TimeOnly(16, 0));
 
     private static MemoryStream Paper(params string[] lines)
     {
         var file = new MemoryStream();
         using var document = WordprocessingDocument.Create(file, WordprocessingDocumentType.Document);
-        document.AddMainDocumentPart().Document = new Document(new Body(lines.Select(static line => new Paragraph(new Run(new Text(line))))));
+        document.AddMainDocumentPart().Document = new Document(
+            new Body(lines.Select(static line => new Paragraph(new Run(new Text(line)))))
+        );
         return file;
     }
 }

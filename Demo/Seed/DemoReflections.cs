@@ -17,13 +17,22 @@ internal static class DemoReflections
 
     public static async Task WriteAsync(HubDatabase database, RosterPlan plan, RosterMember member, DateTimeOffset now)
     {
-        var items = (await database.Query<(string Id, string Title, DateTimeOffset At, string Path)>($"""
-            select i.id, t.title, p.at, n.path from study_item i join study_text t on t.item = i.id join study_place p on p.item = i.id join node n on n.id = i.node
-            """)).Where(static item => item.Title.Length > 0).ToDictionary(static item => item.Title);
+        var items = (
+            await database.Query<(string Id, string Title, DateTimeOffset At, string Path)>(
+                $"""
+                select i.id, t.title, p.at, n.path from study_item i join study_text t on t.item = i.id
+                    join study_place p on p.item = i.id join node n on n.id = i.node
+                """
+            )
+        ).Where(static item => item.Title.Length > 0).ToDictionary(static item => item.Title);
         var paths = plan.Nodes.ToDictionary(static node => node.Id, static node => node.Path);
-        var people = plan.Members.Where(it => it.Id != member.Id && it.Category is Category.Full or Category.Probationary).ToList();
+        var people = plan
+            .Members.Where(it => it.Id != member.Id && it.Category is Category.Full or Category.Probationary)
+            .ToList();
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        using var reader = new StreamReader(typeof(DemoReflections).Assembly.GetManifestResourceStream("reflections.txt")!);
+        using var reader = new StreamReader(
+            typeof(DemoReflections).Assembly.GetManifestResourceStream("reflections.txt")!
+        );
         var calendar = new HubCalendar();
         var (nth, own) = (0, 0);
         foreach (var part in (await reader.ReadToEndAsync()).Split("=== ", StringSplitOptions.RemoveEmptyEntries))
@@ -32,16 +41,37 @@ internal static class DemoReflections
             var (id, _, at, path) = items[lines[0].Trim()];
             var above = new long[lines.Length + 1];
             // Over the days since it appeared, while people are awake; all of them before now.
-            var times = lines.Skip(1).Select((_, i) => Awake(at + ((now - at) * (i + 1) / (lines.Length + 1)))).Order().ToList();
-            await ToldThread.WriteAsync(journal, id, [.. lines.Skip(1).Select((line, i) =>
-            {
-                var depth = line.TakeWhile(static sign => sign == '>').Count();
-                var said = line[depth..].Trim();
-                var isOwn = said[0] == '*';
-                above[depth] = i + 1;
-                var by = isOwn ? member : Next(path);
-                return new Told(by.Id, by.Name, isOwn ? ++own : 1, said.TrimStart('*'), depth == 0 ? null : above[depth - 1], times[i]);
-            })]);
+            var times = lines
+                .Skip(1)
+                .Select((_, i) => Awake(at + ((now - at) * (i + 1) / (lines.Length + 1))))
+                .Order()
+                .ToList();
+            await ToldThread.WriteAsync(
+                journal,
+                id,
+                [
+                    .. lines
+                        .Skip(1)
+                        .Select(
+                            (line, i) =>
+                            {
+                                var depth = line.TakeWhile(static sign => sign == '>').Count();
+                                var said = line[depth..].Trim();
+                                var isOwn = said[0] == '*';
+                                above[depth] = i + 1;
+                                var by = isOwn ? member : Next(path);
+                                return new Told(
+                                    by.Id,
+                                    by.Name,
+                                    isOwn ? ++own : 1,
+                                    said.TrimStart('*'),
+                                    depth == 0 ? null : above[depth - 1],
+                                    times[i]
+                                );
+                            }
+                        ),
+                ]
+            );
         }
 
         // What falls into the night was said the evening before.
@@ -52,7 +82,10 @@ internal static class DemoReflections
         RosterMember Next(string path)
         {
             nth = (nth + 17) % people.Count;
-            var by = people.Skip(nth).Concat(people).First(it => paths[it.Node].StartsWith(path, StringComparison.Ordinal));
+            var by = people
+                .Skip(nth)
+                .Concat(people)
+                .First(it => paths[it.Node].StartsWith(path, StringComparison.Ordinal));
             people.Remove(by);
             return by;
         }

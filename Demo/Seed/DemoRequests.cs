@@ -6,33 +6,102 @@ using Storage;
 
 namespace Demo.Seed;
 
-/// <summary>A renovation permit that waits for two of its three agencies, and five people who ask for the same residence permit. All by the way anybody takes.</summary>
+/// <summary>
+/// A renovation permit that waits for two of its three agencies, and five people who ask for the same residence permit.
+/// All by the way anybody takes.
+/// </summary>
 internal sealed class DemoRequests(IServiceProvider services)
 {
-    private static readonly string[] Residents = ["刚来北京，想知道住满多久可以办。", "房东不在本地，居住证明怎么开？", "居住证下个月到期，想续签。", "住公司宿舍，能不能办？", "孩子明年上学，需要先办居住证。"];
+    private static readonly string[] Residents =
+    [
+        "刚来北京，想知道住满多久可以办。",
+        "房东不在本地，居住证明怎么开？",
+        "居住证下个月到期，想续签。",
+        "住公司宿舍，能不能办？",
+        "孩子明年上学，需要先办居住证。",
+    ];
 
     public async Task FileAsync(IReadOnlyList<Actor> members)
     {
-        if (await services.GetRequiredService<HubDatabase>().First<string>($"select file from service_request") is not null)
+        if (
+            await services.GetRequiredService<HubDatabase>().First<string>($"select file from service_request")
+            is not null
+        )
         {
             return;
         }
 
-        var filed = await Task.WhenAll(Residents.Select((text, nth) => FileAsync(members[^(1 + (nth % members.Count))], DemoDirectory.Police, text, $"demo-resident-{nth}", 0.1 * (nth + 1)))
-            .Prepend(FileAsync(members[0], DemoDirectory.Permit, "三层的共享办公区要加两道隔断，想下周一进场。", "demo-permit", 0.8)));
+        var filed = await Task.WhenAll(
+            Residents
+                .Select(
+                    (text, nth) =>
+                        FileAsync(
+                            members[^(1 + (nth % members.Count))],
+                            DemoDirectory.Police,
+                            text,
+                            $"demo-resident-{nth}",
+                            0.1 * (nth + 1)
+                        )
+                )
+                .Prepend(
+                    FileAsync(
+                        members[0],
+                        DemoDirectory.Permit,
+                        "三层的共享办公区要加两道隔断，想下周一进场。",
+                        "demo-permit",
+                        0.8
+                    )
+                )
+        );
         if (await services.GetRequiredService<CaseService>().Open(CaseCaller.Hub, filed[0].Result) is not { } permit)
         {
             return;
         }
 
-        var broker = (await services.GetRequiredService<IOrganisationStore>().Actor(permit.Officers[0].Member, default))!;
+        var broker = (
+            await services.GetRequiredService<IOrganisationStore>().Actor(permit.Officers[0].Member, default)
+        )!;
         var brokering = services.GetRequiredService<Brokering>();
-        await brokering.Send(broker, permit.Id, new SendParts("demo-parts", [.. Enumerable.Range(DemoDirectory.Permit, 3).Select(DemoDirectory.AgencyId)], "三层共享办公区加两道隔断，不动承重墙，计划下周一进场。"));
-        await brokering.Enter(broker, permit.Id, new EnterPartAnswer(
-            "demo-call", DemoDirectory.AgencyId(1), PartAnswer.YesIf, "有噪声的工序放在 18 点以后。", "陈老师", TimeProvider.System.GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()));
+        await brokering.Send(
+            broker,
+            permit.Id,
+            new SendParts(
+                "demo-parts",
+                [.. Enumerable.Range(DemoDirectory.Permit, 3).Select(DemoDirectory.AgencyId)],
+                "三层共享办公区加两道隔断，不动承重墙，计划下周一进场。"
+            )
+        );
+        await brokering.Enter(
+            broker,
+            permit.Id,
+            new EnterPartAnswer(
+                "demo-call",
+                DemoDirectory.AgencyId(1),
+                PartAnswer.YesIf,
+                "有噪声的工序放在 18 点以后。",
+                "陈老师",
+                TimeProvider.System.GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()
+            )
+        );
     }
 
     private Task<CommandOutcome> FileAsync(Actor by, int service, string text, string request, double daysAgo) =>
-        ActivatorUtilities.CreateInstance<ServiceRequests>(services, ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(daysAgo)))
-            .File(by, new FileServiceRequest(request, DemoDirectory.ServiceId(service), null, text, Named: false, null, null, null));
+        ActivatorUtilities
+            .CreateInstance<ServiceRequests>(
+                services,
+                ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(daysAgo))
+            )
+            .File(
+                by,
+                new FileServiceRequest(
+                    request,
+                    DemoDirectory.ServiceId(service),
+                    null,
+                    text,
+                    Named: false,
+                    null,
+                    null,
+                    null
+                )
+            );
 }

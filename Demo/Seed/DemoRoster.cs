@@ -10,22 +10,37 @@ namespace Demo.Seed;
 internal static class DemoRoster
 {
     private const int Seed = 20210701;
+
     /// <summary>One in so many registered members is probationary; the branch officers never are.</summary>
     private const int ProbationaryEvery = 9;
+
     /// <summary>One in so many members elsewhere is under disciplinary probation.</summary>
     private const int DisciplinedEvery = 700;
     private static readonly DateOnly FirstJoined = new(1986, 1, 1);
     private static readonly DateOnly LastJoined = new(2024, 6, 30);
     private static readonly DateOnly FirstProbation = new(2024, 9, 1);
     private const int ProbationDays = 330;
+
     /// <summary>Who is on the way to membership, and in which branches: one in so many has such a person.</summary>
-    private static readonly (string Category, int EveryBranch)[] Coming = [("入党申请人", 1), ("入党积极分子", 1), ("入党积极分子", 2), ("发展对象", 3)];
+    private static readonly (string Category, int EveryBranch)[] Coming =
+    [
+        ("入党申请人", 1),
+        ("入党积极分子", 1),
+        ("入党积极分子", 2),
+        ("发展对象", 3),
+    ];
 
     private static readonly string[] BranchPosts = ["书记", "副书记", "组织委员", "宣传委员", "纪检委员"];
     private static readonly string[] AbovePosts = ["书记", "副书记", "组织委员", "纪检委员"];
+
     // How the members whose relation is elsewhere split, in percent.
     private static readonly (string Relation, int UpTo)[] Elsewhere =
-        [("非在册(临时介绍信)", 22), ("非在册(活动证)", 47), ("非在册(口袋)", 76), ("非在册(不明)", 100)];
+    [
+        ("非在册(临时介绍信)", 22),
+        ("非在册(活动证)", 47),
+        ("非在册(口袋)", 76),
+        ("非在册(不明)", 100),
+    ];
 
     public static string Make()
     {
@@ -40,14 +55,23 @@ internal static class DemoRoster
             for (var person = 0; person < members; person++)
             {
                 var here = person < registered;
-                var probationary = here && person >= BranchPosts.Length + AbovePosts.Length && person % ProbationaryEvery == 0;
+                var probationary =
+                    here && person >= BranchPosts.Length + AbovePosts.Length && person % ProbationaryEvery == 0;
                 var joined = probationary
                     ? FirstProbation.AddDays(random.Next(ProbationDays))
                     : FirstJoined.AddDays(random.Next(LastJoined.DayNumber - FirstJoined.DayNumber));
                 var name = Once(seen, random, path, joined);
-                var category = probationary ? "预备党员" : !here && random.Next(DisciplinedEvery) == 0 ? "留党察看" : "正式党员";
-                var relation = here ? "在册" : Array.Find(Elsewhere, part => part.UpTo > Hundredth(person, branch)).Relation;
-                text.Append(CultureInfo.InvariantCulture, $"{path},{name},{category},{joined:yyyy-MM-dd},{relation},{Post(path, person, seated)}\n");
+                var category =
+                    probationary ? "预备党员"
+                    : !here && random.Next(DisciplinedEvery) == 0 ? "留党察看"
+                    : "正式党员";
+                var relation = here
+                    ? "在册"
+                    : Array.Find(Elsewhere, part => part.UpTo > Hundredth(person, branch)).Relation;
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"{path},{name},{category},{joined:yyyy-MM-dd},{relation},{Post(path, person, seated)}\n"
+                );
             }
         }
 
@@ -94,8 +118,7 @@ internal static class DemoRoster
         do
         {
             name = DemoNames.Make(random);
-        }
-        while (!seen.Add($"{path}|{name}|{joined}"));
+        } while (!seen.Add($"{path}|{name}|{joined}"));
         return name;
     }
 }

@@ -1,8 +1,16 @@
 namespace Demo.Seed;
 
 /// <summary>What is said in a gathering of the demo.</summary>
-/// <param name="Poll">Put to the room in the middle of the talk: its title, and each option with its share of the votes in percent.</param>
-internal sealed record DemoTalk(string Topic, Said[] Lines, Said[] Questions, string[] Decisions, (string Title, (string Option, int Share)[] Options)? Poll = null)
+/// <param name="Poll">
+/// Put to the room in the middle of the talk: its title, and each option with its share of the votes in percent.
+/// </param>
+internal sealed record DemoTalk(
+    string Topic,
+    Said[] Lines,
+    Said[] Questions,
+    string[] Decisions,
+    (string Title, (string Option, int Share)[] Options)? Poll = null
+)
 {
     /// <summary>Each item with its gist. A meeting is at the last item that has one.</summary>
     public (string Title, string Gist)[] Agenda { get; init; } = [];
@@ -17,7 +25,8 @@ internal sealed record DemoTalk(string Topic, Said[] Lines, Said[] Questions, st
             new(6, "别只问“有没有困难”。跟着上一个夜班，就都知道了。"),
         ],
         [],
-        [])
+        []
+    )
     {
         Agenda = [("授课", "书记领读《反对本本主义》。"), ("讨论", "走访值班点要跟班了解情况。")],
     };
@@ -33,9 +42,14 @@ internal sealed record DemoTalk(string Topic, Said[] Lines, Said[] Questions, st
             new(12, "一个月后请新同事来说说，带得好不好他们最清楚。", 16),
         ],
         [],
-        ["新同事在本周五前自己选定师傅，没有选到的由支部安排。", "一个月后开一次座谈会，由新同事评议帮带情况。"])
+        ["新同事在本周五前自己选定师傅，没有选到的由支部安排。", "一个月后开一次座谈会，由新同事评议帮带情况。"]
+    )
     {
-        Agenda = [("到会情况", "到会人数符合规定。"), ("新同事帮带", "本月新来六人。多数同志赞成由新同事自选师傅，一个月后听取评议。")],
+        Agenda =
+        [
+            ("到会情况", "到会人数符合规定。"),
+            ("新同事帮带", "本月新来六人。多数同志赞成由新同事自选师傅，一个月后听取评议。"),
+        ],
     };
 
     public static readonly DemoTalk Today = new(
@@ -53,9 +67,15 @@ internal sealed record DemoTalk(string Topic, Said[] Lines, Said[] Questions, st
         ],
         [new(2, "末班车能不能在地铁口停一站？", 11), new(3, "晚饭延长以后，食堂师傅怎么排班？", 6)],
         ["值班室的取暖器本周换新。"],
-        ("年底前先办哪一件？", [("加一趟末班车", 52), ("晚饭供应到八点", 36), ("值班室添两张折叠床", 12)]))
+        ("年底前先办哪一件？", [("加一趟末班车", 52), ("晚饭供应到八点", 36), ("值班室添两张折叠床", 12)])
+    )
     {
-        Agenda = [("走访情况", "三个值班点反映最多的是吃饭、坐车和取暖。"), ("先办哪一件", "加末班车每月多两千四，工会可出一半。"), ("分工，定日子", "")],
+        Agenda =
+        [
+            ("走访情况", "三个值班点反映最多的是吃饭、坐车和取暖。"),
+            ("先办哪一件", "加末班车每月多两千四，工会可出一半。"),
+            ("分工，定日子", ""),
+        ],
     };
 
     /// <summary>What the others go on to say while somebody looks.</summary>

@@ -17,6 +17,7 @@ internal static class DemoTenant
 {
     public const string BranchSecretary = "secretary of the registered member's branch 支部书记";
     private const int Region = 110108;
+
     /// <summary>Consonant and vowel give 6.3 bits: 38 bits, behind the limits of signing in.</summary>
     private const int PasswordSyllables = 6;
     private const string Consonants = "bdfghjkmnprstvwz";
@@ -24,7 +25,10 @@ internal static class DemoTenant
 
     /// <summary>Makes the tenant where the database is empty; answers the sign-ins where they are known.</summary>
     public static async Task<IReadOnlyList<DemoSignIn>> EnsureAsync(
-        HubDatabase database, string folder, CancellationToken cancellation)
+        HubDatabase database,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
         if (book.Numbers.Count > 0 || book.Nodes.Count > 0)
@@ -32,14 +36,15 @@ internal static class DemoTenant
             var kept = DemoSignIns.Read(folder);
             if (kept.Count == 0)
             {
-                await Console.Error.WriteLineAsync("hub: the database holds an organisation already; no demo was added");
+                await Console.Error.WriteLineAsync(
+                    "hub: the database holds an organisation already; no demo was added"
+                );
             }
             return kept;
         }
         var plan = Plan();
         plan = plan with { Offices = [.. plan.Offices, DemoDues.FinancePost(plan)] };
-        var signIns = Choose(plan).Select(pair => new DemoSignIn(
-            pair.Role, pair.Member.Number, Password())).ToList();
+        var signIns = Choose(plan).Select(pair => new DemoSignIn(pair.Role, pair.Member.Number, Password())).ToList();
         var registered = plan.Members.First(member => member.Number == signIns[1].Number);
         // The file first: people without a password are of no use, a file without people is written anew.
         DemoSignIns.Write(folder, signIns);
@@ -47,7 +52,12 @@ internal static class DemoTenant
         var enterprises = DemoEnterprises.Plan(plan, registered.Node);
         await new RosterWriter(database, TimeProvider.System).ImportAsync(enterprises, null, cancellation);
         await DemoGrid.RecordAsync(database, plan);
-        await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
+        await DemoVirtual.FoundAsync(
+            database,
+            plan,
+            [.. signIns.Select(static signIn => signIn.Number)],
+            TimeProvider.System.GetUtcNow()
+        );
         await DemoDevelopment.RecordAsync(database, plan);
         await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
@@ -56,16 +66,34 @@ internal static class DemoTenant
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await new DemoActivities(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
-        await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(database, registered.Node, absent: signIns[2].Number);
+        await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(
+            database,
+            registered.Node,
+            absent: signIns[2].Number
+        );
         await new DemoContacts(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoRecords.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
-        await DemoDisclosures.FileAsync(database, plan, [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))]);
-        await DemoOutreach.RecordAsync(database, plan, enterprises, plan.Members.First(member => member.Number == signIns[2].Number), TimeProvider.System.GetUtcNow());
-        await new DemoAssessments(plan, plan.Nodes.First(node => node.Id == registered.Node), TimeProvider.System.GetUtcNow()).RecordAsync(database);
+        await DemoDisclosures.FileAsync(
+            database,
+            plan,
+            [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))]
+        );
+        await DemoOutreach.RecordAsync(
+            database,
+            plan,
+            enterprises,
+            plan.Members.First(member => member.Number == signIns[2].Number),
+            TimeProvider.System.GetUtcNow()
+        );
+        await new DemoAssessments(
+            plan,
+            plan.Nodes.First(node => node.Id == registered.Node),
+            TimeProvider.System.GetUtcNow()
+        ).RecordAsync(database);
         await new DemoBookings(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await GivePhonesAsync(database);
         return signIns;
@@ -78,25 +106,49 @@ internal static class DemoTenant
     private static async Task GivePhonesAsync(HubDatabase database)
     {
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts
-        {
-            Writes = new Changes().Must($"""
-                insert into contact (channel, address, member)
-                select 'WeCom', case when nth = 1 then name else name || nth end, id
-                from (select id, name, row_number() over (partition by name order by number) as nth from member) named
-                """).Must($"insert into quiet_hours (member, starts, ends) select id, 0, 0 from member").Must($"""
-                update member set staff_number = 'A' || (100000 + numbered.nth)
-                from (select id as member, row_number() over (order by number) as nth from member) numbered where numbered.member = member.id
-                """).Must($"""
-                insert into directory_run (id, at, state, allowed, entries, people)
-                select 'dr-demo', cast({TimeProvider.System.GetUtcNow()} as bigint), 'Done', 0, count(*), count(*) from member
-                """).Writes,
-        });
+        await journal.AppendAsync(
+            new RelationFacts
+            {
+                Writes = new Changes()
+                    .Must(
+                        $"""
+                        insert into contact (channel, address, member)
+                        select 'WeCom', case when nth = 1 then name else name || nth end, id
+                        from (select id, name, row_number() over (partition by name order by number) as nth
+                            from member) named
+                        """
+                    )
+                    .Must($"insert into quiet_hours (member, starts, ends) select id, 0, 0 from member")
+                    .Must(
+                        $"""
+                        update member set staff_number = 'A' || (100000 + numbered.nth)
+                        from (select id as member, row_number() over (order by number) as nth from member) numbered
+                            where numbered.member = member.id
+                        """
+                    )
+                    .Must(
+                        $"""
+                        insert into directory_run (id, at, state, allowed, entries, people)
+                        select 'dr-demo', cast({TimeProvider.System.GetUtcNow()} as bigint), 'Done', 0, count(*),
+                            count(*) from member
+                        """
+                    )
+                    .Writes,
+            }
+        );
     }
 
-    /// <summary>Small letters that can be read out: people type them on a phone, where another keyboard is a detour.</summary>
-    private static string Password() => string.Concat(Enumerable.Range(0, PasswordSyllables)
-        .Select(static _ => RandomNumberGenerator.GetString(Consonants, 1) + RandomNumberGenerator.GetString(Vowels, 1)));
+    /// <summary>
+    /// Small letters that can be read out: people type them on a phone, where another keyboard is a detour.
+    /// </summary>
+    private static string Password() =>
+        string.Concat(
+            Enumerable
+                .Range(0, PasswordSyllables)
+                .Select(static _ =>
+                    RandomNumberGenerator.GetString(Consonants, 1) + RandomNumberGenerator.GetString(Vowels, 1)
+                )
+        );
 
     /// <summary>The checked plan: the same members, numbers and posts each time; only the ids differ.</summary>
     public static RosterPlan Plan()
@@ -112,15 +164,24 @@ internal static class DemoTenant
     private static IEnumerable<(string Role, RosterMember Member)> Choose(RosterPlan plan)
     {
         var headquarters = plan.Nodes.First(node => node.Name == DemoTree.Headquarters);
-        var secretary = plan.Offices.First(office => office.Node == headquarters.Id && office.Role == Role.Secretary).Member;
-        var below = plan.Nodes.Where(node => node.Path.StartsWith(headquarters.Path, StringComparison.Ordinal))
-            .Select(node => node.Id).ToHashSet();
+        var secretary = plan
+            .Offices.First(office => office.Node == headquarters.Id && office.Role == Role.Secretary)
+            .Member;
+        var below = plan
+            .Nodes.Where(node => node.Path.StartsWith(headquarters.Path, StringComparison.Ordinal))
+            .Select(node => node.Id)
+            .ToHashSet();
         var officers = plan.Offices.Select(office => office.Member).ToHashSet();
-        var people = plan.Members.Where(member => below.Contains(member.Node) && !officers.Contains(member.Id)).ToList();
+        var people = plan
+            .Members.Where(member => below.Contains(member.Node) && !officers.Contains(member.Id))
+            .ToList();
         yield return ("headquarters secretary 书记", plan.Members.First(member => member.Id == secretary));
         var registered = people.First(member => member is { Category: Category.Full, Relation: Relation.Registered });
         yield return ("member, registered 在册", registered);
-        yield return ("member, not registered 非在册", people.First(member => member is { Category: Category.Full, Relation: Relation.Pocket }));
+        yield return (
+            "member, not registered 非在册",
+            people.First(member => member is { Category: Category.Full, Relation: Relation.Pocket })
+        );
         yield return ("probationary member 预备", people.First(member => member.Category == Category.Probationary));
         yield return (BranchSecretary, Holder(Role.Secretary, registered.Node));
         yield return ("deputy of that branch 支部副书记", Holder(Role.Deputy, registered.Node));
@@ -128,12 +189,19 @@ internal static class DemoTenant
         var above = plan.Offices.First(office => office.Node == root.Id && office.Role == Role.Secretary).Member;
         yield return ("group secretary, operator 集团书记", plan.Members.First(member => member.Id == above));
 
-        var beside = plan.Nodes.First(node => node.Kind == NodeKind.Branch && node.Id != registered.Node && node.Parent == plan.Nodes.First(own => own.Id == registered.Node).Parent);
+        var beside = plan.Nodes.First(node =>
+            node.Kind == NodeKind.Branch
+            && node.Id != registered.Node
+            && node.Parent == plan.Nodes.First(own => own.Id == registered.Node).Parent
+        );
         yield return ("secretary of the branch beside it 相邻支部书记", Holder(Role.Secretary, beside.Id));
         yield return ("finance officer of the headquarters 财务", Holder(Role.Finance, headquarters.Id));
         // The committee needs a second scrutineer to approve an admission.
         yield return ("headquarters deputy 副书记", Holder(Role.Deputy, headquarters.Id));
-        yield return ($"headquarters inspector, passphrase \"{DemoDisclosures.Passphrase}\" 纪检委员", Holder(Role.Discipline, headquarters.Id));
+        yield return (
+            $"headquarters inspector, passphrase \"{DemoDisclosures.Passphrase}\" 纪检委员",
+            Holder(Role.Discipline, headquarters.Id)
+        );
         yield return ("group inspector, same passphrase 集团纪检委员", Holder(Role.Discipline, root.Id));
 
         RosterMember Holder(Role role, string node)
@@ -149,8 +217,18 @@ internal static class DemoTenant
         var hashes = signIns.ToDictionary(signIn => signIn.Number, signIn => passwords.Hash(signIn.Password));
         return plan with
         {
-            Members = [.. plan.Members.Select(member => hashes.TryGetValue(member.Number, out var hash)
-                ? member with { CredentialHash = hash, MustChange = false } : member)],
+            Members =
+            [
+                .. plan.Members.Select(member =>
+                    hashes.TryGetValue(member.Number, out var hash)
+                        ? member with
+                        {
+                            CredentialHash = hash,
+                            MustChange = false,
+                        }
+                        : member
+                ),
+            ],
         };
     }
 }

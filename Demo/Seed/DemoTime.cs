@@ -13,7 +13,10 @@ internal sealed class DemoTime : TimeProvider
 
     /// <summary>A service whose commands happen so many days ago.</summary>
     public static T Service<T>(IServiceProvider services, double days) =>
-        ActivatorUtilities.CreateInstance<T>(services, ActivatorUtilities.CreateInstance<CommandRunner>(services, Ago(days)));
+        ActivatorUtilities.CreateInstance<T>(
+            services,
+            ActivatorUtilities.CreateInstance<CommandRunner>(services, Ago(days))
+        );
 
     public override DateTimeOffset GetUtcNow() => DateTimeOffset.UtcNow - _behind;
 }

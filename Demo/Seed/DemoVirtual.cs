@@ -6,10 +6,19 @@ using Storage.Journal;
 
 namespace Demo.Seed;
 
-/// <summary>A few virtual branches and a life group in the demo tenant, written by the way any founding and joining goes.</summary>
+/// <summary>
+/// A few virtual branches and a life group in the demo tenant, written by the way any founding and joining goes.
+/// </summary>
 internal static class DemoVirtual
 {
-    private static readonly (string Prefix, string Name, string Topic, string About, int Members, bool Open)[] Founded =
+    private static readonly (
+        string Prefix,
+        string Name,
+        string Topic,
+        string About,
+        int Members,
+        bool Open
+    )[] Founded =
     [
         ("v-", "在路上的骑手", "骑手与站点", "跑单间隙学一点、聊一聊。每周三晚八点。", 46, true),
         ("v-", "夜班也有课", "理论学习", "给上夜班的同志：早上八点开课，可以回看。", 18, false),
@@ -18,26 +27,43 @@ internal static class DemoVirtual
         ("l-", DemoChat.Group, "互助", "站点和仓库的人互相搭把手。", 10, true),
     ];
 
-    public static async Task FoundAsync(HubDatabase database, RosterPlan plan, IReadOnlyList<string> apart, DateTimeOffset now)
+    public static async Task FoundAsync(
+        HubDatabase database,
+        RosterPlan plan,
+        IReadOnlyList<string> apart,
+        DateTimeOffset now
+    )
     {
         var root = plan.Nodes.First(static node => node.Parent is null);
         var counties = plan.Nodes.Where(node => node.Parent == root.Id).ToList();
         // Mobile members; those who can sign in begin with none.
-        var people = plan.Members.Where(member => member is { Category: Category.Full, Relation: Relation.Pocket or Relation.TemporaryLetter }
-            && !apart.Contains(member.Number)).ToList();
+        var people = plan
+            .Members.Where(member =>
+                member is { Category: Category.Full, Relation: Relation.Pocket or Relation.TemporaryLetter }
+                && !apart.Contains(member.Number)
+            )
+            .ToList();
         // The club meets in the branch of the registered member who can sign in, and that branch has taken it on.
         var home = plan.Members.First(member => member.Number == apart[1]).Node;
         var next = 0;
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         foreach (var (index, (prefix, name, topic, about, members, open)) in Founded.Index())
         {
-            var id = prefix + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
+            var id =
+                prefix + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
             var kind = OutsideTree.KindOf(id);
             // The one that talks has the member who can sign in among its people.
             var talks = name == DemoChat.Group;
-            var there = (talks ? plan.Members.Where(member => member.Node == home && (member.Number == apart[1] || !apart.Contains(member.Number)))
-                    .OrderBy(member => member.Number != apart[1])
-                : kind == NodeKind.LifeGroup ? people.Where(member => member.Node == home) : people.Skip(next)).Take(members).ToList();
+            var there = (
+                talks
+                    ? plan
+                        .Members.Where(member =>
+                            member.Node == home && (member.Number == apart[1] || !apart.Contains(member.Number))
+                        )
+                        .OrderBy(member => member.Number != apart[1])
+                : kind == NodeKind.LifeGroup ? people.Where(member => member.Node == home)
+                : people.Skip(next)
+            ).Take(members).ToList();
             if (talks)
             {
                 (there[0], there[1]) = (there[1], there[0]);
@@ -47,16 +73,44 @@ internal static class DemoVirtual
             next += members;
             var at = now.AddDays(-40 + (index * 9));
             var row = new VirtualBranchRow(
-                id, kind, name, roster[0], at, topic, about, kind == NodeKind.Virtual ? counties[index % counties.Count].Id : null, null,
-                VirtualState.Active, null, open, true, roster.Count, roster[0], null, now, now.AddDays(30), 1);
-            var outcome = await journal.AppendAsync(new RelationFacts
-            {
-                Writes =
-                [
-                    .. VirtualService.Founded(row, [.. roster.Select((member, i) => (member, at.AddHours(i)))], rules: 1, pledge: 1, most: 10),
-                    .. kind == NodeKind.LifeGroup && !talks ? [ClubService.Linked(id, home, at, roster[0])] : (RelationWrite[])[],
-                ],
-            });
+                id,
+                kind,
+                name,
+                roster[0],
+                at,
+                topic,
+                about,
+                kind == NodeKind.Virtual ? counties[index % counties.Count].Id : null,
+                null,
+                VirtualState.Active,
+                null,
+                open,
+                true,
+                roster.Count,
+                roster[0],
+                null,
+                now,
+                now.AddDays(30),
+                1
+            );
+            var outcome = await journal.AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        .. VirtualService.Founded(
+                            row,
+                            [.. roster.Select((member, i) => (member, at.AddHours(i)))],
+                            rules: 1,
+                            pledge: 1,
+                            most: 10
+                        ),
+                        .. kind == NodeKind.LifeGroup && !talks
+                            ? [ClubService.Linked(id, home, at, roster[0])]
+                            : (RelationWrite[])[],
+                    ],
+                }
+            );
             if (outcome != Commit.Done)
             {
                 throw new InvalidOperationException($"The demo's virtual branches could not be founded: {outcome}.");

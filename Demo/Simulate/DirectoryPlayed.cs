@@ -21,11 +21,25 @@ internal sealed class DirectoryPlayed
 
     private readonly Simulator _company;
 
-    private DirectoryPlayed(Simulator company, int port) => (_company, Url) = (company, new Uri($"ldap://127.0.0.1:{port}"));
+    private DirectoryPlayed(Simulator company, int port) =>
+        (_company, Url) = (company, new Uri($"ldap://127.0.0.1:{port}"));
 
-    private enum Operation { Bind = 0, Bound = 1, Search = 3, Entry = 4, Done = 5 }
+    private enum Operation
+    {
+        Bind = 0,
+        Bound = 1,
+        Search = 3,
+        Entry = 4,
+        Done = 5,
+    }
 
-    private enum Result { Success = 0, SizeLimitExceeded = 4, InvalidCredentials = 49, InsufficientAccess = 50 }
+    private enum Result
+    {
+        Success = 0,
+        SizeLimitExceeded = 4,
+        InvalidCredentials = 49,
+        InsufficientAccess = 50,
+    }
 
     public Uri Url { get; }
 
@@ -52,7 +66,12 @@ internal sealed class DirectoryPlayed
     {
         using var _ = client;
         var (stream, isBound) = (client.GetStream(), false);
-        KeyValuePair<string, Employee>[] staff = [.. _company.Staff.Where(it => it.Value.StaffNumber is not null && _company.Faults.Gone?.Contains(it.Key) != true)];
+        KeyValuePair<string, Employee>[] staff =
+        [
+            .. _company.Staff.Where(it =>
+                it.Value.StaffNumber is not null && _company.Faults.Gone?.Contains(it.Key) != true
+            ),
+        ];
         while (true)
         {
             var message = new AsnReader(await Receive(stream, stopping), AsnEncodingRules.BER);
@@ -63,8 +82,16 @@ internal sealed class DirectoryPlayed
                 case Operation.Bind:
                     var bind = message.ReadSequence(kind);
                     bind.ReadInteger();
-                    isBound = Text(bind.ReadOctetString()) == User && Text(bind.ReadOctetString(new Asn1Tag(TagClass.ContextSpecific, 0))) == Password;
-                    Finish(answer, id, Operation.Bound, isBound ? Result.Success : Result.InvalidCredentials, next: null);
+                    isBound =
+                        Text(bind.ReadOctetString()) == User
+                        && Text(bind.ReadOctetString(new Asn1Tag(TagClass.ContextSpecific, 0))) == Password;
+                    Finish(
+                        answer,
+                        id,
+                        Operation.Bound,
+                        isBound ? Result.Success : Result.InvalidCredentials,
+                        next: null
+                    );
                     break;
                 case Operation.Search when isBound:
                     message.ReadEncodedValue();
@@ -83,7 +110,12 @@ internal sealed class DirectoryPlayed
 
     private void Search(Stream answer, int id, KeyValuePair<string, Employee>[] staff, (int Size, int From)? page)
     {
-        var (from, most) = (page?.From ?? 0, _company.Faults.Stops ? TotalMost : page is null ? PageMost : int.MaxValue);
+        var (from, most) = (
+            page?.From ?? 0,
+            _company.Faults.Stops ? TotalMost
+            : page is null ? PageMost
+            : int.MaxValue
+        );
         var until = Math.Min(Math.Min(staff.Length, most), from + Math.Min(page?.Size ?? PageMost, PageMost));
         foreach (var (user, employee) in staff[from..until])
         {
@@ -91,11 +123,17 @@ internal sealed class DirectoryPlayed
             {
                 entry.WriteOctetString(Bytes($"uid={user},{Base}"));
                 using var all = entry.PushSequence();
-                foreach (var (name, value) in new[]
-                {
-                    ("uid", user), ("employeeNumber", employee.StaffNumber), ("displayName", employee.Name), ("mobile", employee.Phone), ("mail", employee.Mail),
-                    ("userAccountControl", employee.IsDisabled ? "514" : "512"),
-                }.Where(static it => it.Item2 is { Length: > 0 }))
+                foreach (
+                    var (name, value) in new[]
+                    {
+                        ("uid", user),
+                        ("employeeNumber", employee.StaffNumber),
+                        ("displayName", employee.Name),
+                        ("mobile", employee.Phone),
+                        ("mail", employee.Mail),
+                        ("userAccountControl", employee.IsDisabled ? "514" : "512"),
+                    }.Where(static it => it.Item2 is { Length: > 0 })
+                )
                 {
                     using var attribute = entry.PushSequence();
                     entry.WriteOctetString(Bytes(name));
@@ -106,33 +144,53 @@ internal sealed class DirectoryPlayed
         }
 
         var isCut = until == most && until < staff.Length;
-        Finish(answer, id, Operation.Done, isCut ? Result.SizeLimitExceeded : Result.Success, page is null ? null : isCut || until == staff.Length ? [] : BitConverter.GetBytes(until));
+        Finish(
+            answer,
+            id,
+            Operation.Done,
+            isCut ? Result.SizeLimitExceeded : Result.Success,
+            page is null ? null
+                : isCut || until == staff.Length ? []
+                : BitConverter.GetBytes(until)
+        );
     }
 
     /// <summary>What the control of RFC 2696 asks for; null without it.</summary>
     private static (int Size, int From)? PageOf(AsnReader message)
     {
-        for (var controls = message.HasData ? message.ReadSequence(Controls) : message; controls.HasData;)
+        for (var controls = message.HasData ? message.ReadSequence(Controls) : message; controls.HasData; )
         {
             var control = controls.ReadSequence();
             if (Text(control.ReadOctetString()) == Paged)
             {
                 _ = control.PeekTag() == Asn1Tag.Boolean && control.ReadBoolean();
                 var value = new AsnReader(control.ReadOctetString(), AsnEncodingRules.BER).ReadSequence();
-                return ((int)value.ReadInteger(), value.ReadOctetString() is { Length: sizeof(int) } cookie ? BitConverter.ToInt32(cookie) : 0);
+                return (
+                    (int)value.ReadInteger(),
+                    value.ReadOctetString() is { Length: sizeof(int) } cookie ? BitConverter.ToInt32(cookie) : 0
+                );
             }
         }
 
         return null;
     }
 
-    /// <param name="next">The cookie for the next page, empty after the last; null where no pages were asked for.</param>
-    private static void Finish(Stream answer, int id, Operation operation, Result result, byte[]? next) => Write(answer, id, operation, body =>
-    {
-        body.WriteEnumeratedValue(result);
-        body.WriteOctetString([]);
-        body.WriteOctetString([]);
-    }, next);
+    /// <param name="next">
+    /// The cookie for the next page, empty after the last; null where no pages were asked for.
+    /// </param>
+    private static void Finish(Stream answer, int id, Operation operation, Result result, byte[]? next) =>
+        Write(
+            answer,
+            id,
+            operation,
+            body =>
+            {
+                body.WriteEnumeratedValue(result);
+                body.WriteOctetString([]);
+                body.WriteOctetString([]);
+            },
+            next
+        );
 
     private static void Write(Stream answer, int id, Operation operation, Action<AsnWriter> body, byte[]? next = null)
     {
@@ -164,7 +222,10 @@ internal sealed class DirectoryPlayed
     private static async Task<byte[]> Receive(Stream stream, CancellationToken stopping)
     {
         var head = await Read(2);
-        var length = head[1] < 0x80 ? head[1] : (await Read(head[1] & 0x7F)).Aggregate(0, static (sum, next) => (sum << 8) | next);
+        var length =
+            head[1] < 0x80
+                ? head[1]
+                : (await Read(head[1] & 0x7F)).Aggregate(0, static (sum, next) => (sum << 8) | next);
         return await Read(Math.Min(length, ushort.MaxValue));
 
         async Task<byte[]> Read(int count)

@@ -10,7 +10,9 @@ using SmtpServer.Storage;
 
 namespace Demo.Simulate;
 
-/// <summary>A mail server without TLS that knows everybody but those who left. A mailbox is a phone like others.</summary>
+/// <summary>
+/// A mail server without TLS that knows everybody but those who left. A mailbox is a phone like others.
+/// </summary>
 internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilter, IMailboxFilterFactory
 {
     private readonly HashSet<string> _ids = [];
@@ -31,8 +33,12 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
             var services = new SmtpServer.ComponentModel.ServiceProvider();
             services.Add((IMessageStore)played);
             services.Add((IMailboxFilterFactory)played);
-            var options = new SmtpServerOptionsBuilder().ServerName("localhost")
-                .Endpoint(new EndpointDefinitionBuilder().Endpoint(new IPEndPoint(IPAddress.Loopback, played.Port)).Build()).Build();
+            var options = new SmtpServerOptionsBuilder()
+                .ServerName("localhost")
+                .Endpoint(
+                    new EndpointDefinitionBuilder().Endpoint(new IPEndPoint(IPAddress.Loopback, played.Port)).Build()
+                )
+                .Build();
             _ = new SmtpServer.SmtpServer(options, services).StartAsync(cancellation);
             return played;
         }
@@ -40,12 +46,29 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
 
     public IMailboxFilter CreateInstance(ISessionContext context) => this;
 
-    public Task<bool> CanAcceptFromAsync(ISessionContext context, IMailbox from, int size, CancellationToken cancellationToken) => Task.FromResult(true);
+    public Task<bool> CanAcceptFromAsync(
+        ISessionContext context,
+        IMailbox from,
+        int size,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(true);
 
-    public Task<bool> CanDeliverToAsync(ISessionContext context, IMailbox to, IMailbox from, CancellationToken cancellationToken) => phones.IsGone(Way.Mail, to.AsAddress())
-        ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable) : Task.FromResult(true);
+    public Task<bool> CanDeliverToAsync(
+        ISessionContext context,
+        IMailbox to,
+        IMailbox from,
+        CancellationToken cancellationToken
+    ) =>
+        phones.IsGone(Way.Mail, to.AsAddress())
+            ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable)
+            : Task.FromResult(true);
 
-    public override async Task<SmtpResponse> SaveAsync(ISessionContext context, IMessageTransaction transaction, ReadOnlySequence<byte> buffer, CancellationToken cancellationToken)
+    public override async Task<SmtpResponse> SaveAsync(
+        ISessionContext context,
+        IMessageTransaction transaction,
+        ReadOnlySequence<byte> buffer,
+        CancellationToken cancellationToken
+    )
     {
         using var content = new MemoryStream(buffer.ToArray());
         var message = MimeMessage.Load(content, cancellationToken);

@@ -28,11 +28,14 @@ internal static class OidcPlayed
     {
         var server = new Lazy<ServiceProvider>(() => Build(company, clock));
         app.Map(Path, (IApplicationBuilder branch) => branch.Run(async context =>
-        {
-            await using var scope = server.Value.CreateAsyncScope();
-            context.RequestServices = scope.ServiceProvider;
-            await new AuthenticationMiddleware(Authorize, server.Value.GetRequiredService<IAuthenticationSchemeProvider>()).Invoke(context);
-        }));
+            {
+                await using var scope = server.Value.CreateAsyncScope();
+                context.RequestServices = scope.ServiceProvider;
+                await new AuthenticationMiddleware(
+                    Authorize,
+                    server.Value.GetRequiredService<IAuthenticationSchemeProvider>()
+                ).Invoke(context);
+            }));
     }
 
     private static Task Authorize(HttpContext context)
@@ -45,7 +48,10 @@ internal static class OidcPlayed
         return Simulator.InHand(context.Request) is { } user
             ? context.SignInAsync(
                 OpenIddictServerAspNetCoreDefaults.AuthenticationScheme,
-                new ClaimsPrincipal(new ClaimsIdentity([new Claim(Claims.Subject, user)], "company")).SetScopes(asked.GetScopes()))
+                new ClaimsPrincipal(new ClaimsIdentity([new Claim(Claims.Subject, user)], "company")).SetScopes(
+                    asked.GetScopes()
+                )
+            )
             : Simulator.AskWho(context.Request, "公司账号").ExecuteAsync(context);
     }
 
@@ -53,31 +59,54 @@ internal static class OidcPlayed
     {
         var services = new ServiceCollection();
         services.AddLogging().AddDataProtection().UseEphemeralDataProtectionProvider();
-        services.AddOpenIddict().AddServer(server =>
-        {
-            server.EnableDegradedMode().AllowAuthorizationCodeFlow().RequireProofKeyForCodeExchange().RegisterScopes(Scopes.Profile, Scopes.Phone)
-                .SetAuthorizationEndpointUris("authorize").SetTokenEndpointUris("token").SetUserInfoEndpointUris("userinfo")
-                .AddEphemeralSigningKey(SecurityAlgorithms.EcdsaSha256).AddEncryptionKey(new SymmetricSecurityKey(RandomNumberGenerator.GetBytes(32)))
-                .Configure(options => options.TimeProvider = clock);
-            server.UseAspNetCore().DisableTransportSecurityRequirement().EnableAuthorizationEndpointPassthrough();
-            On<ValidateAuthorizationRequestContext>(static asked => Admit(asked, asked.ClientId == Client));
-            // The client is looked at before its code.
-            On<ValidateTokenRequestContext>(
-                static asked => Admit(asked, asked is { ClientId: Client, Request.ClientSecret: Secret }), OpenIddictServerHandlers.Exchange.ValidateAuthentication.Descriptor.Order - 1);
-            On<HandleUserInfoRequestContext>(asked =>
+        services
+            .AddOpenIddict()
+            .AddServer(server =>
             {
-                var employee = company.Employee(asked.Subject!);
-                (asked.Claims["employee_number"], asked.Claims[Claims.Name]) = (employee.StaffNumber, employee.Name);
-                (asked.PhoneNumber, asked.PhoneNumberVerified, asked.Email) = (employee.Phone, employee.IsPhoneVerified, employee.Mail);
-            });
-
-            void On<T>(Action<T> handle, int order = 0)
-                where T : BaseContext => server.AddEventHandler<T>(handler => handler.SetOrder(order).UseInlineHandler(context =>
+                server
+                    .EnableDegradedMode()
+                    .AllowAuthorizationCodeFlow()
+                    .RequireProofKeyForCodeExchange()
+                    .RegisterScopes(Scopes.Profile, Scopes.Phone)
+                    .SetAuthorizationEndpointUris("authorize")
+                    .SetTokenEndpointUris("token")
+                    .SetUserInfoEndpointUris("userinfo")
+                    .AddEphemeralSigningKey(SecurityAlgorithms.EcdsaSha256)
+                    .AddEncryptionKey(new SymmetricSecurityKey(RandomNumberGenerator.GetBytes(32)))
+                    .Configure(options => options.TimeProvider = clock);
+                server.UseAspNetCore().DisableTransportSecurityRequirement().EnableAuthorizationEndpointPassthrough();
+                On<ValidateAuthorizationRequestContext>(static asked => Admit(asked, asked.ClientId == Client));
+                // The client is looked at before its code.
+                On<ValidateTokenRequestContext>(
+                    static asked => Admit(asked, asked is { ClientId: Client, Request.ClientSecret: Secret }),
+                    OpenIddictServerHandlers.Exchange.ValidateAuthentication.Descriptor.Order - 1
+                );
+                On<HandleUserInfoRequestContext>(asked =>
                 {
-                    handle(context);
-                    return default;
-                }));
-        });
+                    var employee = company.Employee(asked.Subject!);
+                    (asked.Claims["employee_number"], asked.Claims[Claims.Name]) = (
+                        employee.StaffNumber,
+                        employee.Name
+                    );
+                    (asked.PhoneNumber, asked.PhoneNumberVerified, asked.Email) = (
+                        employee.Phone,
+                        employee.IsPhoneVerified,
+                        employee.Mail
+                    );
+                });
+
+                void On<T>(Action<T> handle, int order = 0)
+                    where T : BaseContext =>
+                    server.AddEventHandler<T>(handler =>
+                        handler
+                            .SetOrder(order)
+                            .UseInlineHandler(context =>
+                            {
+                                handle(context);
+                                return default;
+                            })
+                    );
+            });
         return services.BuildServiceProvider();
     }
 

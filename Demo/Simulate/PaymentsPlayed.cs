@@ -9,27 +9,52 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Demo.Simulate;
 
-/// <summary>What can go wrong with a payment. A fault stays with the orders that were created while it was on.</summary>
+/// <summary>
+/// What can go wrong with a payment. A fault stays with the orders that were created while it was on.
+/// </summary>
 internal enum PaymentFault
 {
-    CallbackLost, CallbackLate, CallbackTenTimes, CallbackEarly, CallbackBadlySigned,
+    CallbackLost,
+    CallbackLate,
+    CallbackTenTimes,
+    CallbackEarly,
+    CallbackBadlySigned,
+
     /// <summary>The provider takes, and reports, one fen more than was ordered.</summary>
     CallbackWrongAmount,
-    CallbackOtherOrder, CallbackAfterRefund,
-    CreateUnanswered, PaidAfterClose, Cancelled, NoBalance,
+    CallbackOtherOrder,
+    CallbackAfterRefund,
+    CreateUnanswered,
+    PaidAfterClose,
+    Cancelled,
+    NoBalance,
+
     /// <summary>The first two requests are answered with "processing".</summary>
     RefundSlow,
+
     /// <summary>Until the faults are set again.</summary>
     RefundFailing,
+
     /// <summary>Until the faults are set again.</summary>
     StatementLate,
-    StatementLineMissing, StatementExtraLine, StatementFenOff,
+    StatementLineMissing,
+    StatementExtraLine,
+    StatementFenOff,
+
     /// <summary>No call is answered, until the faults are set again.</summary>
     Down,
 }
 
 /// <summary>An order as the provider keeps it.</summary>
-internal sealed record PlayedOrder(PayChannel Channel, string Merchant, string Id, long Ordered, DateTimeOffset Expires, string Callback, string? Back)
+internal sealed record PlayedOrder(
+    PayChannel Channel,
+    string Merchant,
+    string Id,
+    long Ordered,
+    DateTimeOffset Expires,
+    string Callback,
+    string? Back
+)
 {
     public PaymentFault[] Faults { get; init; } = [];
     public TradeState State { get; set; } = TradeState.Waiting;
@@ -44,17 +69,32 @@ internal sealed record PlayedOrder(PayChannel Channel, string Merchant, string I
 
 internal sealed record PlayedRefund(long Fen, DateTimeOffset At);
 
-internal enum RefundAnswer { Done, Repeated, Processing, Failed }
+internal enum RefundAnswer
+{
+    Done,
+    Repeated,
+    Processing,
+    Failed,
+}
 
-/// <summary>The money side of all three providers: orders, refunds, statements and faults. Each format has its own file. Keys are new at every start.</summary>
+/// <summary>
+/// The money side of all three providers: orders, refunds, statements and faults. Each format has its own file. Keys
+/// are new at every start.
+/// </summary>
 internal sealed class PaymentsPlayed(TimeProvider clock)
 {
     private static readonly TimeSpan China = TimeSpan.FromHours(8);
     private const string CashierPath = "/api/simulator";
     private const int FeePermille = 6;
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(20);
-    private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(5) };
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web) { Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) } };
+    private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false })
+    {
+        Timeout = TimeSpan.FromSeconds(5),
+    };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web)
+    {
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+    };
 
     private readonly Lock _gate = new();
     private readonly Lazy<RSA> _providerKey = new(static () => RSA.Create(2048));
@@ -93,38 +133,64 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
     public void Map(WebApplication app)
     {
         _stopping = app.Lifetime.ApplicationStopping;
-        var providers = app.MapGroup("").AddEndpointFilter((call, next) =>
-        {
-            call.HttpContext.Response.Headers[Merchants.SimulatedHeader] = "1";
-            return _faults.Contains(PaymentFault.Down) ? new(Results.StatusCode(StatusCodes.Status503ServiceUnavailable)) : next(call);
-        });
+        var providers = app.MapGroup("")
+            .AddEndpointFilter(
+                (call, next) =>
+                {
+                    call.HttpContext.Response.Headers[Merchants.SimulatedHeader] = "1";
+                    return _faults.Contains(PaymentFault.Down)
+                        ? new(Results.StatusCode(StatusCodes.Status503ServiceUnavailable))
+                        : next(call);
+                }
+            );
         WeChatPayPlayed.Map(providers, this);
         AlipayPlayed.Map(providers, this);
         WalletPlayed.Map(providers, this);
 
         MapCashier(app);
         app.MapGet("/pay/merchants/{books}", (string books, HttpRequest request) => new
-        {
-            Gateway = Origin(request), Id = MerchantOf(books), App = MerchantOf(books), Serial = "simulated", Secret,
-            PrivateKey = _merchantKey.Value.ExportPkcs8PrivateKeyPem(), ProviderKey = _providerKey.Value.ExportSubjectPublicKeyInfoPem(),
-        });
+            {
+                Gateway = Origin(request),
+                Id = MerchantOf(books),
+                App = MerchantOf(books),
+                Serial = "simulated",
+                Secret,
+                PrivateKey = _merchantKey.Value.ExportPkcs8PrivateKeyPem(),
+                ProviderKey = _providerKey.Value.ExportSubjectPublicKeyInfoPem(),
+            });
         app.MapGet("/pay/faults", () => new { Payments = _faults, Orders = _ordersLeft });
         app.MapGet("/pay/orders", () => Orders.Values.OrderByDescending(static it => it.Expires));
     }
 
-    /// <summary>Serves the payer's page at the demo hub's own address, so any phone that reaches the hub can pay. Keys and faults stay on this machine.</summary>
+    /// <summary>
+    /// Serves the payer's page at the demo hub's own address, so any phone that reaches the hub can pay. Keys and
+    /// faults stay on this machine.
+    /// </summary>
     public void ServeCashierAt(IApplicationBuilder hub)
     {
         _cashierAtHub = true;
         hub.Map(CashierPath, cashier => cashier.UseRouting().UseEndpoints(MapCashier));
     }
 
-    public string Sign(string text) => Convert.ToBase64String(_providerKey.Value.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
+    public string Sign(string text) =>
+        Convert.ToBase64String(
+            _providerKey.Value.SignData(
+                Encoding.UTF8.GetBytes(text),
+                HashAlgorithmName.SHA256,
+                RSASignaturePadding.Pkcs1
+            )
+        );
 
     public bool IsSigned(string text, string? signature) =>
-        _merchantKey.Value.VerifyData(Encoding.UTF8.GetBytes(text), Convert.FromBase64String(signature ?? ""), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
+        _merchantKey.Value.VerifyData(
+            Encoding.UTF8.GetBytes(text),
+            Convert.FromBase64String(signature ?? ""),
+            HashAlgorithmName.SHA256,
+            RSASignaturePadding.Pkcs1
+        );
 
-    public PlayedOrder? Find(PayChannel channel, string id) => Orders.TryGetValue(id, out var order) && order.Channel == channel ? order : null;
+    public PlayedOrder? Find(PayChannel channel, string id) =>
+        Orders.TryGetValue(id, out var order) && order.Channel == channel ? order : null;
 
     /// <summary>Returns the page on which it is paid. The same id again is the same order.</summary>
     public async Task<string> Create(HttpContext call, PlayedOrder order)
@@ -161,7 +227,13 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
                 return order;
             }
 
-            if (order.Has(PaymentFault.Cancelled) || ((order.State == TradeState.Closed || Now >= order.Expires) && !order.Has(PaymentFault.PaidAfterClose)))
+            if (
+                order.Has(PaymentFault.Cancelled)
+                || (
+                    (order.State == TradeState.Closed || Now >= order.Expires)
+                    && !order.Has(PaymentFault.PaidAfterClose)
+                )
+            )
             {
                 order.State = TradeState.Closed;
                 return order;
@@ -175,10 +247,22 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
             }
         }
 
-        if (!order.Has(PaymentFault.CallbackLost) && (order.Has(PaymentFault.CallbackLate)
-            || !(await Task.WhenAll(Enumerable.Range(0, order.Has(PaymentFault.CallbackTenTimes) ? 10 : 1).Select(_ => CallBack(order)))).Contains(true)))
+        if (
+            !order.Has(PaymentFault.CallbackLost)
+            && (
+                order.Has(PaymentFault.CallbackLate)
+                || !(
+                    await Task.WhenAll(
+                        Enumerable
+                            .Range(0, order.Has(PaymentFault.CallbackTenTimes) ? 10 : 1)
+                            .Select(_ => CallBack(order))
+                    )
+                ).Contains(true)
+            )
+        )
         {
-            _ = Task.Delay(Late, clock, _stopping).ContinueWith(_ => CallBack(order), TaskContinuationOptions.OnlyOnRanToCompletion);
+            _ = Task.Delay(Late, clock, _stopping)
+                .ContinueWith(_ => CallBack(order), TaskContinuationOptions.OnlyOnRanToCompletion);
         }
 
         return order;
@@ -198,10 +282,15 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
     {
         lock (_gate)
         {
-            var answer = order is not { State: TradeState.Paid } ? RefundAnswer.Failed
+            var answer =
+                order is not { State: TradeState.Paid } ? RefundAnswer.Failed
                 : order.Refunds.ContainsKey(refund) ? RefundAnswer.Repeated
-                : (_faults.Contains(PaymentFault.RefundFailing) && (_ordersLeft is null || order.Has(PaymentFault.RefundFailing)))
-                    || order.Refunds.Values.Sum(static it => it.Fen) + fen > order.Fen ? RefundAnswer.Failed
+                : (
+                    _faults.Contains(PaymentFault.RefundFailing)
+                    && (_ordersLeft is null || order.Has(PaymentFault.RefundFailing))
+                )
+                || order.Refunds.Values.Sum(static it => it.Fen) + fen > order.Fen
+                    ? RefundAnswer.Failed
                 : order.Has(PaymentFault.RefundSlow) && ++order.RefundRequests <= 2 ? RefundAnswer.Processing
                 : RefundAnswer.Done;
             if (answer != RefundAnswer.Done)
@@ -224,14 +313,31 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
     public List<(string Order, ProviderLine Line)>? Statement(PayChannel channel, string merchant, DateOnly day)
     {
         var lines = new List<(string, ProviderLine)>();
-        foreach (var order in Orders.Values.Where(it => (it.Channel, it.Merchant, it.State) == (channel, merchant, TradeState.Paid)).OrderBy(static it => it.Id, StringComparer.Ordinal))
+        foreach (
+            var order in Orders
+                .Values.Where(it => (it.Channel, it.Merchant, it.State) == (channel, merchant, TradeState.Paid))
+                .OrderBy(static it => it.Id, StringComparer.Ordinal)
+        )
         {
             if (DateOnly.FromDateTime(order.PaidAt!.Value.Date) == day && !order.Has(PaymentFault.StatementLineMissing))
             {
-                lines.Add((order.Id, new ProviderLine(order.Id, order.Has(PaymentFault.StatementFenOff) ? order.Fen - 1 : order.Fen, FeeOf(order.Fen))));
+                lines.Add(
+                    (
+                        order.Id,
+                        new ProviderLine(
+                            order.Id,
+                            order.Has(PaymentFault.StatementFenOff) ? order.Fen - 1 : order.Fen,
+                            FeeOf(order.Fen)
+                        )
+                    )
+                );
             }
 
-            lines.AddRange(order.Refunds.Where(it => DateOnly.FromDateTime(it.Value.At.Date) == day).Select(it => (order.Id, new ProviderLine(it.Key, -it.Value.Fen, -FeeOf(it.Value.Fen)))));
+            lines.AddRange(
+                order
+                    .Refunds.Where(it => DateOnly.FromDateTime(it.Value.At.Date) == day)
+                    .Select(it => (order.Id, new ProviderLine(it.Key, -it.Value.Fen, -FeeOf(it.Value.Fen))))
+            );
         }
 
         return _faults.Contains(PaymentFault.StatementLate) ? null : lines;
@@ -251,7 +357,9 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
         try
         {
             using var answer = await Http.PostAsync(order.Callback, content, _stopping);
-            return order.Channel == PayChannel.Alipay ? await answer.Content.ReadAsStringAsync(_stopping) == "success" : (int)answer.StatusCode == StatusCodes.Status204NoContent;
+            return order.Channel == PayChannel.Alipay
+                ? await answer.Content.ReadAsStringAsync(_stopping) == "success"
+                : (int)answer.StatusCode == StatusCodes.Status204NoContent;
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
         {
@@ -261,12 +369,25 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
 
     private void MapCashier(IEndpointRouteBuilder app)
     {
-        app.MapGet("/pay", static () => Results.Stream(typeof(Simulator).Assembly.GetManifestResourceStream("pay.html")!, "text/html; charset=utf-8")).ExcludeFromDescription();
-        app.MapGet("/pay/orders/{id}", (string id) => Orders.TryGetValue(id, out var order) ? Results.Json(order, Json) : Results.NotFound()).ExcludeFromDescription();
-        app.MapPost("/pay/orders/{id}", async (string id) => Orders.ContainsKey(id) ? Results.Json(await Pay(id), Json) : Results.NotFound()).ExcludeFromDescription();
+        app.MapGet("/pay", static () =>
+                Results.Stream(
+                    typeof(Simulator).Assembly.GetManifestResourceStream("pay.html")!,
+                    "text/html; charset=utf-8"
+                )
+            )
+            .ExcludeFromDescription();
+        app.MapGet("/pay/orders/{id}", (string id) =>
+                Orders.TryGetValue(id, out var order) ? Results.Json(order, Json) : Results.NotFound()
+            )
+            .ExcludeFromDescription();
+        app.MapPost("/pay/orders/{id}", async (string id) =>
+                Orders.ContainsKey(id) ? Results.Json(await Pay(id), Json) : Results.NotFound()
+            )
+            .ExcludeFromDescription();
     }
 
-    private static string MerchantOf(string books) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(books)))[..10];
+    private static string MerchantOf(string books) =>
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(books)))[..10];
 
     private static long FeeOf(long fen) => Money.Share(fen, FeePermille, 1_000);
 }

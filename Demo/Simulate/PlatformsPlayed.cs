@@ -6,7 +6,9 @@ namespace Demo.Simulate;
 /// <summary>A post on a simulated platform.</summary>
 internal sealed record PlayedPost(Platform Platform, string Id, PlatformText Text, DateTimeOffset At, int Edits = 0);
 
-/// <summary>A gateway with 微信公众号, 微博 and a video account behind it. Their limits differ, so that every outcome can be tried.</summary>
+/// <summary>
+/// A gateway with 微信公众号, 微博 and a video account behind it. Their limits differ, so that every outcome can be tried.
+/// </summary>
 internal sealed class PlatformsPlayed
 {
     public const string Path = "/platforms";
@@ -29,11 +31,19 @@ internal sealed class PlatformsPlayed
     {
         const string Post = Path + "/{platform}/{id}";
         app.MapGet(Path, () => simulator.Take(() => Results.Json(Shown)));
-        app.MapGet(Post, (string id) => simulator.Take(() => Array.Find(Shown, post => post.Id == id) is { Text: var text }
-            ? Results.Text($"{text.Title}\n{text.Correction}\n{Prose.Plain(text.Body)}") : Results.NotFound()));
+        app.MapGet(Post, (string id) =>
+            simulator.Take(() =>
+                Array.Find(Shown, post => post.Id == id) is { Text: var text }
+                    ? Results.Text($"{text.Title}\n{text.Correction}\n{Prose.Plain(text.Body)}")
+                    : Results.NotFound()
+            )
+        );
         app.MapPut(Post, (Platform platform, string id, PlatformText text, HttpContext call) =>
-            WithFaults(call, simulator, () => Publish(call, new PlayedPost(platform, id, text, simulator.Now))));
-        app.MapDelete(Post, (Platform platform, string id, HttpContext call) => WithFaults(call, simulator, () => Remove(call, platform, id)));
+            WithFaults(call, simulator, () => Publish(call, new PlayedPost(platform, id, text, simulator.Now)))
+        );
+        app.MapDelete(Post, (Platform platform, string id, HttpContext call) =>
+            WithFaults(call, simulator, () => Remove(call, platform, id))
+        );
     }
 
     private static async Task<IResult> WithFaults(HttpContext call, Simulator simulator, Func<IResult> handle)
@@ -44,7 +54,8 @@ internal sealed class PlatformsPlayed
             await simulator.Hang();
         }
 
-        var result = call.Request.Headers.Authorization != $"Bearer {Secret}" || faults.Stranger ? Results.Unauthorized()
+        var result =
+            call.Request.Headers.Authorization != $"Bearer {Secret}" || faults.Stranger ? Results.Unauthorized()
             : faults.Busy ? Results.StatusCode(StatusCodes.Status503ServiceUnavailable)
             : simulator.Take(handle);
         if (faults.Hangs || faults.Loses)
@@ -84,11 +95,20 @@ internal sealed class PlatformsPlayed
             return Answer(call, StatusCodes.Status422UnprocessableEntity, $"正文最多 {limits.Characters} 个字");
         }
 
-        var recent = _posts.Values.Where(it => it.Platform == post.Platform && it.Text.Node == post.Text.Node && it.At > post.At - limits.Per).ToList();
+        var recent = _posts
+            .Values.Where(it =>
+                it.Platform == post.Platform && it.Text.Node == post.Text.Node && it.At > post.At - limits.Per
+            )
+            .ToList();
         if (recent.Count >= limits.Posts)
         {
-            call.Response.Headers.RetryAfter = $"{Math.Ceiling((recent.Min(static it => it.At) + limits.Per - post.At).TotalSeconds)}";
-            return Answer(call, StatusCodes.Status429TooManyRequests, $"每 {limits.Per.TotalHours} 小时最多发 {limits.Posts} 条");
+            call.Response.Headers.RetryAfter =
+                $"{Math.Ceiling((recent.Min(static it => it.At) + limits.Per - post.At).TotalSeconds)}";
+            return Answer(
+                call,
+                StatusCodes.Status429TooManyRequests,
+                $"每 {limits.Per.TotalHours} 小时最多发 {limits.Posts} 条"
+            );
         }
 
         _posts[post.Id] = post;
@@ -106,8 +126,17 @@ internal sealed class PlatformsPlayed
         return Results.NoContent();
     }
 
-    private static IResult Answer(HttpContext call, int status, string? note = null) => Results.Json(
-        new { url = status is StatusCodes.Status200OK or StatusCodes.Status409Conflict ? $"http://{call.Request.Host}{call.Request.Path}" : null, note }, statusCode: status);
+    private static IResult Answer(HttpContext call, int status, string? note = null) =>
+        Results.Json(
+            new
+            {
+                url = status is StatusCodes.Status200OK or StatusCodes.Status409Conflict
+                    ? $"http://{call.Request.Host}{call.Request.Path}"
+                    : null,
+                note,
+            },
+            statusCode: status
+        );
 
     private sealed record Limits(int Posts, TimeSpan Per, int Characters, int Edits, bool CanRemove);
 }

@@ -16,14 +16,33 @@ namespace Demo.Simulate;
 /// <param name="Swallows">It says yes and shows nothing.</param>
 /// <param name="Gone">People who have left the company.</param>
 /// <param name="Only">The one channel that it is about; null: all.</param>
-/// <param name="Payments">What goes wrong with the next <paramref name="Orders"/> orders; without a number, with all.</param>
+/// <param name="Payments">
+/// What goes wrong with the next <paramref name="Orders"/> orders; without a number, with all.
+/// </param>
 /// <param name="Stops">The directory ends after 500 entries.</param>
 internal sealed record ProviderFaults(
-    bool Expired = false, bool Busy = false, bool Stranger = false, bool Hangs = false, bool Loses = false, bool Swallows = false,
-    string[]? Gone = null, Way? Only = null, PaymentFault[]? Payments = null, int? Orders = null, bool Stops = false);
+    bool Expired = false,
+    bool Busy = false,
+    bool Stranger = false,
+    bool Hangs = false,
+    bool Loses = false,
+    bool Swallows = false,
+    string[]? Gone = null,
+    Way? Only = null,
+    PaymentFault[]? Payments = null,
+    int? Orders = null,
+    bool Stops = false
+);
 
 /// <summary>Somebody on the company's staff.</summary>
-internal sealed record Employee(string? StaffNumber, string Name = "", string? Phone = null, bool IsPhoneVerified = true, string? Mail = null, bool IsDisabled = false);
+internal sealed record Employee(
+    string? StaffNumber,
+    string Name = "",
+    string? Phone = null,
+    bool IsPhoneVerified = true,
+    string? Mail = null,
+    bool IsDisabled = false
+);
 
 /// <summary>A message on somebody's phone. <paramref name="Number"/> counts those of all phones.</summary>
 internal sealed record Rung(int Number, Way Channel, string User, string Title, string Url, DateTimeOffset At);
@@ -38,8 +57,13 @@ internal sealed class Simulator(TimeProvider clock)
     private static readonly TimeSpan TokenLife = TimeSpan.FromSeconds(7_200);
     private static readonly (string Path, Way Channel)[] Doors =
     [
-        ("/cgi-bin", Way.WeCom), ("/topapi", Way.DingTalk), ("/gettoken", Way.DingTalk), ("/v1.0", Way.DingTalk), ("/open-apis", Way.Feishu),
-        (SmsPlayed.Path, Way.Sms), (WebPushPlayed.Path, Way.WebPush),
+        ("/cgi-bin", Way.WeCom),
+        ("/topapi", Way.DingTalk),
+        ("/gettoken", Way.DingTalk),
+        ("/v1.0", Way.DingTalk),
+        ("/open-apis", Way.Feishu),
+        (SmsPlayed.Path, Way.Sms),
+        (WebPushPlayed.Path, Way.WebPush),
     ];
 
     /// <summary>The one secret that the messengers refuse.</summary>
@@ -62,7 +86,9 @@ internal sealed class Simulator(TimeProvider clock)
             field = value;
             _stuck = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             // Whoever still waits for an answer gets none.
-            Interlocked.Exchange(ref _mended, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+            Interlocked
+                .Exchange(ref _mended, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
+                .SetResult();
         }
     } = new();
 
@@ -100,7 +126,9 @@ internal sealed class Simulator(TimeProvider clock)
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
-        builder.Services.ConfigureHttpJsonOptions(static json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase)));
+        builder.Services.ConfigureHttpJsonOptions(static json =>
+            json.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase))
+        );
         builder.Services.AddSingleton(simulator);
         var app = builder.Build();
         simulator.Map(app);
@@ -112,36 +140,46 @@ internal sealed class Simulator(TimeProvider clock)
 
     private void Map(WebApplication app)
     {
-        app.Use(async (context, next) =>
-        {
-            if (Doors.FirstOrDefault(door => context.Request.Path.StartsWithSegments(door.Path)) is { Path: not null } door)
+        app.Use(
+            async (context, next) =>
             {
-                lock (_gate)
+                if (
+                    Doors.FirstOrDefault(door => context.Request.Path.StartsWithSegments(door.Path)) is
+                    { Path: not null } door
+                )
                 {
-                    Calls.Add(context.Request.Path);
+                    lock (_gate)
+                    {
+                        Calls.Add(context.Request.Path);
+                    }
+
+                    var faults = Of(door.Channel);
+                    if (faults.Hangs)
+                    {
+                        await Hang();
+                    }
+                    else if (faults.Loses)
+                    {
+                        context.Response.Body = Stream.Null;
+                        await next(context);
+                    }
+
+                    if (faults.Hangs || faults.Loses)
+                    {
+                        context.Abort();
+                        return;
+                    }
                 }
 
-                var faults = Of(door.Channel);
-                if (faults.Hangs)
-                {
-                    await Hang();
-                }
-                else if (faults.Loses)
-                {
-                    context.Response.Body = Stream.Null;
-                    await next(context);
-                }
-
-                if (faults.Hangs || faults.Loses)
-                {
-                    context.Abort();
-                    return;
-                }
+                await next(context);
             }
-
-            await next(context);
-        });
-        app.MapGet("/", static () => Results.Stream(typeof(Simulator).Assembly.GetManifestResourceStream("phones.html")!, "text/html; charset=utf-8"));
+        );
+        app.MapGet("/", static () =>
+            Results.Stream(
+                typeof(Simulator).Assembly.GetManifestResourceStream("phones.html")!,
+                "text/html; charset=utf-8"
+            )
+        );
         app.MapGet("/messages", async (int after, CancellationToken cancellation) => await After(after, cancellation));
         app.MapPost("/faults", (ProviderFaults faults) =>
         {
@@ -200,13 +238,15 @@ internal sealed class Simulator(TimeProvider clock)
         }
     }
 
-    public bool IsGone(Way channel, string user) => Of(channel).Gone?.Contains(user, StringComparer.OrdinalIgnoreCase) == true;
+    public bool IsGone(Way channel, string user) =>
+        Of(channel).Gone?.Contains(user, StringComparer.OrdinalIgnoreCase) == true;
 
     /// <summary>What somebody got on a channel since then.</summary>
     public List<Rung> On(Way channel, string user, DateTimeOffset since) =>
         _phones.GetValueOrDefault((channel, user))?.FindAll(rung => rung.At > since) ?? [];
 
-    public int Count(Way channel, DateTimeOffset since) => _rung.Count(rung => rung.Channel == channel && rung.At > since);
+    public int Count(Way channel, DateTimeOffset since) =>
+        _rung.Count(rung => rung.Channel == channel && rung.At > since);
 
     /// <summary>Until whatever is wrong has been put right.</summary>
     public Task Hang()
@@ -279,12 +319,18 @@ internal sealed class Simulator(TimeProvider clock)
     public static string? InHand(HttpRequest phone) => phone.Cookies[Hand] is { Length: > 0 } user ? user : null;
 
     /// <summary>Stands for the provider's own sign-in or QR code, and then goes on.</summary>
-    public static IResult AskWho(HttpRequest browser, string title) => Results.Content($"""
-        <!doctype html><html lang="zh-CN"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{title}</title>
-        <form action="/tap" style="max-width: 20em; margin: 4em auto; font: 16px/2 system-ui"><h1>{title}（模拟）</h1>
-        <label>你是谁？姓名或工号<br><input name="user" required autofocus></label>
-        <input type="hidden" name="url" value="{WebUtility.HtmlEncode(browser.PathBase + browser.Path + browser.QueryString)}"> <button>登录</button></form>
-        """, "text/html; charset=utf-8");
+    public static IResult AskWho(HttpRequest browser, string title) =>
+        Results.Content(
+            $"""
+            <!doctype html><html lang="zh-CN"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{title}</title>
+            <form action="/tap" style="max-width: 20em; margin: 4em auto; font: 16px/2 system-ui"><h1>{title}（模拟）</h1>
+            <label>你是谁？姓名或工号<br><input name="user" required autofocus></label>
+            <input type="hidden" name="url" value="{WebUtility.HtmlEncode(
+                browser.PathBase + browser.Path + browser.QueryString
+            )}"> <button>登录</button></form>
+            """,
+            "text/html; charset=utf-8"
+        );
 
     /// <summary>Whose phone it is; each code tells it once.</summary>
     public string? Holder(string code) => _codes.TryRemove(code, out var user) ? user : null;

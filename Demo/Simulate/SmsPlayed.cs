@@ -7,7 +7,9 @@ using StandardWebhooks;
 
 namespace Demo.Simulate;
 
-/// <summary>An SMS gateway. It takes only what is signed with <see cref="Secret"/>, and shows a phone by its number.</summary>
+/// <summary>
+/// An SMS gateway. It takes only what is signed with <see cref="Secret"/>, and shows a phone by its number.
+/// </summary>
 internal static class SmsPlayed
 {
     public const string Path = "/sms";
@@ -16,28 +18,40 @@ internal static class SmsPlayed
     private static readonly TimeSpan Drift = TimeSpan.FromMinutes(5);
 
     public static void Map(WebApplication app, Simulator phones) => app.MapPost(Path, async (HttpRequest request) =>
-    {
-        using var reader = new StreamReader(request.Body);
-        var body = await reader.ReadToEndAsync();
-        var at = DateTimeOffset.FromUnixTimeSeconds(long.Parse(Of("timestamp"), CultureInfo.InvariantCulture));
-        if ((phones.Now - at).Duration() > Drift || new StandardWebhook(Secret).Sign(Of("id"), at, body) != Of("signature"))
         {
-            return Results.Unauthorized();
-        }
-
-        var sms = JsonSerializer.Deserialize<JsonObject>(body)!;
-        var (phone, values) = ((string)sms["phone"]!, sms["values"]!);
-        return phones.Take(() =>
-        {
-            if (phones.Of(Way.Sms).Busy || phones.IsGone(Way.Sms, phone))
+            using var reader = new StreamReader(request.Body);
+            var body = await reader.ReadToEndAsync();
+            var at = DateTimeOffset.FromUnixTimeSeconds(long.Parse(Of("timestamp"), CultureInfo.InvariantCulture));
+            if (
+                (phones.Now - at).Duration() > Drift
+                || new StandardWebhook(Secret).Sign(Of("id"), at, body) != Of("signature")
+            )
             {
-                return Results.StatusCode(phones.Of(Way.Sms).Busy ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status422UnprocessableEntity);
+                return Results.Unauthorized();
             }
 
-            phones.Ring(Way.Sms, phone, values["code"] is { } code ? $"验证码 {code}" : $"你有一条提醒 · {values["time"]}", (string?)values["link"] ?? "");
-            return Results.Accepted();
-        });
+            var sms = JsonSerializer.Deserialize<JsonObject>(body)!;
+            var (phone, values) = ((string)sms["phone"]!, sms["values"]!);
+            return phones.Take(() =>
+            {
+                if (phones.Of(Way.Sms).Busy || phones.IsGone(Way.Sms, phone))
+                {
+                    return Results.StatusCode(
+                        phones.Of(Way.Sms).Busy
+                            ? StatusCodes.Status503ServiceUnavailable
+                            : StatusCodes.Status422UnprocessableEntity
+                    );
+                }
 
-        string Of(string part) => request.Headers[$"webhook-{part}"].ToString();
-    });
+                phones.Ring(
+                    Way.Sms,
+                    phone,
+                    values["code"] is { } code ? $"验证码 {code}" : $"你有一条提醒 · {values["time"]}",
+                    (string?)values["link"] ?? ""
+                );
+                return Results.Accepted();
+            });
+
+            string Of(string part) => request.Headers[$"webhook-{part}"].ToString();
+        });
 }

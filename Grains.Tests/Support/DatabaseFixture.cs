@@ -40,8 +40,7 @@ public sealed class SqliteFixture : DatabaseFixture
 
 public sealed class PostgresFixture : DatabaseFixture
 {
-    protected override async Task<StorageOptions> PrepareAsync() =>
-        new() { Postgres = await Migrated.PostgresAsync() };
+    protected override async Task<StorageOptions> PrepareAsync() => new() { Postgres = await Migrated.PostgresAsync() };
 
     protected override async Task RemoveAsync() =>
         await (await PostgresServer.SharedAsync()).DropDatabaseAsync(Options.Postgres!);

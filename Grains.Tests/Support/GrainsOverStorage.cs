@@ -50,15 +50,17 @@ public abstract class GrainsOverStorage(DatabaseFixture database) : IAsyncLifeti
         await database.DisposeAsync();
     }
 
-    private void AddServices(IServiceCollection services) => services
-        .AddSingleton<IJournalProbe>(Commits)
-        .AddSingleton<IFilingPort>(_ => Filings.Over(new FilingInbox(Database, Clock)))
-        .AddSingleton(KnownCalendar.Days)
-        .AddLogging()
-        .AddHubStorage(Database)
-        .AddHubGrains()
-        .AddSingleton<Microsoft.Extensions.Configuration.IConfiguration>(
-            new Microsoft.Extensions.Configuration.ConfigurationBuilder().Build());
+    private void AddServices(IServiceCollection services) =>
+        services
+            .AddSingleton<IJournalProbe>(Commits)
+            .AddSingleton<IFilingPort>(_ => Filings.Over(new FilingInbox(Database, Clock)))
+            .AddSingleton(KnownCalendar.Days)
+            .AddLogging()
+            .AddHubStorage(Database)
+            .AddHubGrains()
+            .AddSingleton<Microsoft.Extensions.Configuration.IConfiguration>(
+                new Microsoft.Extensions.Configuration.ConfigurationBuilder().Build()
+            );
 }
 
 public sealed class SqliteGrains() : GrainsOverStorage(new SqliteFixture());

@@ -4,7 +4,9 @@ using Storage;
 
 namespace Grains.Tests.Support;
 
-/// <summary>A committee with a branch, its secretary above, an officer and a member, as grains over storage need them.</summary>
+/// <summary>
+/// A committee with a branch, its secretary above, an officer and a member, as grains over storage need them.
+/// </summary>
 internal sealed class People
 {
     private People(Scene scene, OrganisationStore store) => (Scene, _store) = (scene, store);
@@ -31,8 +33,11 @@ internal sealed class People
 
     public async Task<Actor> ActorAsync(string member) => (await _store.Actor(member, Scene.None))!;
 
-    public async Task<Actor> PersonAsync(Category category = Category.Full, Relation relation = Relation.Registered, RosterNode? node = null) =>
-        await ActorAsync((await Scene.MemberAsync(node ?? Branch, category: category, relation: relation)).Id);
+    public async Task<Actor> PersonAsync(
+        Category category = Category.Full,
+        Relation relation = Relation.Registered,
+        RosterNode? node = null
+    ) => await ActorAsync((await Scene.MemberAsync(node ?? Branch, category: category, relation: relation)).Id);
 
     public Task<Standing?> StandingAsync(string member) => _store.Standing(member, Scene.None);
 

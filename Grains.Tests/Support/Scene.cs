@@ -6,7 +6,9 @@ using Storage;
 
 namespace Grains.Tests.Support;
 
-/// <summary>Short ways to put people, nodes and gatherings into a database; every id is new, so tests share one database.</summary>
+/// <summary>
+/// Short ways to put people, nodes and gatherings into a database; every id is new, so tests share one database.
+/// </summary>
 internal sealed class Scene(HubDatabase database)
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 10, 4, 0, 0, TimeSpan.Zero);
@@ -17,7 +19,11 @@ internal sealed class Scene(HubDatabase database)
 
     public GatheringStore Gatherings { get; } = new(database);
 
-    public async Task<RosterNode> NodeAsync(RosterNode? parent = null, string name = "第一支部", NodeKind kind = NodeKind.Branch)
+    public async Task<RosterNode> NodeAsync(
+        RosterNode? parent = null,
+        string name = "第一支部",
+        NodeKind kind = NodeKind.Branch
+    )
     {
         var id = Id("b-");
         var node = new RosterNode(id, parent?.Id, kind, name, (parent?.Path ?? "/") + id + "/");
@@ -26,9 +32,18 @@ internal sealed class Scene(HubDatabase database)
     }
 
     public async Task<RosterMember> MemberAsync(
-        RosterNode node, string name = "王芳", Category category = Category.Full, Relation relation = Relation.Registered, string? hash = null)
+        RosterNode node,
+        string name = "王芳",
+        Category category = Category.Full,
+        Relation relation = Relation.Registered,
+        string? hash = null
+    )
     {
-        var member = Person(node.Id, name, category, relation) with { CredentialHash = hash, MustChange = hash is not null };
+        var member = Person(node.Id, name, category, relation) with
+        {
+            CredentialHash = hash,
+            MustChange = hash is not null,
+        };
         await WriteAsync(RosterPlan.Empty with { Members = [member] });
         return member;
     }
@@ -39,16 +54,53 @@ internal sealed class Scene(HubDatabase database)
     public Task WriteAsync(RosterPlan plan) => new RosterWriter(database, TimeProvider.System).ImportAsync(plan);
 
     public static RosterMember Person(
-        string node, string name = "王芳", Category category = Category.Full, Relation relation = Relation.Registered) => new(
-        Id("m-"), RegistrationNumber.Mint(310_101, 2001, 7, Interlocked.Increment(ref _serial)), name, category, relation, node,
-        new DateOnly(2001, 7, 1), "13800000000", null, false);
+        string node,
+        string name = "王芳",
+        Category category = Category.Full,
+        Relation relation = Relation.Registered
+    ) =>
+        new(
+            Id("m-"),
+            RegistrationNumber.Mint(310_101, 2001, 7, Interlocked.Increment(ref _serial)),
+            name,
+            category,
+            relation,
+            node,
+            new DateOnly(2001, 7, 1),
+            "13800000000",
+            null,
+            false
+        );
 
-    public static GatheringCharter Charter(RosterNode node, bool subtree = true, bool activists = false, DateTimeOffset? opens = null) => new(
-        Id("g-"), node.Id, node.Path, node.Name, subtree, GatheringType.Flash, "学习讨论", activists, "m-summoner", "李雷",
-        opens ?? Noon, (opens ?? Noon) - TimeSpan.FromMinutes(1));
+    public static GatheringCharter Charter(
+        RosterNode node,
+        bool subtree = true,
+        bool activists = false,
+        DateTimeOffset? opens = null
+    ) =>
+        new(
+            Id("g-"),
+            node.Id,
+            node.Path,
+            node.Name,
+            subtree,
+            GatheringType.Flash,
+            "学习讨论",
+            activists,
+            "m-summoner",
+            "李雷",
+            opens ?? Noon,
+            (opens ?? Noon) - TimeSpan.FromMinutes(1)
+        );
 
-    public static GatheringTerms Terms(GatheringState state = GatheringState.Planned, DateTimeOffset? opens = null) => new(
-        state, state == GatheringState.Planned ? null : opens ?? Noon, (opens ?? Noon) + TimeSpan.FromMinutes(30), null, 0);
+    public static GatheringTerms Terms(GatheringState state = GatheringState.Planned, DateTimeOffset? opens = null) =>
+        new(
+            state,
+            state == GatheringState.Planned ? null : opens ?? Noon,
+            (opens ?? Noon) + TimeSpan.FromMinutes(30),
+            null,
+            0
+        );
 
     /// <summary>A gathering whose fence is taken: what an activation starts from.</summary>
     public async Task<GatheringRow> GatheringAsync(RosterNode? node = null, GatheringState state = GatheringState.Open)
@@ -61,12 +113,18 @@ internal sealed class Scene(HubDatabase database)
     public static GatheringFacts Facts(GatheringRow row, long head, params Entry[] entries) =>
         new(row.Charter.Id, row.Fence, head, Noon + TimeSpan.FromSeconds(head)) { Entries = entries };
 
-    public static Entry Message(long seq, string? client = null, string author = "m-1", string text = "你好") => new(
-        seq, EntryKind.Message, Noon + TimeSpan.FromSeconds(seq), author, "王芳", client ?? $"c-{seq}", Text: text);
+    public static Entry Message(long seq, string? client = null, string author = "m-1", string text = "你好") =>
+        new(seq, EntryKind.Message, Noon + TimeSpan.FromSeconds(seq), author, "王芳", client ?? $"c-{seq}", Text: text);
 
     public static LedgerEntry Earned(
-        string member, long seq, string source, int points = 1, string rule = "spoke", bool reversal = false, DateOnly? day = null) => new(
-        member, seq, rule, 1, source, points, day ?? new DateOnly(2026, 3, 10), Noon, reversal);
+        string member,
+        long seq,
+        string source,
+        int points = 1,
+        string rule = "spoke",
+        bool reversal = false,
+        DateOnly? day = null
+    ) => new(member, seq, rule, 1, source, points, day ?? new DateOnly(2026, 3, 10), Noon, reversal);
 
     public async Task<T?> ScalarAsync<T>(string sql, object? parameters = null)
     {

@@ -5,8 +5,10 @@ namespace Silo.Check;
 internal enum Verdict
 {
     Ok,
+
     /// <summary>The hub runs, but somebody should look.</summary>
     Warn,
+
     /// <summary>Something will not work.</summary>
     Fail,
 }
@@ -18,9 +20,11 @@ internal sealed record Finding(Verdict Verdict, string Subject, string State, st
 
     public static Finding Ok(string subject, string state) => new(Verdict.Ok, subject, state);
 
-    public static Finding Warn(string subject, string state, string advice) => new(Verdict.Warn, subject, state, advice);
+    public static Finding Warn(string subject, string state, string advice) =>
+        new(Verdict.Warn, subject, state, advice);
 
-    public static Finding Fail(string subject, string state, string advice) => new(Verdict.Fail, subject, state, advice);
+    public static Finding Fail(string subject, string state, string advice) =>
+        new(Verdict.Fail, subject, state, advice);
 
     /// <summary>Writes each finding as it comes, and answers the exit code.</summary>
     public static async Task<int> ReportAsync(IAsyncEnumerable<Finding> findings, TextWriter output)
@@ -29,10 +33,12 @@ internal sealed record Finding(Verdict Verdict, string Subject, string State, st
         await foreach (var (verdict, subject, state, advice) in findings)
         {
             (failed, warned) = (failed + (verdict == Verdict.Fail ? 1 : 0), warned + (verdict == Verdict.Warn ? 1 : 0));
-            await output.WriteLineAsync($"{(verdict == Verdict.Fail ? "FAIL" : verdict.ToString().ToLowerInvariant()),-5} {subject,-SubjectWidth} {state}");
+            await output.WriteLineAsync(
+                $"{(verdict == Verdict.Fail ? "FAIL" : verdict.ToString().ToLowerInvariant()), -5} {subject, -SubjectWidth} {state}"
+            );
             if (advice is not null)
             {
-                await output.WriteLineAsync($"{"",-5} {"",-SubjectWidth} → {advice}");
+                await output.WriteLineAsync($"{"", -5} {"", -SubjectWidth} → {advice}");
             }
         }
 

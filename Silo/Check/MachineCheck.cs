@@ -8,7 +8,10 @@ using Silo.Hosting;
 
 namespace Silo.Check;
 
-/// <summary>What <c>check</c> finds out without asking another machine. It leaves nothing behind, because it may run as another user than the hub.</summary>
+/// <summary>
+/// What <c>check</c> finds out without asking another machine. It leaves nothing behind, because it may run as another
+/// user than the hub.
+/// </summary>
 internal static class MachineCheck
 {
     private const long Megabyte = 1 << 20;
@@ -25,26 +28,48 @@ internal static class MachineCheck
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            return Finding.Fail(Subject, $"{wanted} cannot be written by the user {Environment.UserName}", "give the folder to the user that runs the hub, or set Data to another");
+            return Finding.Fail(
+                Subject,
+                $"{wanted} cannot be written by the user {Environment.UserName}",
+                "give the folder to the user that runs the hub, or set Data to another"
+            );
         }
 
         var disk = new DriveInfo(there);
-        var state = $"{wanted} {(there == wanted ? "can be written" : "will be made")}; {disk.AvailableFreeSpace / Megabyte} MB are free";
-        return disk.AvailableFreeSpace < freeMegabytes * Megabyte ? Finding.Fail(Subject, state, $"make room: uploads are refused below {freeMegabytes} MB (Uploads:FreeMegabytes)")
-            : disk.AvailableFreeSpace * 100.0 / disk.TotalSize < 100 - DiskFullPercent ? Finding.Warn(Subject, state, $"make room: the disk is over {DiskFullPercent} % full")
+        var state =
+            $"{wanted} {(there == wanted ? "can be written" : "will be made")}; {disk.AvailableFreeSpace / Megabyte} MB are free";
+        return disk.AvailableFreeSpace < freeMegabytes * Megabyte
+                ? Finding.Fail(
+                    Subject,
+                    state,
+                    $"make room: uploads are refused below {freeMegabytes} MB (Uploads:FreeMegabytes)"
+                )
+            : disk.AvailableFreeSpace * 100.0 / disk.TotalSize < 100 - DiskFullPercent
+                ? Finding.Warn(Subject, state, $"make room: the disk is over {DiskFullPercent} % full")
             : Finding.Ok(Subject, state);
     }
 
     /// <summary>The folder or, before it is made, the nearest above it.</summary>
-    public static string Existing(string folder) => Path.GetFullPath(folder) is var full && Path.Exists(full) ? full : Existing(Path.GetDirectoryName(full)!);
+    public static string Existing(string folder) =>
+        Path.GetFullPath(folder) is var full && Path.Exists(full) ? full : Existing(Path.GetDirectoryName(full)!);
 
     public static IEnumerable<Finding> Ports(RunSettings settings)
     {
         yield return Port(settings.Listen, settings.Port, "Listen", "Port");
         if (settings.Cluster.Join && settings.Roles.HasFlag(Roles.Silo))
         {
-            yield return Port(settings.Cluster.Advertise, settings.Cluster.SiloPort, "ClusterAddress", "ClusterSiloPort");
-            yield return Port(settings.Cluster.Advertise, settings.Cluster.GatewayPort, "ClusterAddress", "ClusterGatewayPort");
+            yield return Port(
+                settings.Cluster.Advertise,
+                settings.Cluster.SiloPort,
+                "ClusterAddress",
+                "ClusterSiloPort"
+            );
+            yield return Port(
+                settings.Cluster.Advertise,
+                settings.Cluster.GatewayPort,
+                "ClusterAddress",
+                "ClusterGatewayPort"
+            );
         }
     }
 
@@ -54,12 +79,31 @@ internal static class MachineCheck
         const string Subject = "address";
         var (url, speaksTls) = (settings.Url, settings.Certificate is not null);
         return url is null && IPAddress.IsLoopback(settings.Listen)
-                ? Finding.Warn(Subject, "only this machine can open the hub, and behind a proxy nobody can sign in", "set Url to the address that people open, and Proxies to the proxy's")
-            : url is null ? Finding.Warn(Subject, "links in messages lead to 127.0.0.1", "set Url to the address that people open")
-            : url.Scheme == Uri.UriSchemeHttp && speaksTls ? Finding.Fail(Subject, $"people open {url}, but the hub speaks HTTPS", "begin Url with https://")
-            : url.Scheme == Uri.UriSchemeHttp && !url.IsLoopback ? Finding.Warn(Subject, $"passwords reach {url} unencrypted", "put a proxy with TLS before the hub, or set Tls:Certificate and Tls:Key")
+                ? Finding.Warn(
+                    Subject,
+                    "only this machine can open the hub, and behind a proxy nobody can sign in",
+                    "set Url to the address that people open, and Proxies to the proxy's"
+                )
+            : url is null
+                ? Finding.Warn(
+                    Subject,
+                    "links in messages lead to 127.0.0.1",
+                    "set Url to the address that people open"
+                )
+            : url.Scheme == Uri.UriSchemeHttp && speaksTls
+                ? Finding.Fail(Subject, $"people open {url}, but the hub speaks HTTPS", "begin Url with https://")
+            : url.Scheme == Uri.UriSchemeHttp && !url.IsLoopback
+                ? Finding.Warn(
+                    Subject,
+                    $"passwords reach {url} unencrypted",
+                    "put a proxy with TLS before the hub, or set Tls:Certificate and Tls:Key"
+                )
             : url.Scheme == Uri.UriSchemeHttps && !speaksTls && settings.Proxies.Count == 0
-                ? Finding.Warn(Subject, "everybody will seem to come from the proxy, and share the limits of one address", "set Proxies to the proxy's address")
+                ? Finding.Warn(
+                    Subject,
+                    "everybody will seem to come from the proxy, and share the limits of one address",
+                    "set Proxies to the proxy's address"
+                )
             : Finding.Ok(Subject, $"people open {url}");
     }
 
@@ -73,18 +117,44 @@ internal static class MachineCheck
 
         try
         {
-            var own = new ServerCertificate(settings.Certificate, settings.Key, clock).Current(NullLogger.Instance).TargetCertificate;
-            var (from, until, now) = (new DateTimeOffset(own.NotBefore).ToUniversalTime(), new DateTimeOffset(own.NotAfter).ToUniversalTime(), clock.GetUtcNow());
+            var own = new ServerCertificate(settings.Certificate, settings.Key, clock)
+                .Current(NullLogger.Instance)
+                .TargetCertificate;
+            var (from, until, now) = (
+                new DateTimeOffset(own.NotBefore).ToUniversalTime(),
+                new DateTimeOffset(own.NotAfter).ToUniversalTime(),
+                clock.GetUtcNow()
+            );
             var state = $"{own.Subject}, valid until {until:yyyy-MM-dd}";
-            return now > until ? Finding.Fail(Subject, $"it expired on {until:yyyy-MM-dd}", "renew it; the hub takes the new files without a restart")
-                : now < from ? Finding.Fail(Subject, $"it is valid only from {from:yyyy-MM-dd HH:mm} UTC", "look at this machine's clock")
-                : settings.Url is { } url && !own.MatchesHostname(url.IdnHost) ? Finding.Fail(Subject, $"it is not made out to {url.IdnHost}", "get one for that name, or correct Url")
-                : until - now < CertificateWatch.Warning ? Finding.Warn(Subject, state, $"renew it: it has under {CertificateWatch.Warning.Days} days left")
+            return now > until
+                    ? Finding.Fail(
+                        Subject,
+                        $"it expired on {until:yyyy-MM-dd}",
+                        "renew it; the hub takes the new files without a restart"
+                    )
+                : now < from
+                    ? Finding.Fail(
+                        Subject,
+                        $"it is valid only from {from:yyyy-MM-dd HH:mm} UTC",
+                        "look at this machine's clock"
+                    )
+                : settings.Url is { } url && !own.MatchesHostname(url.IdnHost)
+                    ? Finding.Fail(
+                        Subject,
+                        $"it is not made out to {url.IdnHost}",
+                        "get one for that name, or correct Url"
+                    )
+                : until - now < CertificateWatch.Warning
+                    ? Finding.Warn(Subject, state, $"renew it: it has under {CertificateWatch.Warning.Days} days left")
                 : Finding.Ok(Subject, state);
         }
         catch (Exception fault) when (fault is CommandException or CryptographicException)
         {
-            return Finding.Fail(Subject, fault.Message, "Tls:Certificate and Tls:Key name PEM files that the hub's user may read");
+            return Finding.Fail(
+                Subject,
+                fault.Message,
+                "Tls:Certificate and Tls:Key name PEM files that the hub's user may read"
+            );
         }
     }
 
@@ -102,8 +172,16 @@ internal static class MachineCheck
         {
             return fault.SocketErrorCode switch
             {
-                SocketError.AddressAlreadyInUse => Finding.Fail(Subject, $"{place} is taken", $"unless this hub is running there now, stop the program that has it or set {portKey} to another"),
-                SocketError.AccessDenied => Finding.Fail(Subject, $"this user may not open {place}", $"set {portKey} to 1024 or more, or grant CAP_NET_BIND_SERVICE as hub.service does"),
+                SocketError.AddressAlreadyInUse => Finding.Fail(
+                    Subject,
+                    $"{place} is taken",
+                    $"unless this hub is running there now, stop the program that has it or set {portKey} to another"
+                ),
+                SocketError.AccessDenied => Finding.Fail(
+                    Subject,
+                    $"this user may not open {place}",
+                    $"set {portKey} to 1024 or more, or grant CAP_NET_BIND_SERVICE as hub.service does"
+                ),
                 _ => Finding.Fail(Subject, $"{address} is not an address of this machine", $"correct {addressKey}"),
             };
         }

@@ -29,7 +29,11 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
 
         if (!any)
         {
-            yield return Finding.Warn("channels", "none is set up: a summons reaches only open pages, and browsers that allow notices", "set up WeCom, DingTalk, Feishu, Mail or Sms");
+            yield return Finding.Warn(
+                "channels",
+                "none is set up: a summons reaches only open pages, and browsers that allow notices",
+                "set up WeCom, DingTalk, Feishu, Mail or Sms"
+            );
         }
     }
 
@@ -42,12 +46,15 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         }
 
         var provider = Provider(section.Name);
-        List<Uri> addresses = provider is Messenger ? [((MessengerOptions)section.Running(services)).Base] :
-        [
-            .. from it in server.Resolve([section], SettingHistory.Empty.Values())
-               where it.Setting.IsAddress && it.Value.Source != SettingSource.Default
-               select new Uri(it.Value.Text),
-        ];
+        List<Uri> addresses =
+            provider is Messenger
+                ? [((MessengerOptions)section.Running(services)).Base]
+                :
+                [
+                    .. from it in server.Resolve([section], SettingHistory.Empty.Values())
+                    where it.Setting.IsAddress && it.Value.Source != SettingSource.Default
+                    select new Uri(it.Value.Text),
+                ];
         if (provider is { IsOn: false })
         {
             yield break;
@@ -55,7 +62,11 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
 
         foreach (var address in addresses)
         {
-            var reached = await (address.Scheme is "http" or "https" ? ReachAsync(section.Name, address) : ConnectAsync(section.Name, address));
+            var reached = await (
+                address.Scheme is "http" or "https"
+                    ? ReachAsync(section.Name, address)
+                    : ConnectAsync(section.Name, address)
+            );
             if (provider is null || reached.Verdict == Verdict.Fail)
             {
                 yield return reached;
@@ -66,14 +77,30 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         if (provider is not null)
         {
             yield return await provider.Try() is { } refusal
-                ? Finding.Fail(section.Name, refusal, $"compare the settings {section.Name}:… with what the provider shows")
-                : Finding.Ok(section.Name, provider is IChannel ? "it lets the hub in; 发给自己 in the console sends a real message" : "it lets the hub in");
+                ? Finding.Fail(
+                    section.Name,
+                    refusal,
+                    $"compare the settings {section.Name}:… with what the provider shows"
+                )
+                : Finding.Ok(
+                    section.Name,
+                    provider is IChannel
+                        ? "it lets the hub in; 发给自己 in the console sends a real message"
+                        : "it lets the hub in"
+                );
         }
     }
 
     // By name, because the other features need a database to be made.
-    private ITriable? Provider(string section) => typeof(ITriable).Assembly.GetTypes()
-        .FirstOrDefault(type => (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))) is { } type ? (ITriable)services.GetRequiredService(type) : null;
+    private ITriable? Provider(string section) =>
+        typeof(ITriable)
+            .Assembly.GetTypes()
+            .FirstOrDefault(type =>
+                (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))
+            )
+            is { } type
+            ? (ITriable)services.GetRequiredService(type)
+            : null;
 
     private string? Faults(Section section)
     {
@@ -91,8 +118,12 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
     /// <summary>For directories and syslog servers.</summary>
     private static async Task<Finding> ConnectAsync(string subject, Uri address)
     {
-        const int Ldaps = 636, Syslog = 6514;
-        var port = address.Port > 0 ? address.Port : address.Scheme == "ldaps" ? Ldaps : Syslog;
+        const int Ldaps = 636,
+            Syslog = 6514;
+        var port =
+            address.Port > 0 ? address.Port
+            : address.Scheme == "ldaps" ? Ldaps
+            : Syslog;
         using var socket = new TcpClient();
         using var patience = new CancellationTokenSource(CallMost);
         try
@@ -102,7 +133,11 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         }
         catch (Exception fault) when (fault is SocketException or OperationCanceledException)
         {
-            return Finding.Fail(subject, $"{address.Host}:{port} does not answer", "check the address, and open the firewall for it");
+            return Finding.Fail(
+                subject,
+                $"{address.Host}:{port} does not answer",
+                "check the address, and open the firewall for it"
+            );
         }
     }
 
@@ -123,13 +158,25 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         }
         catch (HttpRequestException fault) when (fault.InnerException is AuthenticationException)
         {
-            return Finding.Fail(subject, $"the certificate of {origin} is not trusted", "name the company's own CA in SSL_CERT_FILE, and look at this machine's clock");
+            return Finding.Fail(
+                subject,
+                $"the certificate of {origin} is not trusted",
+                "name the company's own CA in SSL_CERT_FILE, and look at this machine's clock"
+            );
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
         {
             return fault is HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError }
-                ? Finding.Fail(subject, $"the name {origin.Host} is not known", "check the address and this machine's DNS, or name the outgoing proxy in HTTPS_PROXY")
-                : Finding.Fail(subject, $"{origin} does not answer", "open the firewall for it, or name the outgoing proxy in HTTPS_PROXY");
+                ? Finding.Fail(
+                    subject,
+                    $"the name {origin.Host} is not known",
+                    "check the address and this machine's DNS, or name the outgoing proxy in HTTPS_PROXY"
+                )
+                : Finding.Fail(
+                    subject,
+                    $"{origin} does not answer",
+                    "open the firewall for it, or name the outgoing proxy in HTTPS_PROXY"
+                );
         }
     }
 }

@@ -17,39 +17,72 @@ internal static class AppointCommand
 {
     public static Command Create()
     {
-        var who = new Argument<string>("WHO") { Description = "name, phone number or registration number of a full member" };
-        var of = new Option<string?>("--of") { Description = "an organisation of the member's; default: the top one", HelpName = "NAME" };
+        var who = new Argument<string>("WHO")
+        {
+            Description = "name, phone number or registration number of a full member",
+        };
+        var of = new Option<string?>("--of")
+        {
+            Description = "an organisation of the member's; default: the top one",
+            HelpName = "NAME",
+        };
         var replace = new Option<bool>("--replace") { Description = "dismiss the secretary who is in office" };
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
         var command = new Command("appoint", "make a member the secretary") { who, of, replace, data, database };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
-            new AppointRequest(parsed.GetValue(who)!.Trim(), parsed.GetValue(of), parsed.GetValue(replace)), Console.Out,
-                TimeProvider.System, cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                RunAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    new AppointRequest(parsed.GetValue(who)!.Trim(), parsed.GetValue(of), parsed.GetValue(replace)),
+                    Console.Out,
+                    TimeProvider.System,
+                    cancellation
+                )
+        );
         return command;
     }
 
     internal static async Task<int> RunAsync(
-        StorageOptions options, AppointRequest asked, TextWriter output, TimeProvider clock, CancellationToken cancellation)
+        StorageOptions options,
+        AppointRequest asked,
+        TextWriter output,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         string number;
         await using (var database = await HubDatabase.OpenAsync(options, cancellation))
         {
             await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-            var (secretaries, organisation, now) =
-                (new Secretaries(database, journal), new OrganisationStore(database, clock), clock.GetUtcNow());
+            var (secretaries, organisation, now) = (
+                new Secretaries(database, journal),
+                new OrganisationStore(database, clock),
+                clock.GetUtcNow()
+            );
             var people = await secretaries.Find(asked.Who);
-            var member = people.Count == 1 ? (await organisation.Actor(people[0].Member, cancellation))! : throw NotOne(asked.Who, people);
+            var member =
+                people.Count == 1
+                    ? (await organisation.Actor(people[0].Member, cancellation))!
+                    : throw NotOne(asked.Who, people);
             var node = await NodeAsync(organisation, member, asked.Organisation, cancellation);
-            if (!asked.Replace && !Rights.IsSecretary(member, node.Id) && await secretaries.Of(node.Id, now) is { } holder)
+            if (
+                !asked.Replace
+                && !Rights.IsSecretary(member, node.Id)
+                && await secretaries.Of(node.Id, now) is { } holder
+            )
             {
-                throw new CommandException(ExitCode.BadOption, $"{holder} is the secretary of {node.Name}; --replace dismisses them");
+                throw new CommandException(
+                    ExitCode.BadOption,
+                    $"{holder} is the secretary of {node.Name}; --replace dismisses them"
+                );
             }
 
             if (await secretaries.Appoint(member, node, now) is { } refusal)
             {
                 throw new CommandException(
-                    refusal == Rulebook.Overtaken ? ExitCode.DatabaseAway : ExitCode.BadOption, $"{member.Name}: {refusal.En}");
+                    refusal == Rulebook.Overtaken ? ExitCode.DatabaseAway : ExitCode.BadOption,
+                    $"{member.Name}: {refusal.En}"
+                );
             }
 
             number = people[0].Number;
@@ -63,16 +96,27 @@ internal static class AppointCommand
         return await AccountCommand.GiveAsync(options, number, output, clock, cancellation);
     }
 
-    private static CommandException NotOne(string who, IReadOnlyList<NamedMember> people) => people.Count == 0
-        ? new CommandException(ExitCode.NoMember, $"nobody in this database has the name, phone or number {who}")
-        : new CommandException(
-            ExitCode.BadOption,
-            $"{who} fits several; name one by number: " + string.Join(", ", people.Select(static it => $"{it.Number} ({it.Branch})")));
+    private static CommandException NotOne(string who, IReadOnlyList<NamedMember> people) =>
+        people.Count == 0
+            ? new CommandException(ExitCode.NoMember, $"nobody in this database has the name, phone or number {who}")
+            : new CommandException(
+                ExitCode.BadOption,
+                $"{who} fits several; name one by number: "
+                    + string.Join(", ", people.Select(static it => $"{it.Number} ({it.Branch})"))
+            );
 
-    private static async Task<NodeRow> NodeAsync(OrganisationStore organisation, Actor member, string? name, CancellationToken cancellation)
+    private static async Task<NodeRow> NodeAsync(
+        OrganisationStore organisation,
+        Actor member,
+        string? name,
+        CancellationToken cancellation
+    )
     {
-        foreach (var id in member.Path.Split('/', StringSplitOptions.RemoveEmptyEntries)
-            .Where(static id => id.StartsWith("b-", StringComparison.Ordinal)))
+        foreach (
+            var id in member
+                .Path.Split('/', StringSplitOptions.RemoveEmptyEntries)
+                .Where(static id => id.StartsWith("b-", StringComparison.Ordinal))
+        )
         {
             if (await organisation.Node(id, cancellation) is { } node && (name is null || node.Name == name))
             {
@@ -80,6 +124,9 @@ internal static class AppointCommand
             }
         }
 
-        throw new CommandException(ExitCode.BadOption, $"{member.Name} does not belong to {name ?? "an organisation of this hub"}");
+        throw new CommandException(
+            ExitCode.BadOption,
+            $"{member.Name} does not belong to {name ?? "an organisation of this hub"}"
+        );
     }
 }

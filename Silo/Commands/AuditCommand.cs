@@ -6,39 +6,74 @@ using Storage.Audit;
 
 namespace Silo.Commands;
 
-/// <summary><c>audit verify</c> walks over the chain; <c>audit retention</c> tells and sets how long its content is kept.</summary>
+/// <summary>
+/// <c>audit verify</c> walks over the chain; <c>audit retention</c> tells and sets how long its content is kept.
+/// </summary>
 internal static class AuditCommand
 {
     private const int DaysLeast = 184;
 
-    public static Command Create() => new("audit", "verify the audit, and say how long its content is kept") { Verify(), Retention() };
+    public static Command Create() =>
+        new("audit", "verify the audit, and say how long its content is kept") { Verify(), Retention() };
 
     private static Command Verify()
     {
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
         var head = new Option<string?>("--expect-head")
         {
-            Description = "a head noted earlier: the chain must still hold it, or its tail was cut", HelpName = "HASH",
+            Description = "a head noted earlier: the chain must still hold it, or its tail was cut",
+            HelpName = "HASH",
         };
         var json = new Option<bool>("--json") { Description = "one line of JSON" };
-        var command = new Command("verify", "hash the whole chain again; also while a hub runs") { data, database, head, json };
-        command.SetAction((parsed, cancellation) => VerifyAsync(
-            DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), parsed.GetValue(head), parsed.GetValue(json), Console.Out, cancellation));
+        var command = new Command("verify", "hash the whole chain again; also while a hub runs")
+        {
+            data,
+            database,
+            head,
+            json,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                VerifyAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    parsed.GetValue(head),
+                    parsed.GetValue(json),
+                    Console.Out,
+                    cancellation
+                )
+        );
         return command;
     }
 
     private static Command Retention()
     {
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
-        var kind = new Option<string?>("--kind") { Description = "an action such as roster.look, or what stands before its dot", HelpName = "KIND" };
-        var days = new Option<int?>("--days") { Description = "content older than this is taken away, once a day", HelpName = "DAYS" };
+        var kind = new Option<string?>("--kind")
+        {
+            Description = "an action such as roster.look, or what stands before its dot",
+            HelpName = "KIND",
+        };
+        var days = new Option<int?>("--days")
+        {
+            Description = "content older than this is taken away, once a day",
+            HelpName = "DAYS",
+        };
         var forever = new Option<bool>("--forever") { Description = "keep the kind for ever again" };
-        var command = new Command("retention", "tell the policies, or with --kind set one") { data, database, kind, days, forever };
+        var command = new Command("retention", "tell the policies, or with --kind set one")
+        {
+            data,
+            database,
+            kind,
+            days,
+            forever,
+        };
         command.Validators.Add(result =>
         {
             var asked = result.GetResult(kind) is not null;
-            if (asked != (result.GetResult(days) is not null || result.GetResult(forever) is not null)
-                || (result.GetResult(days) is not null && result.GetResult(forever) is not null))
+            if (
+                asked != (result.GetResult(days) is not null || result.GetResult(forever) is not null)
+                || (result.GetResult(days) is not null && result.GetResult(forever) is not null)
+            )
             {
                 result.AddError("--kind goes with either --days or --forever");
             }
@@ -50,13 +85,26 @@ internal static class AuditCommand
                 result.AddError($"--days is at least {DaysLeast}: 网络安全法 asks for six months");
             }
         });
-        command.SetAction((parsed, cancellation) => RetainAsync(
-            DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), parsed.GetValue(kind), parsed.GetValue(days), Console.Out, cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                RetainAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    parsed.GetValue(kind),
+                    parsed.GetValue(days),
+                    Console.Out,
+                    cancellation
+                )
+        );
         return command;
     }
 
     internal static async Task<int> VerifyAsync(
-        StorageOptions options, string? expected, bool json, TextWriter output, CancellationToken cancellation)
+        StorageOptions options,
+        string? expected,
+        bool json,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
         await using var database = await OpenToReadAsync(options, cancellation);
         var verdict = await new AuditVerifier(database).RunAsync(expected, cancellation: cancellation);
@@ -65,9 +113,16 @@ internal static class AuditCommand
     }
 
     internal static async Task<int> RetainAsync(
-        StorageOptions options, string? kind, int? days, TextWriter output, CancellationToken cancellation)
+        StorageOptions options,
+        string? kind,
+        int? days,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
-        await using var database = await (kind is null ? OpenToReadAsync(options, cancellation) : HubDatabase.OpenAsync(options, cancellation));
+        await using var database = await (
+            kind is null ? OpenToReadAsync(options, cancellation) : HubDatabase.OpenAsync(options, cancellation)
+        );
         var retention = new AuditRetention(database, TimeProvider.System);
         if (kind is not null)
         {
@@ -83,7 +138,9 @@ internal static class AuditCommand
 
         foreach (var policy in await retention.PoliciesAsync(cancellation))
         {
-            await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{policy.Kind} {policy.Days} days"));
+            await output.WriteLineAsync(
+                string.Create(CultureInfo.InvariantCulture, $"{policy.Kind} {policy.Days} days")
+            );
         }
 
         await output.WriteLineAsync("everything else: for ever");
@@ -103,9 +160,11 @@ internal static class AuditCommand
         return database;
     }
 
-    private static string Sentence(AuditVerdict verdict) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{(verdict.Break is { } broken ? $"BROKEN at position {broken.Position} ({broken.Kind}); before it " : "unbroken: ")}{verdict.Count} entries, {verdict.Removed} of them without content, head {verdict.Head}");
+    private static string Sentence(AuditVerdict verdict) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(verdict.Break is { } broken ? $"BROKEN at position {broken.Position} ({broken.Kind}); before it " : "unbroken: ")}{verdict.Count} entries, {verdict.Removed} of them without content, head {verdict.Head}"
+        );
 
     private static string Json(AuditVerdict verdict)
     {

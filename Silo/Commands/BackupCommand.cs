@@ -15,7 +15,8 @@ internal static class BackupCommand
     private static readonly Dictionary<string, string> Losses = new()
     {
         ["operator.totp_secret"] = "these operators cannot sign in until: hub operator reset NAME",
-        ["authenticator.secret"] = "these members need a passkey, a recovery code, or: hub account remove-factors NUMBER",
+        ["authenticator.secret"] =
+            "these members need a passkey, a recovery code, or: hub account remove-factors NUMBER",
         ["setting_change.secret"] = "enter these secrets again under 设置",
         ["webhook.secret"] = "these webhooks are paused; remove each and add it again",
         ["webhook.url"] = "their addresses went with them",
@@ -29,48 +30,123 @@ internal static class BackupCommand
 
     public static Command Backup()
     {
-        var (file, data, database, key) = (new Argument<string>("FILE") { Description = "the backup to write" }, DataOptions.Data(), DataOptions.Database(), KeyFile());
-        var command = new Command("backup", "write the state of one moment into one file; also while a hub runs") { file, data, database, key };
-        command.SetAction((parsed, cancellation) => BackupAsync(
-            parsed.GetValue(file)!, DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), parsed.GetValue(key), Console.Out, cancellation));
+        var (file, data, database, key) = (
+            new Argument<string>("FILE") { Description = "the backup to write" },
+            DataOptions.Data(),
+            DataOptions.Database(),
+            KeyFile()
+        );
+        var command = new Command("backup", "write the state of one moment into one file; also while a hub runs")
+        {
+            file,
+            data,
+            database,
+            key,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                BackupAsync(
+                    parsed.GetValue(file)!,
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    parsed.GetValue(key),
+                    Console.Out,
+                    cancellation
+                )
+        );
         return command;
     }
 
     public static Command Restore()
     {
-        var file = new Argument<string?>("FILE") { Description = "the backup to read", Arity = ArgumentArity.ZeroOrOne };
+        var file = new Argument<string?>("FILE")
+        {
+            Description = "the backup to read",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         var (data, database, key) = (DataOptions.Data(), DataOptions.Database(), KeyFile());
-        var confirm = new Command("confirm", "这是正式系统: this restored hub is the real one, and may send messages and move money") { data, database };
-        confirm.SetAction((parsed, cancellation) => ConfirmAsync(DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), Console.Out, cancellation));
-        var command = new Command("restore", "fill an empty folder or database from a backup") { file, data, database, key, confirm };
-        command.SetAction((parsed, cancellation) => RestoreAsync(
-            parsed.GetValue(file) ?? throw new CommandException(ExitCode.BadOption, "name the backup: hub restore FILE"),
-            DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)), parsed.GetValue(key), Console.Out, cancellation));
+        var confirm = new Command(
+            "confirm",
+            "这是正式系统: this restored hub is the real one, and may send messages and move money"
+        )
+        {
+            data,
+            database,
+        };
+        confirm.SetAction(
+            (parsed, cancellation) =>
+                ConfirmAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    Console.Out,
+                    cancellation
+                )
+        );
+        var command = new Command("restore", "fill an empty folder or database from a backup")
+        {
+            file,
+            data,
+            database,
+            key,
+            confirm,
+        };
+        command.SetAction(
+            (parsed, cancellation) =>
+                RestoreAsync(
+                    parsed.GetValue(file)
+                        ?? throw new CommandException(ExitCode.BadOption, "name the backup: hub restore FILE"),
+                    DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    parsed.GetValue(key),
+                    Console.Out,
+                    cancellation
+                )
+        );
         return command;
     }
 
-    internal static async Task<int> BackupAsync(string file, StorageOptions options, string? keyFile, TextWriter output, CancellationToken cancellation)
+    internal static async Task<int> BackupAsync(
+        string file,
+        StorageOptions options,
+        string? keyFile,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
         await using var database = await HubDatabase.OpenAsIsAsync(options, cancellation);
         if ((await UpgradePlan.MakeAsync(database, cancellation)).Schema == 0)
         {
-            throw new CommandException(ExitCode.DatabaseAway, "no hub has run on this database, so there is nothing to back up");
+            throw new CommandException(
+                ExitCode.DatabaseAway,
+                "no hub has run on this database, so there is nothing to back up"
+            );
         }
 
         var place = keyFile ?? Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
         if (keyFile is null && !File.Exists(place))
         {
             BackupKey.New().Save(place);
-            await output.WriteLineAsync($"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost");
+            await output.WriteLineAsync(
+                $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
+            );
         }
 
-        var manifest = await Grains.Admin.Backup.WriteAsync(database, file, BackupKey.Read(place), TimeProvider.System, cancellation);
+        var manifest = await Grains.Admin.Backup.WriteAsync(
+            database,
+            file,
+            BackupKey.Read(place),
+            TimeProvider.System,
+            cancellation
+        );
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
         await MissingAsync(manifest, output);
         return ExitCode.Done;
     }
 
-    internal static async Task<int> RestoreAsync(string file, StorageOptions options, string? keyFile, TextWriter output, CancellationToken cancellation)
+    internal static async Task<int> RestoreAsync(
+        string file,
+        StorageOptions options,
+        string? keyFile,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
         var own = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
         var key = keyFile is not null || File.Exists(own) ? BackupKey.Read(keyFile ?? own) : null;
@@ -94,46 +170,74 @@ internal static class BackupCommand
 
         if (report.Foreign.Count > 0)
         {
-            await output.WriteLineAsync($"not part of the hub's schema, and not restored: {string.Join(", ", report.Foreign)}");
+            await output.WriteLineAsync(
+                $"not part of the hub's schema, and not restored: {string.Join(", ", report.Foreign)}"
+            );
         }
 
         if (key is null)
         {
-            await output.WriteLineAsync(report.Lost.Count == 0 ? "there was no key, and the backup holds no secrets" : "there was no key (--key-file), so these secrets are lost:");
+            await output.WriteLineAsync(
+                report.Lost.Count == 0
+                    ? "there was no key, and the backup holds no secrets"
+                    : "there was no key (--key-file), so these secrets are lost:"
+            );
         }
 
         foreach (var (column, count) in report.Lost)
         {
-            await output.WriteLineAsync($"  {column}: {count}; {Losses.GetValueOrDefault(column, "replaced by values that nobody knows; set them again")}");
+            await output.WriteLineAsync(
+                $"  {column}: {count}; {Losses.GetValueOrDefault(column, "replaced by values that nobody knows; set them again")}"
+            );
         }
 
         await using var database = await HubDatabase.OpenAsync(options, cancellation);
-        var broken = (await new AuditVerifier(database).RunAsync(report.Manifest.AuditHead, cancellation: cancellation)).Break;
-        await output.WriteLineAsync(broken is null ? "the audit verifies" : $"the audit was BROKEN at the source, at position {broken.Position} ({broken.Kind})");
-        await output.WriteLineAsync("Everybody has to sign in again. Nothing leaves this hub until you confirm 「这是正式系统」 in /admin or with: hub restore confirm");
+        var broken = (
+            await new AuditVerifier(database).RunAsync(report.Manifest.AuditHead, cancellation: cancellation)
+        ).Break;
+        await output.WriteLineAsync(
+            broken is null
+                ? "the audit verifies"
+                : $"the audit was BROKEN at the source, at position {broken.Position} ({broken.Kind})"
+        );
+        await output.WriteLineAsync(
+            "Everybody has to sign in again. Nothing leaves this hub until you confirm 「这是正式系统」 in /admin or with: hub restore confirm"
+        );
         return broken is null ? ExitCode.Done : ExitCode.AuditBroken;
     }
 
-    internal static async Task<int> ConfirmAsync(StorageOptions options, TextWriter output, CancellationToken cancellation)
+    internal static async Task<int> ConfirmAsync(
+        StorageOptions options,
+        TextWriter output,
+        CancellationToken cancellation
+    )
     {
         await using var database = await HubDatabase.OpenAsync(options, cancellation);
-        await output.WriteLineAsync(await new RestoreHold(database).Confirm("hub", TimeProvider.System.GetUtcNow(), cancellation)
-            ? "这是正式系统: messages, webhooks, filings and payments go out from now on"
-            : "nothing is held back on this database");
+        await output.WriteLineAsync(
+            await new RestoreHold(database).Confirm("hub", TimeProvider.System.GetUtcNow(), cancellation)
+                ? "这是正式系统: messages, webhooks, filings and payments go out from now on"
+                : "nothing is held back on this database"
+        );
         return ExitCode.Done;
     }
 
     internal static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:N1} MB");
 
-    private static Option<string?> KeyFile() => new("--key-file")
-    {
-        Description = "the key of the backup's secrets; default: hub.key in --data", HelpName = "FILE",
-    };
+    private static Option<string?> KeyFile() =>
+        new("--key-file")
+        {
+            Description = "the key of the backup's secrets; default: hub.key in --data",
+            HelpName = "FILE",
+        };
 
-    private static string Contents(BackupManifest it) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"the state of {it.At:u}, {it.Tables.Single(static table => table.Name == "member").Rows:N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {it.Media.Rows:N0} media files, audit head {it.AuditHead}");
+    private static string Contents(BackupManifest it) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"the state of {it.At:u}, {it.Tables.Single(static table => table.Name == "member").Rows:N0} members, {it.Tables.Sum(static table => table.Rows):N0} rows in {it.Tables.Length} tables, {it.Media.Rows:N0} media files, audit head {it.AuditHead}"
+        );
 
-    private static Task MissingAsync(BackupManifest manifest, TextWriter output) => manifest.MediaMissing == 0
-        ? Task.CompletedTask : output.WriteLineAsync($"{manifest.MediaMissing} media file(s) were missing at the source");
+    private static Task MissingAsync(BackupManifest manifest, TextWriter output) =>
+        manifest.MediaMissing == 0
+            ? Task.CompletedTask
+            : output.WriteLineAsync($"{manifest.MediaMissing} media file(s) were missing at the source");
 }

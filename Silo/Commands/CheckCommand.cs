@@ -12,31 +12,56 @@ using Web.Core;
 
 namespace Silo.Commands;
 
-/// <summary><c>check</c> and <c>database check</c>: what will not work, and what to do about it. They change nothing.</summary>
+/// <summary>
+/// <c>check</c> and <c>database check</c>: what will not work, and what to do about it. They change nothing.
+/// </summary>
 internal static class CheckCommand
 {
     /// <summary>Codes of a second factor last 30 s, and payment providers refuse calls that are 5 min off.</summary>
-    private static readonly TimeSpan ClockOff = TimeSpan.FromSeconds(5), ClockWrong = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ClockOff = TimeSpan.FromSeconds(5),
+        ClockWrong = TimeSpan.FromSeconds(30);
 
-    public static Command Create(ServerSettings server) => RunCommand.Like(
-        "check", "list what will not work with these settings", server,
-        static (settings, cancellation) => Finding.ReportAsync(FindAsync(settings, TimeProvider.System, cancellation), settings.Output));
+    public static Command Create(ServerSettings server) =>
+        RunCommand.Like(
+            "check",
+            "list what will not work with these settings",
+            server,
+            static (settings, cancellation) =>
+                Finding.ReportAsync(FindAsync(settings, TimeProvider.System, cancellation), settings.Output)
+        );
 
     public static Command Database()
     {
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
         var check = new Command("check", "try each construct that the hub uses") { data, database };
-        check.SetAction(async (parsed, cancellation) => await Finding.ReportAsync(
-            (await DatabaseCheck.RunAsync(DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)), cancellation)).Findings.ToAsyncEnumerable(), Console.Out));
+        check.SetAction(
+            async (parsed, cancellation) =>
+                await Finding.ReportAsync(
+                    (
+                        await DatabaseCheck.RunAsync(
+                            DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
+                            cancellation
+                        )
+                    ).Findings.ToAsyncEnumerable(),
+                    Console.Out
+                )
+        );
         return new Command("database", "see whether a database will do") { check };
     }
 
-    internal static async IAsyncEnumerable<Finding> FindAsync(RunSettings settings, TimeProvider clock, [EnumeratorCancellation] CancellationToken cancellation)
+    internal static async IAsyncEnumerable<Finding> FindAsync(
+        RunSettings settings,
+        TimeProvider clock,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         OrleansHost.Check(settings);
         var saved = await ConfigCommand.SavedAsync(settings, cancellation) ?? SettingHistory.Empty;
         await using var services = Services(settings, saved, clock);
-        yield return MachineCheck.Folder(settings.Data, services.GetRequiredService<IOptions<UploadOptions>>().Value.FreeMegabytes);
+        yield return MachineCheck.Folder(
+            settings.Data,
+            services.GetRequiredService<IOptions<UploadOptions>>().Value.FreeMegabytes
+        );
         foreach (var port in MachineCheck.Ports(settings))
         {
             yield return port;
@@ -45,9 +70,16 @@ internal static class CheckCommand
         yield return MachineCheck.Address(settings);
         yield return MachineCheck.Certificate(settings, clock);
         var asked = clock.GetUtcNow();
-        var (facts, findings) = await DatabaseCheck.RunAsync(DataOptions.Storage(settings.Data, settings.Database), cancellation);
+        var (facts, findings) = await DatabaseCheck.RunAsync(
+            DataOptions.Storage(settings.Data, settings.Database),
+            cancellation
+        );
         // Where nothing can be written every construct fails, and the first says why.
-        foreach (var finding in findings.Take(1).Concat(findings.Skip(1).Where(static it => it.Verdict == Verdict.Fail).Take(1)))
+        foreach (
+            var finding in findings
+                .Take(1)
+                .Concat(findings.Skip(1).Where(static it => it.Verdict == Verdict.Fail).Take(1))
+        )
         {
             yield return finding;
         }
@@ -57,7 +89,14 @@ internal static class CheckCommand
         {
             // It told its time at some moment of the trial.
             var now = clock.GetUtcNow();
-            providers.Clocks.Add(("the database", facts.Now < asked ? asked - facts.Now : facts.Now > now ? now - facts.Now : TimeSpan.Zero));
+            providers.Clocks.Add(
+                (
+                    "the database",
+                    facts.Now < asked ? asked - facts.Now
+                    : facts.Now > now ? now - facts.Now
+                    : TimeSpan.Zero
+                )
+            );
         }
 
         await foreach (var finding in providers.RunAsync())
@@ -68,12 +107,21 @@ internal static class CheckCommand
         yield return Clock(clock.GetUtcNow(), facts?.LastEntry, providers.Clocks);
     }
 
-    internal static Finding Clock(DateTimeOffset now, DateTimeOffset? lastEntry, IReadOnlyList<(string Other, TimeSpan Ahead)> others)
+    internal static Finding Clock(
+        DateTimeOffset now,
+        DateTimeOffset? lastEntry,
+        IReadOnlyList<(string Other, TimeSpan Ahead)> others
+    )
     {
-        const string Subject = "clock", Advice = "keep both clocks right with NTP (timedatectl set-ntp true)";
+        const string Subject = "clock",
+            Advice = "keep both clocks right with NTP (timedatectl set-ntp true)";
         if (lastEntry - now > ClockWrong)
         {
-            return Finding.Fail(Subject, $"it says {now:u}, but the hub has been at {lastEntry:u} already", "set it right with NTP (timedatectl set-ntp true)");
+            return Finding.Fail(
+                Subject,
+                $"it says {now:u}, but the hub has been at {lastEntry:u} already",
+                "set it right with NTP (timedatectl set-ntp true)"
+            );
         }
 
         if (others.Count == 0)
@@ -82,17 +130,27 @@ internal static class CheckCommand
         }
 
         var (other, ahead) = others.MaxBy(static it => it.Ahead.Duration());
-        var state = $"it is {ahead.Duration().TotalSeconds:F0} s {(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of {other}";
+        var state =
+            $"it is {ahead.Duration().TotalSeconds:F0} s {(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of {other}";
         return ahead.Duration() > ClockWrong ? Finding.Fail(Subject, state, Advice)
             : ahead.Duration() > ClockOff ? Finding.Warn(Subject, state, Advice)
-            : Finding.Ok(Subject, $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other).Distinct())}");
+            : Finding.Ok(
+                Subject,
+                $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other).Distinct())}"
+            );
     }
 
     /// <summary>The options and the providers as a hub would have them, without its database and its grains.</summary>
     private static ServiceProvider Services(RunSettings settings, SettingHistory saved, TimeProvider clock)
     {
-        var services = new ServiceCollection().AddLogging().AddSingleton(clock)
-            .AddSingleton<IConfiguration>(new ConfigurationBuilder().AddInMemoryCollection(SettingLayers.Values(settings.Server, saved.Values())).Build())
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton(clock)
+            .AddSingleton<IConfiguration>(
+                new ConfigurationBuilder()
+                    .AddInMemoryCollection(SettingLayers.Values(settings.Server, saved.Values()))
+                    .Build()
+            )
             .AddHubGrains();
         // It needs the database, and a check sends nothing that it could hold back.
         services.RemoveAll<RestoreHold>();

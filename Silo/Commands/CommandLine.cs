@@ -9,7 +9,10 @@ using Storage.Backups;
 
 namespace Silo.Commands;
 
-/// <summary>The commands of the executable. Whatever goes wrong is one line on stderr and an exit code of <see cref="ExitCode"/>.</summary>
+/// <summary>
+/// The commands of the executable. Whatever goes wrong is one line on stderr and an exit code of
+/// <see cref="ExitCode"/>.
+/// </summary>
 internal static class CommandLine
 {
     public static async Task<int> RunAsync(string[] args)
@@ -17,46 +20,78 @@ internal static class CommandLine
         try
         {
             var settings = new ServerSettings();
-            var parsed = new SettingReader(Root(settings), settings, Environment.GetEnvironmentVariables(), Environment.CurrentDirectory, AppContext.BaseDirectory).Parse(args);
+            var parsed = new SettingReader(
+                Root(settings),
+                settings,
+                Environment.GetEnvironmentVariables(),
+                Environment.CurrentDirectory,
+                AppContext.BaseDirectory
+            ).Parse(args);
             if (parsed.Errors.Count > 0)
             {
                 return Say(ExitCode.BadOption, parsed.Errors[0].Message);
             }
 
-            return await parsed.InvokeAsync(new InvocationConfiguration
-            {
-                EnableDefaultExceptionHandler = false,
-                // The host stops on signals by itself; an import ends at once and its transaction with it.
-                ProcessTerminationTimeout = null,
-            });
+            return await parsed.InvokeAsync(
+                new InvocationConfiguration
+                {
+                    EnableDefaultExceptionHandler = false,
+                    // The host stops on signals by itself; an import ends at once and its transaction with it.
+                    ProcessTerminationTimeout = null,
+                }
+            );
         }
         catch (Exception fault)
         {
-            return Say(CodeOf(fault), fault is CommandException or BackupException or DatabaseUnavailableException or NewerSchemaException
-                or UpgradeBlockedException or RosterConflictException or OptionsValidationException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}");
+            return Say(
+                CodeOf(fault),
+                fault
+                    is CommandException
+                        or BackupException
+                        or DatabaseUnavailableException
+                        or NewerSchemaException
+                        or UpgradeBlockedException
+                        or RosterConflictException
+                        or OptionsValidationException
+                    ? fault.Message
+                    : $"{fault.GetType().Name}: {fault.Message}"
+            );
         }
     }
 
     /// <param name="settings">Filled before a command runs.</param>
-    internal static RootCommand Root(ServerSettings settings) => new("hub: the real-time activity hub")
-    {
-        SettingReader.ConfigOption(),
-        RunCommand.Create(settings), CheckCommand.Create(settings), ConfigCommand.Create(settings), CheckCommand.Database(),
-        ImportCommand.Create(), AppointCommand.Create(), AuditCommand.Create(), AccountCommand.Create(), OperatorCommand.Create(),
-        SimulateCommand.Create(), BackupCommand.Backup(), BackupCommand.Restore(), UpgradeCommand.Create(), RetentionCommand.Create(),
-    };
+    internal static RootCommand Root(ServerSettings settings) =>
+        new("hub: the real-time activity hub")
+        {
+            SettingReader.ConfigOption(),
+            RunCommand.Create(settings),
+            CheckCommand.Create(settings),
+            ConfigCommand.Create(settings),
+            CheckCommand.Database(),
+            ImportCommand.Create(),
+            AppointCommand.Create(),
+            AuditCommand.Create(),
+            AccountCommand.Create(),
+            OperatorCommand.Create(),
+            SimulateCommand.Create(),
+            BackupCommand.Backup(),
+            BackupCommand.Restore(),
+            UpgradeCommand.Create(),
+            RetentionCommand.Create(),
+        };
 
-    private static int CodeOf(Exception fault) => fault switch
-    {
-        CommandException known => known.ExitCode,
-        BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
-        OptionsValidationException => ExitCode.BadOption,
-        UpgradeBlockedException => ExitCode.UpgradeBlocked,
-        NewerSchemaException => ExitCode.NewerSchema,
-        DatabaseUnavailableException or DbException or TimeoutException => ExitCode.DatabaseAway,
-        RosterConflictException => ExitCode.RosterProblems,
-        _ => ExitCode.Fault,
-    };
+    private static int CodeOf(Exception fault) =>
+        fault switch
+        {
+            CommandException known => known.ExitCode,
+            BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
+            OptionsValidationException => ExitCode.BadOption,
+            UpgradeBlockedException => ExitCode.UpgradeBlocked,
+            NewerSchemaException => ExitCode.NewerSchema,
+            DatabaseUnavailableException or DbException or TimeoutException => ExitCode.DatabaseAway,
+            RosterConflictException => ExitCode.RosterProblems,
+            _ => ExitCode.Fault,
+        };
 
     private static int Say(int code, string line)
     {

@@ -8,20 +8,25 @@ internal static class DataOptions
 {
     private const string LockName = "hub.lock";
 
-    public static Option<string> Data() => new("--data")
-    {
-        Description = "folder of the SQLite database, pictures and files of the hub's own",
-        DefaultValueFactory = static _ => "data",
-        HelpName = "DIR",
-    };
+    public static Option<string> Data() =>
+        new("--data")
+        {
+            Description = "folder of the SQLite database, pictures and files of the hub's own",
+            DefaultValueFactory = static _ => "data",
+            HelpName = "DIR",
+        };
 
-    public static Option<string?> Database() => new("--database")
-    {
-        Description = "PostgreSQL connection string; without it SQLite in --data. As HUB__Database its password stays out of the process list",
-        HelpName = "CONN",
-    };
+    public static Option<string?> Database() =>
+        new("--database")
+        {
+            Description =
+                "PostgreSQL connection string; without it SQLite in --data. As HUB__Database its password stays out of the process list",
+            HelpName = "CONN",
+        };
 
-    /// <summary>Makes the folder where it is missing, and finds out whether it can be written before anything depends on it.</summary>
+    /// <summary>
+    /// Makes the folder where it is missing, and finds out whether it can be written before anything depends on it.
+    /// </summary>
     /// <exception cref="CommandException">It cannot be.</exception>
     public static string Writable(string folder)
     {
@@ -45,7 +50,12 @@ internal static class DataOptions
     {
         try
         {
-            return new FileStream(Path.Combine(folder, LockName), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return new FileStream(
+                Path.Combine(folder, LockName),
+                FileMode.OpenOrCreate,
+                FileAccess.ReadWrite,
+                FileShare.None
+            );
         }
         catch (IOException fault)
         {

@@ -12,13 +12,17 @@ internal static class ImportCommand
 
     public static Command Create()
     {
-        var file = new Argument<string>("FILE") { Description = "people, organisations or enterprises as XLSX, XLS, ET or CSV" };
+        var file = new Argument<string>("FILE")
+        {
+            Description = "people, organisations or enterprises as XLSX, XLS, ET or CSV",
+        };
         var data = DataOptions.Data();
         var database = DataOptions.Database();
         var dryRun = new Option<bool>("--dry-run") { Description = "check only; change nothing" };
         var codes = new Option<string?>("--codes")
         {
-            Description = "where the new members' first sign-in codes are written (mode 0600); default DIR/initial-codes-<time>.csv",
+            Description =
+                "where the new members' first sign-in codes are written (mode 0600); default DIR/initial-codes-<time>.csv",
             HelpName = "FILE",
         };
         var region = new Option<int>("--region")
@@ -29,7 +33,10 @@ internal static class ImportCommand
         };
         region.Validators.Add(static result =>
         {
-            if (result.Tokens.Count > 0 && (!int.TryParse(result.Tokens[0].Value, out var code) || code is < 100_000 or > 999_999))
+            if (
+                result.Tokens.Count > 0
+                && (!int.TryParse(result.Tokens[0].Value, out var code) || code is < 100_000 or > 999_999)
+            )
             {
                 result.AddError("--region has six digits, of which the first is not 0");
             }
@@ -42,46 +49,82 @@ internal static class ImportCommand
         language.AcceptOnlyFromAmong("zh", "en");
         var into = new Option<string?>("--into")
         {
-            Description = "the organisation for people without a branch, and above new branches; default: what the file says, and the root",
+            Description =
+                "the organisation for people without a branch, and above new branches; default: what the file says, and the root",
             HelpName = "NAME",
         };
         var columns = new Option<string[]>("--column")
         {
-            Description = "what a column is, as in 联系人=姓名; 职务= leaves one out", HelpName = "HEADING=FIELD",
+            Description = "what a column is, as in 联系人=姓名; 职务= leaves one out",
+            HelpName = "HEADING=FIELD",
         };
         columns.Validators.Add(static result =>
         {
-            foreach (var token in result.Tokens.Where(static it => ColumnChoice.Parse(it.Value, RosterColumn.Roster) is null))
+            foreach (
+                var token in result.Tokens.Where(static it => ColumnChoice.Parse(it.Value, RosterColumn.Roster) is null)
+            )
             {
-                result.AddError($"--column {token.Value}: after = comes one of {string.Join(", ", RosterColumn.Roster.Fields.Select(static it => it.Zh))}");
+                result.AddError(
+                    $"--column {token.Value}: after = comes one of {string.Join(", ", RosterColumn.Roster.Fields.Select(static it => it.Zh))}"
+                );
             }
         });
         var skipped = new Option<string[]>("--skip-sheet") { Description = "leave this sheet out", HelpName = "NAME" };
-        var read = new Option<string[]>("--read-sheet") { Description = "read this sheet, although it would be passed over", HelpName = "NAME" };
+        var read = new Option<string[]>("--read-sheet")
+        {
+            Description = "read this sheet, although it would be passed over",
+            HelpName = "NAME",
+        };
         var command = new Command("import", "take a roster in, all of it or nothing")
         {
-            file, data, database, dryRun, codes, region, language, into, columns, skipped, read,
+            file,
+            data,
+            database,
+            dryRun,
+            codes,
+            region,
+            language,
+            into,
+            columns,
+            skipped,
+            read,
         };
-        command.SetAction((parsed, cancellation) => new RosterImport(new ImportRequest(
-            parsed.GetValue(file)!,
-            parsed.GetValue(data)!,
-            parsed.GetValue(database),
-            parsed.GetValue(dryRun),
-            parsed.GetValue(codes),
-            parsed.GetValue(region),
-            parsed.GetValue(language) == "zh")
-        {
-            Into = parsed.GetValue(into),
-            Choices = new TableChoices
-            {
-                Columns = [.. (parsed.GetValue(columns) ?? []).Select(static it => ColumnChoice.Parse(it, RosterColumn.Roster)!)],
-                Sheets =
-                [
-                    .. (parsed.GetValue(read) ?? []).Select(static it => new SheetChoice(it, Read: true)),
-                    .. (parsed.GetValue(skipped) ?? []).Select(static it => new SheetChoice(it, Read: false)),
-                ],
-            },
-        }, Console.Out, Console.Error).RunAsync(cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                new RosterImport(
+                    new ImportRequest(
+                        parsed.GetValue(file)!,
+                        parsed.GetValue(data)!,
+                        parsed.GetValue(database),
+                        parsed.GetValue(dryRun),
+                        parsed.GetValue(codes),
+                        parsed.GetValue(region),
+                        parsed.GetValue(language) == "zh"
+                    )
+                    {
+                        Into = parsed.GetValue(into),
+                        Choices = new TableChoices
+                        {
+                            Columns =
+                            [
+                                .. (parsed.GetValue(columns) ?? []).Select(static it =>
+                                    ColumnChoice.Parse(it, RosterColumn.Roster)!
+                                ),
+                            ],
+                            Sheets =
+                            [
+                                .. (parsed.GetValue(read) ?? []).Select(static it => new SheetChoice(it, Read: true)),
+                                .. (parsed.GetValue(skipped) ?? []).Select(static it => new SheetChoice(
+                                    it,
+                                    Read: false
+                                )),
+                            ],
+                        },
+                    },
+                    Console.Out,
+                    Console.Error
+                ).RunAsync(cancellation)
+        );
         return command;
     }
 }
@@ -92,6 +135,10 @@ internal static class Languages
     private static readonly string[] Variables = ["LC_ALL", "LC_MESSAGES", "LANG"];
 
     public static string FromEnvironment() =>
-        Variables.Select(Environment.GetEnvironmentVariable).FirstOrDefault(static value => !string.IsNullOrEmpty(value))
-            ?.StartsWith("zh", StringComparison.OrdinalIgnoreCase) == true ? "zh" : "en";
+        Variables
+            .Select(Environment.GetEnvironmentVariable)
+            .FirstOrDefault(static value => !string.IsNullOrEmpty(value))
+            ?.StartsWith("zh", StringComparison.OrdinalIgnoreCase) == true
+            ? "zh"
+            : "en";
 }

@@ -22,15 +22,32 @@ internal static class OperatorCommand
         var state = new Argument<string>("STATE").AcceptOnlyFromAmong("on", "off");
         return new Command("operator", "accounts for /admin, outside the roster")
         {
-            On(new("add", "make an account and show the code for its first sign-in") { name, duty }, (parsed, operators) => WithCode(
-                parsed.GetRequiredValue(name), hash => operators.Add(parsed.GetRequiredValue(name), parsed.GetValue(duty) is [_, ..] some ? some : Enum.GetValues<Duty>(), hash))),
-            On(new("reset", "replace a lost password or second factor with a new code") { name }, (parsed, operators) => WithCode(
-                parsed.GetRequiredValue(name), hash => operators.Reset(parsed.GetRequiredValue(name), hash))),
-            On(new("duties", "set what an operator does") { name, duties }, (parsed, operators) => ThenList(
-                operators, operators.SetDuties(parsed.GetRequiredValue(name), parsed.GetRequiredValue(duties)))),
-            On(new("remove", "close an account and end its sessions") { name }, (parsed, operators) => ThenList(operators, operators.Remove(parsed.GetRequiredValue(name)))),
-            On(new("separate", "三员分立: nobody holds two duties") { state }, (parsed, operators) => ThenList(operators, operators.Separate(parsed.GetValue(state) == "on"))),
-            On(new("list", "show the operators and their duties"), static (_, operators) => ThenList(operators, Task.FromResult<Refusal?>(null))),
+            On(
+                new("add", "make an account and show the code for its first sign-in") { name, duty },
+                (parsed, operators) =>
+                    WithCode(parsed.GetRequiredValue(name), hash =>
+                        operators.Add(
+                            parsed.GetRequiredValue(name),
+                            parsed.GetValue(duty) is [_, ..] some ? some : Enum.GetValues<Duty>(),
+                            hash
+                        )
+                    )
+            ),
+            On(new("reset", "replace a lost password or second factor with a new code") { name }, (parsed, operators) =>
+                WithCode(parsed.GetRequiredValue(name), hash => operators.Reset(parsed.GetRequiredValue(name), hash))
+            ),
+            On(new("duties", "set what an operator does") { name, duties }, (parsed, operators) =>
+                ThenList(operators, operators.SetDuties(parsed.GetRequiredValue(name), parsed.GetRequiredValue(duties)))
+            ),
+            On(new("remove", "close an account and end its sessions") { name }, (parsed, operators) =>
+                ThenList(operators, operators.Remove(parsed.GetRequiredValue(name)))
+            ),
+            On(new("separate", "三员分立: nobody holds two duties") { state }, (parsed, operators) =>
+                ThenList(operators, operators.Separate(parsed.GetValue(state) == "on"))
+            ),
+            On(new("list", "show the operators and their duties"), static (_, operators) =>
+                ThenList(operators, Task.FromResult<Refusal?>(null))
+            ),
         };
     }
 
@@ -40,16 +57,22 @@ internal static class OperatorCommand
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
         command.Add(data);
         command.Add(database);
-        command.SetAction(async (parsed, cancellation) =>
-        {
-            var (folder, connection) = (parsed.GetValue(data)!, parsed.GetValue(database));
-            var storage = command.Name == "add" ? DataOptions.Storage(DataOptions.Writable(folder), connection) : DataOptions.Existing(folder, connection);
-            await using var copy = command.Name == "list" ? await ReadingCopy.OpenAsync(storage, cancellation) : null;
-            await using var opened = copy is null ? await HubDatabase.OpenAsync(storage, cancellation) : null;
-            var operators = new OperatorAccounts(opened ?? copy!.Database, TimeProvider.System);
-            await parsed.InvocationConfiguration.Output.WriteLineAsync(await run(parsed, operators));
-            return ExitCode.Done;
-        });
+        command.SetAction(
+            async (parsed, cancellation) =>
+            {
+                var (folder, connection) = (parsed.GetValue(data)!, parsed.GetValue(database));
+                var storage =
+                    command.Name == "add"
+                        ? DataOptions.Storage(DataOptions.Writable(folder), connection)
+                        : DataOptions.Existing(folder, connection);
+                await using var copy =
+                    command.Name == "list" ? await ReadingCopy.OpenAsync(storage, cancellation) : null;
+                await using var opened = copy is null ? await HubDatabase.OpenAsync(storage, cancellation) : null;
+                var operators = new OperatorAccounts(opened ?? copy!.Database, TimeProvider.System);
+                await parsed.InvocationConfiguration.Output.WriteLineAsync(await run(parsed, operators));
+                return ExitCode.Done;
+            }
+        );
         return command;
     }
 
@@ -66,15 +89,23 @@ internal static class OperatorCommand
     private static async Task<string> ThenList(OperatorAccounts operators, Task<Refusal?> change)
     {
         Accept(await change);
-        var lines = (await operators.All()).Select(static it => $"{it.Name}\t{it.Duties.ToLowerInvariant()}{(it.CodeUntil is null ? "" : "\t(has not signed in yet)")}");
-        return string.Join('\n', lines.DefaultIfEmpty("no operators").Append($"三员分立 is {(await operators.AreSeparate() ? "on" : "off")}"));
+        var lines = (await operators.All()).Select(static it =>
+            $"{it.Name}\t{it.Duties.ToLowerInvariant()}{(it.CodeUntil is null ? "" : "\t(has not signed in yet)")}"
+        );
+        return string.Join(
+            '\n',
+            lines.DefaultIfEmpty("no operators").Append($"三员分立 is {(await operators.AreSeparate() ? "on" : "off")}")
+        );
     }
 
     private static void Accept(Refusal? refusal)
     {
         if (refusal is not null)
         {
-            throw new CommandException(refusal == OperatorRefusals.Unknown ? ExitCode.NoMember : ExitCode.BadOption, refusal.En);
+            throw new CommandException(
+                refusal == OperatorRefusals.Unknown ? ExitCode.NoMember : ExitCode.BadOption,
+                refusal.En
+            );
         }
     }
 }

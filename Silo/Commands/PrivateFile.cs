@@ -16,8 +16,11 @@ internal static class PrivateFile
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new CommandException(ExitCode.FileFault, File.Exists(path)
-                ? $"the file {path} exists already" : $"the file {path} cannot be written", fault);
+            throw new CommandException(
+                ExitCode.FileFault,
+                File.Exists(path) ? $"the file {path} exists already" : $"the file {path} cannot be written",
+                fault
+            );
         }
     }
 }

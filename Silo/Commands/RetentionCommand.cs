@@ -5,29 +5,44 @@ using Storage;
 
 namespace Silo.Commands;
 
-/// <summary><c>retention</c> lists the data that is older than its rule; <c>retention confirm</c> lets the rule apply to it.</summary>
+/// <summary>
+/// <c>retention</c> lists the data that is older than its rule; <c>retention confirm</c> lets the rule apply to it.
+/// </summary>
 internal static class RetentionCommand
 {
     public static Command Create()
     {
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
-        var command = new Command("retention", "list the data that is older than the retention rules") { data, database, Confirm() };
-        command.SetAction(async (parsed, cancellation) =>
+        var command = new Command("retention", "list the data that is older than the retention rules")
         {
-            await using var open = await HubDatabase.OpenAsIsAsync(DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), cancellation);
-            await ShowAsync(await new RetentionHolds(open).Read(TimeProvider.System.GetUtcNow()), Console.Out);
-        });
+            data,
+            database,
+            Confirm(),
+        };
+        command.SetAction(
+            async (parsed, cancellation) =>
+            {
+                await using var open = await HubDatabase.OpenAsIsAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    cancellation
+                );
+                await ShowAsync(await new RetentionHolds(open).Read(TimeProvider.System.GetUtcNow()), Console.Out);
+            }
+        );
         return command;
     }
 
     public static async Task ShowAsync(HeldData[] held, TextWriter output)
     {
-        await output.WriteLineAsync(held is []
-            ? "retention: no older data waits for a confirmation"
-            : "retention: this is older than its rule, and is kept until you confirm in /admin or with: hub retention confirm KIND COUNT");
+        await output.WriteLineAsync(
+            held is []
+                ? "retention: no older data waits for a confirmation"
+                : "retention: this is older than its rule, and is kept until you confirm in /admin or with: hub retention confirm KIND COUNT"
+        );
         foreach (var (kind, kept, count, due) in held)
         {
-            var after = $"after {kept.Count} {kept.Unit.ToString().ToLowerInvariant().TrimEnd(kept.Count == 1 ? 's' : ' ')}";
+            var after =
+                $"after {kept.Count} {kept.Unit.ToString().ToLowerInvariant().TrimEnd(kept.Count == 1 ? 's' : ' ')}";
             var what = kind switch
             {
                 DataKind.RoomMedia => $"files (pictures and recordings), deleted {after}",
@@ -43,23 +58,44 @@ internal static class RetentionCommand
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
         var kind = new Argument<DataKind>("KIND") { Description = "RoomMedia, Attendance or RoomText" };
         var count = new Argument<long>("COUNT") { Description = "its amount, as hub retention shows it" };
-        var command = new Command("confirm", "let a rule delete older data too; also while a hub runs") { kind, count, data, database };
-        command.SetAction(async (parsed, cancellation) =>
+        var command = new Command("confirm", "let a rule delete older data too; also while a hub runs")
         {
-            await using var open = await HubDatabase.OpenAsIsAsync(DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), cancellation);
-            if (await open.IsBehindAsync(cancellation))
+            kind,
+            count,
+            data,
+            database,
+        };
+        command.SetAction(
+            async (parsed, cancellation) =>
             {
-                throw new CommandException(ExitCode.BadOption, "the database is not upgraded yet; first run: hub upgrade");
-            }
+                await using var open = await HubDatabase.OpenAsIsAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    cancellation
+                );
+                if (await open.IsBehindAsync(cancellation))
+                {
+                    throw new CommandException(
+                        ExitCode.BadOption,
+                        "the database is not upgraded yet; first run: hub upgrade"
+                    );
+                }
 
-            var (holds, now) = (new RetentionHolds(open), TimeProvider.System.GetUtcNow());
-            if (await holds.Confirm("hub", new ConfirmRetention(parsed.GetValue(kind), parsed.GetValue(count)), now) is { } refusal)
-            {
-                throw new CommandException(ExitCode.BadOption, refusal.En);
-            }
+                var (holds, now) = (new RetentionHolds(open), TimeProvider.System.GetUtcNow());
+                if (
+                    await holds.Confirm(
+                        "hub",
+                        new ConfirmRetention(parsed.GetValue(kind), parsed.GetValue(count)),
+                        now
+                    ) is
+                    { } refusal
+                )
+                {
+                    throw new CommandException(ExitCode.BadOption, refusal.En);
+                }
 
-            await ShowAsync(await holds.Read(now), Console.Out);
-        });
+                await ShowAsync(await holds.Read(now), Console.Out);
+            }
+        );
         return command;
     }
 }

@@ -7,20 +7,39 @@ using Storage;
 
 namespace Silo.Commands;
 
-/// <summary><c>upgrade --check</c> says what this program would do to the database; <c>upgrade</c> does it, as a start would.</summary>
+/// <summary>
+/// <c>upgrade --check</c> says what this program would do to the database; <c>upgrade</c> does it, as a start would.
+/// </summary>
 internal static class UpgradeCommand
 {
     public static Command Create()
     {
         var (data, database) = (DataOptions.Data(), DataOptions.Database());
-        var check = new Option<bool>("--check") { Description = "show the steps, the time, the disk space and the age of the backup, and change nothing" };
+        var check = new Option<bool>("--check")
+        {
+            Description = "show the steps, the time, the disk space and the age of the backup, and change nothing",
+        };
         var command = new Command("upgrade", "bring the database up to this version") { check, data, database };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)), parsed.GetValue(check), Console.Out, TimeProvider.System, cancellation));
+        command.SetAction(
+            (parsed, cancellation) =>
+                RunAsync(
+                    DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
+                    parsed.GetValue(check),
+                    Console.Out,
+                    TimeProvider.System,
+                    cancellation
+                )
+        );
         return command;
     }
 
-    internal static async Task<int> RunAsync(StorageOptions options, bool check, TextWriter output, TimeProvider clock, CancellationToken cancellation)
+    internal static async Task<int> RunAsync(
+        StorageOptions options,
+        bool check,
+        TextWriter output,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         UpgradePlan plan;
         HeldData[] held;
@@ -55,7 +74,9 @@ internal static class UpgradeCommand
         {
             using var hold = !check && options.Postgres is null ? DataOptions.Hold(options.Data) : null;
             await (await HubDatabase.OpenAsync(options, cancellation)).DisposeAsync();
-            await output.WriteLineAsync(plan.Steps.Length > 0 ? "upgraded" : "this program is older than the database, and can run on it");
+            await output.WriteLineAsync(
+                plan.Steps.Length > 0 ? "upgraded" : "this program is older than the database, and can run on it"
+            );
         }
 
         return ExitCode.Done;
@@ -76,9 +97,16 @@ internal static class UpgradeCommand
             yield return $"running hubs: {(plan.SideBySide ? "they can go on serving; replace them one by one" : "stop them first")}";
         }
 
-        var free = plan.FreeBytes is { } bytes ? $"{BackupCommand.Megabytes(bytes)} free" : "see on the PostgreSQL server what is free";
+        var free = plan.FreeBytes is { } bytes
+            ? $"{BackupCommand.Megabytes(bytes)} free"
+            : "see on the PostgreSQL server what is free";
         yield return $"disk: the database has {BackupCommand.Megabytes(plan.DatabaseBytes)} and needs about {BackupCommand.Megabytes(plan.NeededBytes)} more; {free}";
-        var advice = plan.BackupAt is null || now - plan.BackupAt > BackupQueries.Stale ? "; make one with: hub backup FILE" : "";
-        yield return plan.BackupAt is { } at ? (FormattableString)$"backup: {(now - at).TotalHours:F1} hours old{advice}" : $"backup: none on record{advice}";
+        var advice =
+            plan.BackupAt is null || now - plan.BackupAt > BackupQueries.Stale
+                ? "; make one with: hub backup FILE"
+                : "";
+        yield return plan.BackupAt is { } at
+            ? (FormattableString)$"backup: {(now - at).TotalHours:F1} hours old{advice}"
+            : $"backup: none on record{advice}";
     }
 }

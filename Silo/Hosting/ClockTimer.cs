@@ -6,14 +6,13 @@ namespace Silo.Hosting;
 /// Wakes the clock grain, or whatever else works by the way, every <see cref="Period"/>. One turn at a time: a slow one makes the next late, never double.
 /// A failed one is logged once until one succeeds again, and made good by the next.
 /// </summary>
-internal sealed partial class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<ClockTimer> logger) : BackgroundService
+internal sealed partial class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<ClockTimer> logger)
+    : BackgroundService
 {
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
 
     public ClockTimer(IGrainFactory grains, TimeProvider time, ILogger<ClockTimer> logger)
-        : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger)
-    {
-    }
+        : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger) { }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -44,6 +43,9 @@ internal sealed partial class ClockTimer(Func<Task> wake, TimeProvider time, ILo
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Work that is due could not be done; it waits for the next turn")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Work that is due could not be done; it waits for the next turn"
+    )]
     private partial void Failed(Exception fault);
 }

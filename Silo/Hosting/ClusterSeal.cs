@@ -16,7 +16,9 @@ internal sealed class ClusterSeal(X509Certificate2 certificate)
     private const int Years = 20;
 
     public static async Task<ClusterSeal> OpenAsync(HubDatabase database, CancellationToken cancellation) =>
-        new(X509CertificateLoader.LoadPkcs12(await database.ClusterCertificateAsync(Make, cancellation), password: null));
+        new(
+            X509CertificateLoader.LoadPkcs12(await database.ClusterCertificateAsync(Make, cancellation), password: null)
+        );
 
     public void Apply(TlsOptions options)
     {
@@ -24,7 +26,10 @@ internal sealed class ClusterSeal(X509Certificate2 certificate)
         options.RemoteCertificateMode = RemoteCertificateMode.RequireCertificate;
         options.ClientCertificateMode = RemoteCertificateMode.RequireCertificate;
         options.RemoteCertificateValidation = (other, _, _) =>
-            CryptographicOperations.FixedTimeEquals(other.GetCertHash(HashAlgorithmName.SHA256), certificate.GetCertHash(HashAlgorithmName.SHA256));
+            CryptographicOperations.FixedTimeEquals(
+                other.GetCertHash(HashAlgorithmName.SHA256),
+                certificate.GetCertHash(HashAlgorithmName.SHA256)
+            );
         options.OnAuthenticateAsClient = static (_, client) => client.TargetHost = Name;
     }
 
@@ -32,8 +37,12 @@ internal sealed class ClusterSeal(X509Certificate2 certificate)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={Name}", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(
-            [new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension(
+                [new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")],
+                critical: false
+            )
+        );
         var now = DateTimeOffset.UtcNow;
         using var made = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(Years));
         return made.Export(X509ContentType.Pkcs12);

@@ -9,25 +9,44 @@ using Web.Hosting;
 
 namespace Silo.Hosting;
 
-/// <summary>Which services and routes each role brings. The order matters at the stop: the host stops the last first.</summary>
+/// <summary>
+/// Which services and routes each role brings. The order matters at the stop: the host stops the last first.
+/// </summary>
 internal static class Composition
 {
     public static async Task AddAsync(
-        WebApplicationBuilder builder, RunSettings settings, HubDatabase database, CancellationToken cancellation)
+        WebApplicationBuilder builder,
+        RunSettings settings,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
     {
         await SettingLayers.AddConsoleAsync(builder, settings.Server, database, cancellation);
         builder.Services.AddHubStorage(database);
         builder.Services.AddHubGrains();
         builder.Services.Configure<InboxOptions>(inbox => inbox.Url = settings.Address);
         await OrleansHost.AddAsync(builder, settings, database, cancellation);
-        builder.Services.AddHubWeb(new WebSettings { Url = settings.Url, Proxies = settings.Proxies, MetricsToken = settings.MetricsToken });
+        builder.Services.AddHubWeb(
+            new WebSettings
+            {
+                Url = settings.Url,
+                Proxies = settings.Proxies,
+                MetricsToken = settings.MetricsToken,
+            }
+        );
         OtlpExport.Add(builder);
         if (settings.Roles.HasFlag(Roles.Silo))
         {
-            builder.Services.AddHostedService(static services => ActivatorUtilities.CreateInstance<ClockTimer>(services, services.GetRequiredService<IGrainFactory>()));
+            builder.Services.AddHostedService(static services =>
+                ActivatorUtilities.CreateInstance<ClockTimer>(services, services.GetRequiredService<IGrainFactory>())
+            );
             // A second service of one kind.
             builder.Services.AddSingleton<IHostedService>(static services =>
-                ActivatorUtilities.CreateInstance<ClockTimer>(services, (Func<Task>)(() => services.GetRequiredService<SearchIndex>().Follow())));
+                ActivatorUtilities.CreateInstance<ClockTimer>(
+                    services,
+                    (Func<Task>)(() => services.GetRequiredService<SearchIndex>().Follow())
+                )
+            );
             builder.Services.AddHostedService<RetentionClock>();
         }
     }

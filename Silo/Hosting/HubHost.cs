@@ -23,16 +23,22 @@ namespace Silo.Hosting;
 /// <summary>Puts the hub's parts together, serves, and stops in order.</summary>
 internal static class HubHost
 {
-    /// <summary>From the signal to the end of the process: sockets are told to return elsewhere, then grains leave.</summary>
+    /// <summary>
+    /// From the signal to the end of the process: sockets are told to return elsewhere, then grains leave.
+    /// </summary>
     private static readonly TimeSpan StopMost = TimeSpan.FromSeconds(8);
 
-    /// <summary>The host logs why a start failed, with its whole trace; the command's one line says it already.</summary>
+    /// <summary>
+    /// The host logs why a start failed, with its whole trace; the command's one line says it already.
+    /// </summary>
     private const string HostLog = "Microsoft.Extensions.Hosting.Internal.Host";
 
     public static async Task<int> RunAsync(RunSettings settings, CancellationToken cancellation)
     {
         OrleansHost.Check(settings);
-        var certificate = settings.Certificate is null ? null : new ServerCertificate(settings.Certificate, settings.Key, TimeProvider.System);
+        var certificate = settings.Certificate is null
+            ? null
+            : new ServerCertificate(settings.Certificate, settings.Key, TimeProvider.System);
         var folder = DataOptions.Writable(settings.Data);
         var storage = DataOptions.Storage(folder, settings.Database);
         // Several share a PostgreSQL database; on SQLite each would take the other's gatherings over again and again.
@@ -44,11 +50,15 @@ internal static class HubHost
             throw new CommandException(ExitCode.DatabaseAway, "the database can be read but not written");
         }
         var signIns = settings.Demo ? await EnsureDemoAsync(database, folder, cancellation) : [];
-        var meetings = !settings.Quiet && signIns.Any(static signIn => signIn.Role == DemoTenant.BranchSecretary) ? new DemoMeetings(database, signIns) : null;
+        var meetings =
+            !settings.Quiet && signIns.Any(static signIn => signIn.Role == DemoTenant.BranchSecretary)
+                ? new DemoMeetings(database, signIns)
+                : null;
         var meeting = meetings is null ? null : await meetings.EnsureAsync(TimeProvider.System.Now());
         var started = false;
         var builder = Builder(settings, certificate, () => started);
-        await using var phones = signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, database, cancellation) : null;
+        await using var phones =
+            signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, database, cancellation) : null;
         await Composition.AddAsync(builder, settings, database, cancellation);
         settings.Adjust?.Invoke(builder.Services);
         await using var app = builder.Build();
@@ -68,31 +78,54 @@ internal static class HubHost
         if (settings.Url is null)
         {
             // Only now is a free port known.
-            app.Services.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new UriBuilder(settings.Address) { Port = new Uri(AddressOf(app)).Port }.Uri;
+            app.Services.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new UriBuilder(settings.Address)
+            {
+                Port = new Uri(AddressOf(app)).Port,
+            }.Uri;
         }
 
         await settings.Output.WriteLineAsync($"listening on {AddressOf(app)}");
         if (signIns.Count > 0)
         {
-            DemoSignIns.Show(signIns, Places(settings.Url ?? new Uri(AddressOf(app))), phones?.Urls.First(), settings.Output);
+            DemoSignIns.Show(
+                signIns,
+                Places(settings.Url ?? new Uri(AddressOf(app))),
+                phones?.Urls.First(),
+                settings.Output
+            );
         }
         await SetupNotice.ShowAsync(app.Services, settings, Places(settings.Url ?? new Uri(AddressOf(app))));
         await settings.Output.FlushAsync(cancellation);
-        _ = meetings?.GoOnAsync(meeting!, app.Services, app.Lifetime.ApplicationStopping).ContinueWith(
-            static demo => Console.Error.WriteLine($"hub: the demo's people fell silent: {demo.Exception!.GetBaseException().Message}"),
-            TaskContinuationOptions.OnlyOnFaulted);
+        _ = meetings
+            ?.GoOnAsync(meeting!, app.Services, app.Lifetime.ApplicationStopping)
+            .ContinueWith(
+                static demo =>
+                    Console.Error.WriteLine(
+                        $"hub: the demo's people fell silent: {demo.Exception!.GetBaseException().Message}"
+                    ),
+                TaskContinuationOptions.OnlyOnFaulted
+            );
         await app.WaitForShutdownAsync(cancellation);
         return CodeOf(app.Services);
     }
 
-    /// <summary>A host stops by itself where one of its background services breaks: whoever watches the process has to start it again.</summary>
+    /// <summary>
+    /// A host stops by itself where one of its background services breaks: whoever watches the process has to start it
+    /// again.
+    /// </summary>
     internal static int CodeOf(IServiceProvider services) =>
-        services.GetServices<IHostedService>().OfType<BackgroundService>().Any(static service => service.ExecuteTask is { IsFaulted: true })
+        services
+            .GetServices<IHostedService>()
+            .OfType<BackgroundService>()
+            .Any(static service => service.ExecuteTask is { IsFaulted: true })
             ? ExitCode.Fault
             : ExitCode.Done;
 
-
-    private static async Task<IReadOnlyList<DemoSignIn>> EnsureDemoAsync(HubDatabase database, string folder, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<DemoSignIn>> EnsureDemoAsync(
+        HubDatabase database,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -104,9 +137,15 @@ internal static class HubHost
         }
     }
 
-    private static WebApplicationBuilder Builder(RunSettings settings, ServerCertificate? certificate, Func<bool> started)
+    private static WebApplicationBuilder Builder(
+        RunSettings settings,
+        ServerCertificate? certificate,
+        Func<bool> started
+    )
     {
-        var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
+        var builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory }
+        );
         SettingLayers.AddServer(builder.Configuration, settings.Server);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
@@ -128,13 +167,16 @@ internal static class HubHost
                 console.SingleLine = true;
             });
         // Standard output belongs to the ready line.
-        builder.Services.Configure<ConsoleLoggerOptions>(
-            static console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+        builder.Services.Configure<ConsoleLoggerOptions>(static console =>
+            console.LogToStandardErrorThreshold = LogLevel.Trace
+        );
         builder.Logging.SetMinimumLevel(settings.Log);
         builder.Logging.AddFilter(HostLog, level => level >= settings.Log && started());
         // A silo says so too, part by part; and it warns at each start that it wants server garbage collection, without
         // which a hub of this size is better, and of the time that the machine was up before it.
-        builder.Logging.AddFilter("Orleans", level => level >= settings.Log && (started() || settings.Log < LogLevel.Warning));
+        builder.Logging.AddFilter("Orleans", level =>
+            level >= settings.Log && (started() || settings.Log < LogLevel.Warning)
+        );
         builder.Services.Configure<HostOptions>(static host => host.ShutdownTimeout = StopMost);
         return builder;
     }
@@ -146,10 +188,15 @@ internal static class HubHost
             var log = listen.ApplicationServices.GetRequiredService<ILogger<ServerCertificate>>();
             // The live socket is an upgrade of HTTP/1.1.
             listen.Protocols = HttpProtocols.Http1;
-            listen.UseHttps(new TlsHandshakeCallbackOptions
-            {
-                OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificateContext = certificate.Current(log) }),
-            });
+            listen.UseHttps(
+                new TlsHandshakeCallbackOptions
+                {
+                    OnConnection = _ =>
+                        ValueTask.FromResult(
+                            new SslServerAuthenticationOptions { ServerCertificateContext = certificate.Current(log) }
+                        ),
+                }
+            );
         }
     }
 
@@ -160,14 +207,19 @@ internal static class HubHost
         app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
 
     /// <summary>Where this machine's own browser finds the hub, then where others in its networks do.</summary>
-    private static List<string> Places(Uri listening) => listening.Host != IPAddress.Any.ToString()
-        ? [listening.GetLeftPart(UriPartial.Authority)]
-        : [.. NetworkInterface.GetAllNetworkInterfaces()
-            .Where(static network => network.OperationalStatus == OperationalStatus.Up)
-            .OrderBy(static network => network.NetworkInterfaceType != NetworkInterfaceType.Loopback)
-            .SelectMany(static network => network.GetIPProperties().UnicastAddresses)
-            .Where(static own => own.Address.AddressFamily == AddressFamily.InterNetwork)
-            .Select(own => $"{listening.Scheme}://{own.Address}:{listening.Port}")];
+    private static List<string> Places(Uri listening) =>
+        listening.Host != IPAddress.Any.ToString()
+            ? [listening.GetLeftPart(UriPartial.Authority)]
+            :
+            [
+                .. NetworkInterface
+                    .GetAllNetworkInterfaces()
+                    .Where(static network => network.OperationalStatus == OperationalStatus.Up)
+                    .OrderBy(static network => network.NetworkInterfaceType != NetworkInterfaceType.Loopback)
+                    .SelectMany(static network => network.GetIPProperties().UnicastAddresses)
+                    .Where(static own => own.Address.AddressFamily == AddressFamily.InterNetwork)
+                    .Select(own => $"{listening.Scheme}://{own.Address}:{listening.Port}"),
+            ];
 
     // The web server starts last. By then the silo would have joined its cluster and begun work that it cannot finish.
     private static void CheckAddress(RunSettings settings)
@@ -186,10 +238,14 @@ internal static class HubHost
     // The web server wraps what it meets; a silo's own ports come as they are.
     private static CommandException Taken(RunSettings settings, Exception fault)
     {
-        var address = fault is AddressInUseException ? $"a cluster port of {settings.Cluster.Advertise}" : $"{settings.Listen}:{settings.Port}";
+        var address =
+            fault is AddressInUseException
+                ? $"a cluster port of {settings.Cluster.Advertise}"
+                : $"{settings.Listen}:{settings.Port}";
         return new CommandException(ExitCode.AddressTaken, $"{address} is taken or not this machine's", fault);
     }
 
-    private static bool IsAddressFault(Exception fault) => fault is AddressInUseException or SocketException
+    private static bool IsAddressFault(Exception fault) =>
+        fault is AddressInUseException or SocketException
         || (fault is IOException or AggregateException && fault.InnerException is { } inner && IsAddressFault(inner));
 }

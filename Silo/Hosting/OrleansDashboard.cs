@@ -20,7 +20,10 @@ internal static class OrleansDashboard
     /// <summary>Milliseconds between two samples, which are taken also while nobody looks.</summary>
     private const int Sample = 10_000;
 
-    /// <summary>Adds the dashboard to a silo. Alone, its own service waits for the first visitor; in a cluster each silo collects for whichever node is asked.</summary>
+    /// <summary>
+    /// Adds the dashboard to a silo. Alone, its own service waits for the first visitor; in a cluster each silo
+    /// collects for whichever node is asked.
+    /// </summary>
     public static void Add(ISiloBuilder silo, bool alone)
     {
         var before = silo.Services.Count;
@@ -34,25 +37,33 @@ internal static class OrleansDashboard
         var service = added.First(static s => s.ImplementationType?.IsAssignableTo(typeof(IHostedService)) == true);
         silo.Services.Remove(added.First(static s => s.ServiceType == typeof(IHostedService)));
         silo.Services.Remove(added.First(static s => s.ServiceType == typeof(ILifecycleParticipant<ISiloLifecycle>)));
-        silo.Services.AddKeyedSingleton(Path, (services, _) => (IHostedService)services.GetRequiredService(service.ServiceType));
+        silo.Services.AddKeyedSingleton(Path, (services, _) =>
+            (IHostedService)services.GetRequiredService(service.ServiceType)
+        );
     }
 
     public static void Map(WebApplication app)
     {
         var pages = new Lazy<Task<RequestDelegate>>(() => OpenAsync(app));
         app.MapGet(Path + "/{**page}", async context =>
-        {
-            var refusal = await context.RequestServices.GetRequiredService<OperatorDoor>().AskAsync(context, context.RequestAborted)
-                ?? (Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden)) ? Rulebook.NotFound : null);
-            if (refusal is not null)
             {
-                await Answers.Refused(refusal).ExecuteAsync(context);
-                return;
-            }
+                var refusal = await context
+                    .RequestServices.GetRequiredService<OperatorDoor>()
+                    .AskAsync(context, context.RequestAborted)
+                    ?? (
+                        Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden)) ? Rulebook.NotFound : null
+                    );
+                if (refusal is not null)
+                {
+                    await Answers.Refused(refusal).ExecuteAsync(context);
+                    return;
+                }
 
-            context.SetEndpoint(null);
-            await (await pages.Value)(context);
-        }).AllowAnonymous().ExcludeFromDescription();
+                context.SetEndpoint(null);
+                await (await pages.Value)(context);
+            })
+            .AllowAnonymous()
+            .ExcludeFromDescription();
     }
 
     private static async Task<RequestDelegate> OpenAsync(WebApplication app)

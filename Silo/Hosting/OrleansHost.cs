@@ -17,17 +17,28 @@ namespace Silo.Hosting;
 /// </summary>
 internal static class OrleansHost
 {
-    private const string Postgres = "Npgsql", Sqlite = "System.Data.SQLite";
+    private const string Postgres = "Npgsql",
+        Sqlite = "System.Data.SQLite";
     private static readonly TimeSpan Probe = TimeSpan.FromSeconds(1);
+
     /// <summary>A pause of the garbage collector or of a busy machine must not end a silo that lives.</summary>
     private const int ProbesMissed = 3;
+
     /// <summary>One accusation is enough in a cluster of two or three, where a second accuser may not exist.</summary>
     private const int VotesForDeath = 1;
-    /// <summary>A call into a silo that died waits this long; every command may be sent again, so a short wait costs nothing.</summary>
+
+    /// <summary>
+    /// A call into a silo that died waits this long; every command may be sent again, so a short wait costs nothing.
+    /// </summary>
     private static readonly TimeSpan Response = TimeSpan.FromSeconds(8);
-    /// <summary>Places of grains that a silo remembers. The dashboard walks through all of this room each second, taken or not, and Orleans would make it for a million.</summary>
+
+    /// <summary>
+    /// Places of grains that a silo remembers. The dashboard walks through all of this room each second, taken or not,
+    /// and Orleans would make it for a million.
+    /// </summary>
     private const int GrainsRemembered = 100_000;
     private static readonly TimeSpan TableRefresh = TimeSpan.FromSeconds(10);
+
     /// <summary>A web node's second try must not meet a silo that the others have given up.</summary>
     private static readonly TimeSpan GatewayRefresh = TimeSpan.FromSeconds(1);
 
@@ -36,7 +47,10 @@ internal static class OrleansHost
     {
         if ((settings.Cluster.Join || settings.Roles == Roles.Web) && string.IsNullOrWhiteSpace(settings.Database))
         {
-            throw new CommandException(ExitCode.BadOption, "several processes share a PostgreSQL database: give --database");
+            throw new CommandException(
+                ExitCode.BadOption,
+                "several processes share a PostgreSQL database: give --database"
+            );
         }
 
         if (settings.Roles == Roles.Silo && !settings.Cluster.Join)
@@ -46,7 +60,11 @@ internal static class OrleansHost
     }
 
     public static async Task AddAsync(
-        WebApplicationBuilder builder, RunSettings settings, HubDatabase database, CancellationToken cancellation)
+        WebApplicationBuilder builder,
+        RunSettings settings,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
     {
         var cluster = settings.Cluster;
         if (settings.Roles == Roles.Web)
@@ -58,7 +76,9 @@ internal static class OrleansHost
                 client.Configure<ClientMessagingOptions>(static options => options.ResponseTimeout = Response);
                 client.Configure<GatewayOptions>(static options => options.GatewayListRefreshPeriod = GatewayRefresh);
                 client.Services.Configure<TypeManifestOptions>(AllowOwnTypesOnly);
-                client.UseAdoNetClustering(options => (options.Invariant, options.ConnectionString) = (Postgres, database.ConnectionString));
+                client.UseAdoNetClustering(options =>
+                    (options.Invariant, options.ConnectionString) = (Postgres, database.ConnectionString)
+                );
                 client.UseConnectionRetryFilter<GatewayRetry>();
                 client.UseTls(seal.Apply);
                 client.AddDashboard();
@@ -83,7 +103,10 @@ internal static class OrleansHost
             }
 
             OrleansDashboard.Add(silo, alone: !cluster.Join);
-            silo.Services.AddSingleton<IGrainStorage>(services => new QueuedGrainStorage(services.GetRequiredKeyedService<IGrainStorage>(database.Product), database));
+            silo.Services.AddSingleton<IGrainStorage>(services => new QueuedGrainStorage(
+                services.GetRequiredKeyedService<IGrainStorage>(database.Product),
+                database
+            ));
             silo.AddAdoNetGrainStorage(database.Product, options =>
             {
                 options.Invariant = database.Product == "sqlite" ? Sqlite : Postgres;
@@ -106,7 +129,11 @@ internal static class OrleansHost
     private static void Alone(ISiloBuilder silo, ClusterSettings cluster)
     {
         silo.UseLocalhostClustering(ClusterSettings.UsualSiloPort, gatewayPort: 0, null, cluster.Service, cluster.Id);
-        foreach (var listener in silo.Services.Where(static s => s.IsKeyedService && s.ServiceType == typeof(IConnectionListenerFactory)).ToList())
+        foreach (
+            var listener in silo
+                .Services.Where(static s => s.IsKeyedService && s.ServiceType == typeof(IConnectionListenerFactory))
+                .ToList()
+        )
         {
             silo.Services.AddKeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, new NoListener());
         }
@@ -116,7 +143,11 @@ internal static class OrleansHost
     {
         silo.UseAdoNetClustering(options => (options.Invariant, options.ConnectionString) = (Postgres, connection));
         silo.ConfigureEndpoints(
-            cluster.Advertise, cluster.SiloPort, cluster.GatewayPort, listenOnAnyHostAddress: !IPAddress.IsLoopback(cluster.Advertise));
+            cluster.Advertise,
+            cluster.SiloPort,
+            cluster.GatewayPort,
+            listenOnAnyHostAddress: !IPAddress.IsLoopback(cluster.Advertise)
+        );
         silo.Configure<ClusterMembershipOptions>(static options =>
         {
             // By itself it would wait four times as long for a silo that has spoken lately and then stands still.
@@ -141,10 +172,13 @@ internal static class OrleansHost
 
         public EndPoint EndPoint { get; private set; } = new IPEndPoint(IPAddress.None, 0);
 
-        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
-            new(new NoListener { EndPoint = endpoint });
+        public ValueTask<IConnectionListener> BindAsync(
+            EndPoint endpoint,
+            CancellationToken cancellationToken = default
+        ) => new(new NoListener { EndPoint = endpoint });
 
-        public ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) => new(_ended.Task);
+        public ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) =>
+            new(_ended.Task);
 
         public ValueTask UnbindAsync(CancellationToken cancellationToken = default) => DisposeAsync();
 

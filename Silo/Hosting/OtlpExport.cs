@@ -17,27 +17,50 @@ namespace Silo.Hosting;
 internal static class OtlpExport
 {
     public const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
-    private const string Name = "hub", Orleans = "Microsoft.Orleans";
+    private const string Name = "hub",
+        Orleans = "Microsoft.Orleans";
     private static readonly string[] Sources =
     [
-        LiveMeter.Name, JournalMetrics.Name, $"{Orleans}.Application", "Microsoft.AspNetCore", "Microsoft.AspNetCore.SignalR.Server", "Npgsql",
+        LiveMeter.Name,
+        JournalMetrics.Name,
+        $"{Orleans}.Application",
+        "Microsoft.AspNetCore",
+        "Microsoft.AspNetCore.SignalR.Server",
+        "Npgsql",
     ];
 
-    public static bool IsAsked(WebApplicationBuilder builder) => !string.IsNullOrWhiteSpace(builder.Configuration[Endpoint]);
+    public static bool IsAsked(WebApplicationBuilder builder) =>
+        !string.IsNullOrWhiteSpace(builder.Configuration[Endpoint]);
 
     public static void Add(WebApplicationBuilder builder)
     {
         if (IsAsked(builder))
         {
-            builder.Services.AddOpenTelemetry()
-                .ConfigureResource(static resource => resource.AddService(Name, serviceVersion: typeof(OtlpExport).Assembly.GetName().Version?.ToString(3)))
-                .WithMetrics(static metrics => metrics.AddMeter([MetricBoard.OwnPrefix + "*", Orleans, .. MetricBoard.Others])
-                    .AddView(static instrument => Unobserved.Betrays(instrument.Name) ? MetricStreamConfiguration.Drop : null).AddOtlpExporter())
-                .WithTracing(static traces => traces.AddSource(Sources).AddProcessor<UnobservedParts>().AddOtlpExporter());
+            builder
+                .Services.AddOpenTelemetry()
+                .ConfigureResource(static resource =>
+                    resource.AddService(
+                        Name,
+                        serviceVersion: typeof(OtlpExport).Assembly.GetName().Version?.ToString(3)
+                    )
+                )
+                .WithMetrics(static metrics =>
+                    metrics
+                        .AddMeter([MetricBoard.OwnPrefix + "*", Orleans, .. MetricBoard.Others])
+                        .AddView(static instrument =>
+                            Unobserved.Betrays(instrument.Name) ? MetricStreamConfiguration.Drop : null
+                        )
+                        .AddOtlpExporter()
+                )
+                .WithTracing(static traces =>
+                    traces.AddSource(Sources).AddProcessor<UnobservedParts>().AddOtlpExporter()
+                );
         }
     }
 
-    /// <summary>The statements of a request that is not recorded are not recorded either, whichever sampler is set.</summary>
+    /// <summary>
+    /// The statements of a request that is not recorded are not recorded either, whichever sampler is set.
+    /// </summary>
     private sealed class UnobservedParts : BaseProcessor<Activity>
     {
         public override void OnStart(Activity data)

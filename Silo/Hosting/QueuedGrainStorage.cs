@@ -9,7 +9,8 @@ namespace Silo.Hosting;
 /// </summary>
 internal sealed class QueuedGrainStorage(IGrainStorage storage, HubDatabase database) : IGrainStorage
 {
-    public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) => storage.ReadStateAsync(stateName, grainId, grainState);
+    public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
+        storage.ReadStateAsync(stateName, grainId, grainState);
 
     public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
         database.QueueWriteAsync(() => storage.WriteStateAsync(stateName, grainId, grainState));

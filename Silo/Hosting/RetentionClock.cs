@@ -2,8 +2,12 @@ using Grains.Core;
 
 namespace Silo.Hosting;
 
-/// <summary>Asks every few minutes whether the daily deleting is due. A run that failed or gave way to a gathering goes on at the next turn.</summary>
-internal sealed partial class RetentionClock(RetentionJob job, TimeProvider time, ILogger<RetentionClock> logger) : BackgroundService
+/// <summary>
+/// Asks every few minutes whether the daily deleting is due. A run that failed or gave way to a gathering goes on at
+/// the next turn.
+/// </summary>
+internal sealed partial class RetentionClock(RetentionJob job, TimeProvider time, ILogger<RetentionClock> logger)
+    : BackgroundService
 {
     public static readonly TimeSpan Period = TimeSpan.FromMinutes(5);
 

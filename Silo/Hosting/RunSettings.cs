@@ -14,7 +14,15 @@ internal enum Roles
 
 /// <summary>What <c>run</c> was asked for.</summary>
 internal sealed record RunSettings(
-    IPAddress Listen, int Port, string Data, string? Database, bool Demo, Roles Roles, LogLevel Log, ClusterSettings Cluster)
+    IPAddress Listen,
+    int Port,
+    string Data,
+    string? Database,
+    bool Demo,
+    Roles Roles,
+    LogLevel Log,
+    ClusterSettings Cluster
+)
 {
     /// <summary>Nobody meets in the demo tenant.</summary>
     public bool Quiet { get; init; }
@@ -28,7 +36,9 @@ internal sealed record RunSettings(
     /// <summary>Where people open the hub, if it is not where it listens.</summary>
     public Uri? Url { get; init; }
 
-    /// <summary>Where links from outside lead; without <see cref="Url"/> only this machine's own browser gets there.</summary>
+    /// <summary>
+    /// Where links from outside lead; without <see cref="Url"/> only this machine's own browser gets there.
+    /// </summary>
     public Uri Address => Url ?? new UriBuilder(Certificate is not null ? "https" : "http", "127.0.0.1", Port).Uri;
 
     /// <summary>Whose word on a caller's address counts.</summary>
@@ -37,7 +47,9 @@ internal sealed record RunSettings(
     /// <summary>What a collector shows to read the figures.</summary>
     public string? MetricsToken { get; init; }
 
-    /// <summary>PEM file with the hub's own certificate first, then those that vouch for it; null: it speaks plain HTTP.</summary>
+    /// <summary>
+    /// PEM file with the hub's own certificate first, then those that vouch for it; null: it speaks plain HTTP.
+    /// </summary>
     public string? Certificate { get; init; }
 
     /// <summary>PEM file with its key; null: the certificate's file.</summary>
@@ -54,14 +66,23 @@ internal sealed record RunSettings(
 /// <param name="Advertise">Address at which other silos reach this one; loopback: one machine only.</param>
 /// <param name="SiloPort">Between silos; keep it from the public, as every port of the cluster.</param>
 /// <param name="GatewayPort">From web nodes to silos.</param>
-/// <param name="Join">True: silos find each other in the database (PostgreSQL). False: this is the only one, and it opens no port.</param>
+/// <param name="Join">
+/// True: silos find each other in the database (PostgreSQL). False: this is the only one, and it opens no port.
+/// </param>
 internal sealed record ClusterSettings(
-    string Id, string Service, IPAddress Advertise, int SiloPort, int GatewayPort, bool Join)
+    string Id,
+    string Service,
+    IPAddress Advertise,
+    int SiloPort,
+    int GatewayPort,
+    bool Join
+)
 {
     public const int UsualSiloPort = 11_111;
     public const int UsualGatewayPort = 30_000;
     public const string UsualName = "hub";
 
     /// <summary>A hub of one process.</summary>
-    public static ClusterSettings None { get; } = new(UsualName, UsualName, IPAddress.Loopback, UsualSiloPort, UsualGatewayPort, Join: false);
+    public static ClusterSettings None { get; } =
+        new(UsualName, UsualName, IPAddress.Loopback, UsualSiloPort, UsualGatewayPort, Join: false);
 }

@@ -34,7 +34,11 @@ internal sealed partial class ServerCertificate
         }
         catch (Exception fault) when (IsUnreadable(fault))
         {
-            throw new CommandException(ExitCode.FileFault, $"the certificate {certificate} or its key cannot be read, or they do not belong together", fault);
+            throw new CommandException(
+                ExitCode.FileFault,
+                $"the certificate {certificate} or its key cannot be read, or they do not belong together",
+                fault
+            );
         }
     }
 
@@ -54,11 +58,18 @@ internal sealed partial class ServerCertificate
     }
 
     /// <summary>Keeps the operators' alarm told how long the certificate lasts.</summary>
-    public void AddWatch(IServiceCollection services, string node) => services.AddSingleton<IHostedService>(provider =>
-    {
-        var (watch, log) = (provider.GetRequiredService<CertificateWatch>(), provider.GetRequiredService<ILogger<ServerCertificate>>());
-        return ActivatorUtilities.CreateInstance<ClockTimer>(provider, (Func<Task>)(() => watch.Note(node, Current(log).TargetCertificate.NotAfter, _clock.GetUtcNow())));
-    });
+    public void AddWatch(IServiceCollection services, string node) =>
+        services.AddSingleton<IHostedService>(provider =>
+        {
+            var (watch, log) = (
+                provider.GetRequiredService<CertificateWatch>(),
+                provider.GetRequiredService<ILogger<ServerCertificate>>()
+            );
+            return ActivatorUtilities.CreateInstance<ClockTimer>(
+                provider,
+                (Func<Task>)(() => watch.Note(node, Current(log).TargetCertificate.NotAfter, _clock.GetUtcNow()))
+            );
+        });
 
     private void Renew(ILogger log)
     {
@@ -82,17 +93,26 @@ internal sealed partial class ServerCertificate
         }
     }
 
-    private (string Certificate, string Key) Read() => (File.ReadAllText(_files.Certificate), File.ReadAllText(_files.Key));
+    private (string Certificate, string Key) Read() =>
+        (File.ReadAllText(_files.Certificate), File.ReadAllText(_files.Key));
 
     private static SslStreamCertificateContext Parse((string Certificate, string Key) pem)
     {
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(pem.Certificate);
-        return SslStreamCertificateContext.Create(X509Certificate2.CreateFromPem(pem.Certificate, pem.Key), chain, offline: true);
+        return SslStreamCertificateContext.Create(
+            X509Certificate2.CreateFromPem(pem.Certificate, pem.Key),
+            chain,
+            offline: true
+        );
     }
 
-    private static bool IsUnreadable(Exception fault) => fault is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
+    private static bool IsUnreadable(Exception fault) =>
+        fault is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The certificate {File} or its key cannot be read, or they do not belong together; the hub goes on with the ones that it read before")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The certificate {File} or its key cannot be read, or they do not belong together; the hub goes on with the ones that it read before"
+    )]
     private static partial void LogUnreadable(ILogger log, string file);
 }

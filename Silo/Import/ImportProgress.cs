@@ -41,9 +41,7 @@ internal abstract class ImportProgress : IProgress<RosterProgress>, IDisposable
             }
         }
 
-        public override void Dispose()
-        {
-        }
+        public override void Dispose() { }
     }
 
     private sealed class Bar : ImportProgress
@@ -57,11 +55,14 @@ internal abstract class ImportProgress : IProgress<RosterProgress>, IDisposable
         {
             var started = new TaskCompletionSource<ProgressContext>();
             var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(error) });
-            _drawn = console.Progress().AutoClear(true).StartAsync(context =>
-            {
-                started.SetResult(context);
-                return _done.Task;
-            });
+            _drawn = console
+                .Progress()
+                .AutoClear(true)
+                .StartAsync(context =>
+                {
+                    started.SetResult(context);
+                    return _done.Task;
+                });
             _context = started.Task.GetAwaiter().GetResult();
         }
 

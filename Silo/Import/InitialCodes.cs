@@ -28,10 +28,15 @@ internal sealed class InitialCodes : IDisposable
 
     public static InitialCodes Create(string path) => new(path);
 
-    /// <summary>A file in the folder, called after the moment; a second one of the same second gets a number behind it.</summary>
+    /// <summary>
+    /// A file in the folder, called after the moment; a second one of the same second gets a number behind it.
+    /// </summary>
     public static InitialCodes CreateIn(string folder, DateTimeOffset now)
     {
-        var stem = System.IO.Path.Combine(folder, $"initial-codes-{now.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}");
+        var stem = System.IO.Path.Combine(
+            folder,
+            $"initial-codes-{now.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}"
+        );
         for (var nth = 1; ; nth++)
         {
             var path = nth == 1 ? $"{stem}.csv" : string.Create(CultureInfo.InvariantCulture, $"{stem}-{nth}.csv");

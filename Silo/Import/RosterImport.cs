@@ -25,14 +25,25 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         }
         if (request.DryRun)
         {
-            await using var copy = await ReadingCopy.OpenAsync(DataOptions.Storage(request.Data, request.Database), cancellation);
+            await using var copy = await ReadingCopy.OpenAsync(
+                DataOptions.Storage(request.Data, request.Database),
+                cancellation
+            );
             return await ImportAsync(file, copy.Database, clock, cancellation);
         }
-        await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(DataOptions.Writable(request.Data), request.Database), cancellation);
+        await using var database = await HubDatabase.OpenAsync(
+            DataOptions.Storage(DataOptions.Writable(request.Data), request.Database),
+            cancellation
+        );
         return await ImportAsync(file, database, clock, cancellation);
     }
 
-    private async Task<int> ImportAsync(TableFile file, HubDatabase database, Stopwatch clock, CancellationToken cancellation)
+    private async Task<int> ImportAsync(
+        TableFile file,
+        HubDatabase database,
+        Stopwatch clock,
+        CancellationToken cancellation
+    )
     {
         var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
         var verdict = Check(file, book);
@@ -48,14 +59,25 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             return ExitCode.Done;
         }
         using var progress = ImportProgress.Start(error);
-        using (var codes = request.Codes is { } chosen ? InitialCodes.Create(chosen) : InitialCodes.CreateIn(database.Folder, TimeProvider.System.GetLocalNow()))
+        using (
+            var codes = request.Codes is { } chosen
+                ? InitialCodes.Create(chosen)
+                : InitialCodes.CreateIn(database.Folder, TimeProvider.System.GetLocalNow())
+        )
         {
             await new RosterWriter(database, TimeProvider.System).ImportAsync(
-                codes.Issue(plan, share => progress.Report("codes", share)), progress, cancellation);
+                codes.Issue(plan, share => progress.Report("codes", share)),
+                progress,
+                cancellation
+            );
             progress.Dispose();
             codes.Keep();
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-                $"imported ({file.Form}) in {clock.Elapsed.TotalSeconds:F1} s: {Counts(plan, verdict)}"));
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"imported ({file.Form}) in {clock.Elapsed.TotalSeconds:F1} s: {Counts(plan, verdict)}"
+                )
+            );
             output.WriteLine($"first sign-in codes: {codes.Path}");
             await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
         }
@@ -65,7 +87,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
     private RosterVerdict Check(TableFile file, RosterBook book)
     {
         var options = RosterOptions.Now(request.Region) with { Choices = request.Choices with { Under = Under(book) } };
-        if (request.Choices.Sheets.FirstOrDefault(it => !file.Tables.Any(table => table.Sheet == it.Sheet)) is { } unknown)
+        if (
+            request.Choices.Sheets.FirstOrDefault(it => !file.Tables.Any(table => table.Sheet == it.Sheet)) is
+            { } unknown
+        )
         {
             throw new CommandException(ExitCode.BadOption, $"{request.File} has no sheet {unknown.Sheet}");
         }
@@ -74,13 +99,18 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         return RosterCheck.Run(file, book, options, share => progress.Report("check", share));
     }
 
-    private string? Under(RosterBook book) => request.Into is not { } name ? null : book.Find(name) switch
-    {
-        [var only] => only.Id,
-        [] => throw new CommandException(ExitCode.BadOption, $"--into: the hub has no organisation {name}"),
-        var several => throw new CommandException(
-            ExitCode.BadOption, $"--into: several organisations have this name: {string.Join("; ", several.Select(static it => it.Path))}"),
-    };
+    private string? Under(RosterBook book) =>
+        request.Into is not { } name
+            ? null
+            : book.Find(name) switch
+            {
+                [var only] => only.Id,
+                [] => throw new CommandException(ExitCode.BadOption, $"--into: the hub has no organisation {name}"),
+                var several => throw new CommandException(
+                    ExitCode.BadOption,
+                    $"--into: several organisations have this name: {string.Join("; ", several.Select(static it => it.Path))}"
+                ),
+            };
 
     private FileStream OpenFile()
     {
@@ -89,7 +119,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             var file = new FileInfo(request.File);
             if (file is { Exists: true, Length: > TableFile.BytesMost })
             {
-                throw new CommandException(ExitCode.FileFault, $"{request.File} is larger than {TableFile.BytesMost >> 20} MB");
+                throw new CommandException(
+                    ExitCode.FileFault,
+                    $"{request.File} is larger than {TableFile.BytesMost >> 20} MB"
+                );
             }
             return file.OpenRead();
         }
@@ -107,7 +140,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         }
         catch (TableException fault)
         {
-            throw new CommandException(ExitCode.FileFault, $"{request.File}: {(request.Chinese ? fault.Problem.Zh : fault.Problem.En)}");
+            throw new CommandException(
+                ExitCode.FileFault,
+                $"{request.File}: {(request.Chinese ? fault.Problem.Zh : fault.Problem.En)}"
+            );
         }
         catch (IOException fault)
         {
@@ -120,21 +156,48 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         new PreviewText(verdict.Preview, request.Chinese).Problems().ToList().ForEach(error.WriteLine);
         if (verdict.Problems.Any(static it => it.Kind is "place-unknown" or "path-unclear" or "path-root"))
         {
-            error.WriteLine(request.Chinese ? "hub: 用 --into 指定要导入到的组织" : "hub: --into names the organisation to import into");
+            error.WriteLine(
+                request.Chinese
+                    ? "hub: 用 --into 指定要导入到的组织"
+                    : "hub: --into names the organisation to import into"
+            );
         }
 
-        if (verdict.Problems.Any(static it => it.Kind is "headings" or "column-missing" or "column-doubled" or "path-other"))
+        if (
+            verdict.Problems.Any(static it =>
+                it.Kind is "headings" or "column-missing" or "column-doubled" or "path-other"
+            )
+        )
         {
-            error.WriteLine(request.Chinese ? "hub: 用 --column 表头=字段 指定某一列是什么" : "hub: --column HEADING=FIELD says what a column is");
+            error.WriteLine(
+                request.Chinese
+                    ? "hub: 用 --column 表头=字段 指定某一列是什么"
+                    : "hub: --column HEADING=FIELD says what a column is"
+            );
         }
 
         var count = verdict.Problems.Count;
-        error.WriteLine(request.Chinese ? $"hub: 共 {count} 处问题，没有导入任何内容" : $"hub: {count} problem(s); nothing was imported");
+        error.WriteLine(
+            request.Chinese
+                ? $"hub: 共 {count} 处问题，没有导入任何内容"
+                : $"hub: {count} problem(s); nothing was imported"
+        );
         return ExitCode.RosterProblems;
     }
 
-    private static string Counts(RosterPlan plan, RosterVerdict verdict) => string.Create(CultureInfo.InvariantCulture,
-        $"{plan.Members.Count} members, {plan.Nodes.Count} new organisations, {plan.Offices.Count} posts, {plan.Enterprises.Count} enterprises, {verdict.Minted} numbers minted")
-        + (plan.StaffNumbers == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", 工号 for {plan.StaffNumbers} people on the roster"))
-        + (plan.Updates.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", {plan.Updates.Count} people updated"));
+    private static string Counts(RosterPlan plan, RosterVerdict verdict) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{plan.Members.Count} members, {plan.Nodes.Count} new organisations, {plan.Offices.Count} posts, {plan.Enterprises.Count} enterprises, {verdict.Minted} numbers minted"
+        )
+        + (
+            plan.StaffNumbers == 0
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $", 工号 for {plan.StaffNumbers} people on the roster")
+        )
+        + (
+            plan.Updates.Count == 0
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $", {plan.Updates.Count} people updated")
+        );
 }

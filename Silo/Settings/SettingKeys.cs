@@ -11,7 +11,12 @@ namespace Silo.Settings;
 internal sealed partial class SettingKeys(Command root)
 {
     private static readonly Lazy<List<Section>> Found = new(static () =>
-        [.. new[] { typeof(GrainsServices), typeof(WebHosting), typeof(SettingKeys) }.SelectMany(static type => Section.In(type.Assembly))]);
+        [
+            .. new[] { typeof(GrainsServices), typeof(WebHosting), typeof(SettingKeys) }.SelectMany(static type =>
+                Section.In(type.Assembly)
+            ),
+        ]
+    );
 
     private readonly List<Option> _options = [.. OptionsBelow(root)];
 
@@ -19,48 +24,79 @@ internal sealed partial class SettingKeys(Command root)
     public static IReadOnlyList<Section> Sections => Found.Value;
 
     /// <summary><c>--cluster-id</c> is <c>ClusterId</c>, and <c>--tls-key</c> is <c>Tls:Key</c>.</summary>
-    public static string KeyOf(string option) => string.Concat(option.Split('-', StringSplitOptions.RemoveEmptyEntries)
-        .Select(static word => word == "tls" ? "Tls:" : char.ToUpperInvariant(word[0]) + word[1..]));
+    public static string KeyOf(string option) =>
+        string.Concat(
+            option
+                .Split('-', StringSplitOptions.RemoveEmptyEntries)
+                .Select(static word => word == "tls" ? "Tls:" : char.ToUpperInvariant(word[0]) + word[1..])
+        );
 
-    public static IEnumerable<Option> OptionsOf(Command command) => command.Options.Where(static option => option is not (HelpOption or VersionOption));
+    public static IEnumerable<Option> OptionsOf(Command command) =>
+        command.Options.Where(static option => option is not (HelpOption or VersionOption));
 
-    /// <summary>Whichever of the names takes the fewest changes to reach. A key may also have been typed without its section.</summary>
+    /// <summary>
+    /// Whichever of the names takes the fewest changes to reach. A key may also have been typed without its section.
+    /// </summary>
     public static string Nearest(string typed, IEnumerable<string> names) =>
         names.MinBy(name => Math.Min(Distance(typed, name), Distance(typed, name[(name.LastIndexOf(':') + 1)..]) + 1))!;
 
-    /// <summary>The setting of a key in any case of letters, and the key as the hub spells it; null where there is none.</summary>
+    /// <summary>
+    /// The setting of a key in any case of letters, and the key as the hub spells it; null where there is none.
+    /// </summary>
     public (Setting Setting, string Key)? Find(string key)
     {
         // An option's other names are the keys that it had before.
-        if ((_options.Find(it => Same(KeyOf(it.Name), key)) ?? _options.Find(it => it.Aliases.Any(alias => Same(KeyOf(alias), key)))) is { } option)
+        if (
+            (
+                _options.Find(it => Same(KeyOf(it.Name), key))
+                ?? _options.Find(it => it.Aliases.Any(alias => Same(KeyOf(alias), key)))
+            ) is
+            { } option
+        )
         {
             return (new Setting(KeyOf(option.Name), ""), KeyOf(option.Name));
         }
 
         var index = Index().Match(key);
         var sought = index.Success ? key.Remove(index.Index, index.Length).Insert(index.Index, Setting.AnyIndex) : key;
-        return Sections.SelectMany(static section => section.Settings).FirstOrDefault(it => Same(it.Key, sought)) is { } setting && !key.Contains(Setting.AnyIndex)
+        return
+            Sections.SelectMany(static section => section.Settings).FirstOrDefault(it => Same(it.Key, sought))
+                is { } setting
+            && !key.Contains(Setting.AnyIndex)
             ? (setting, setting.Key.Replace(Setting.AnyIndex, index.Value, StringComparison.Ordinal))
             : null;
     }
 
-    public string Nearest(string key) => Nearest(key, Sections.SelectMany(static section => section.Settings)
-        .Select(static it => it.Key.Replace(Setting.AnyIndex, "0", StringComparison.Ordinal)).Concat(_options.Select(static it => KeyOf(it.Name))));
+    public string Nearest(string key) =>
+        Nearest(
+            key,
+            Sections
+                .SelectMany(static section => section.Settings)
+                .Select(static it => it.Key.Replace(Setting.AnyIndex, "0", StringComparison.Ordinal))
+                .Concat(_options.Select(static it => KeyOf(it.Name)))
+        );
 
     private static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<Option> OptionsBelow(Command command) => OptionsOf(command).Concat(command.Subcommands.SelectMany(OptionsBelow));
+    private static IEnumerable<Option> OptionsBelow(Command command) =>
+        OptionsOf(command).Concat(command.Subcommands.SelectMany(OptionsBelow));
 
     /// <summary>Letters to add, drop, change or swap.</summary>
     private static int Distance(string one, string other)
     {
         (one, other) = (one.ToUpperInvariant(), other.ToUpperInvariant());
-        var cost = Enumerable.Range(0, one.Length + 1).Select(i => Enumerable.Range(i, other.Length + 1).ToArray()).ToArray();
+        var cost = Enumerable
+            .Range(0, one.Length + 1)
+            .Select(i => Enumerable.Range(i, other.Length + 1).ToArray())
+            .ToArray();
         for (var i = 1; i <= one.Length; i++)
         {
             for (var j = 1; j <= other.Length; j++)
             {
-                cost[i][j] = Math.Min(Math.Min(cost[i - 1][j], cost[i][j - 1]) + 1, cost[i - 1][j - 1] + (one[i - 1] == other[j - 1] ? 0 : 1));
+                cost[i][j] = Math.Min(
+                    Math.Min(cost[i - 1][j], cost[i][j - 1]) + 1,
+                    cost[i - 1][j - 1] + (one[i - 1] == other[j - 1] ? 0 : 1)
+                );
                 if (i > 1 && j > 1 && one[i - 1] == other[j - 2] && one[i - 2] == other[j - 1])
                 {
                     cost[i][j] = Math.Min(cost[i][j], cost[i - 2][j - 2] + 1);

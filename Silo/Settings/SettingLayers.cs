@@ -9,7 +9,10 @@ namespace Silo.Settings;
 internal static class SettingLayers
 {
     /// <summary>What the server says, and below it what <paramref name="console"/> does.</summary>
-    public static IEnumerable<KeyValuePair<string, string?>> Values(ServerSettings server, IReadOnlyDictionary<string, string> console) =>
+    public static IEnumerable<KeyValuePair<string, string?>> Values(
+        ServerSettings server,
+        IReadOnlyDictionary<string, string> console
+    ) =>
         from it in server.Resolve(SettingKeys.Sections, console)
         where it.Value.Source != SettingSource.Default && !server.Options.Contains(it.Setting)
         from pair in it.Setting.Kind == SettingKind.List
@@ -17,31 +20,60 @@ internal static class SettingLayers
             : [KeyValuePair.Create(it.Key, (string?)it.Value.Text)]
         select pair;
 
-    /// <summary>Puts the server's settings in the place of whatever the host would read by itself, which has no keys checked and another order.</summary>
+    /// <summary>
+    /// Puts the server's settings in the place of whatever the host would read by itself, which has no keys checked and
+    /// another order.
+    /// </summary>
     public static void AddServer(ConfigurationManager configuration, ServerSettings server)
     {
         configuration.Sources.Clear();
-        configuration.AddInMemoryCollection(Environment.GetEnvironmentVariables().Keys.Cast<string>()
-            .Where(static name => name.StartsWith("OTEL_", StringComparison.Ordinal) || name.StartsWith("Logging__", StringComparison.Ordinal))
-            .Select(static name => KeyValuePair.Create(name.Replace("__", ":", StringComparison.Ordinal), Environment.GetEnvironmentVariable(name)))
-            .Concat(Values(server, SettingHistory.Empty.Values())));
+        configuration.AddInMemoryCollection(
+            Environment
+                .GetEnvironmentVariables()
+                .Keys.Cast<string>()
+                .Where(static name =>
+                    name.StartsWith("OTEL_", StringComparison.Ordinal)
+                    || name.StartsWith("Logging__", StringComparison.Ordinal)
+                )
+                .Select(static name =>
+                    KeyValuePair.Create(
+                        name.Replace("__", ":", StringComparison.Ordinal),
+                        Environment.GetEnvironmentVariable(name)
+                    )
+                )
+                .Concat(Values(server, SettingHistory.Empty.Values()))
+        );
     }
 
     /// <summary>Adds what operators have saved, and follows what they save from now on.</summary>
-    public static async Task AddConsoleAsync(WebApplicationBuilder builder, ServerSettings server, HubDatabase database, CancellationToken cancellation)
+    public static async Task AddConsoleAsync(
+        WebApplicationBuilder builder,
+        ServerSettings server,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
     {
         // The demo points the hub at the providers that it plays.
         foreach (var setting in SettingKeys.Sections.SelectMany(static section => section.Settings))
         {
-            if (builder.Configuration[setting.Key] is { } played && played != server.Given.GetValueOrDefault(setting.Key)?.Text)
+            if (
+                builder.Configuration[setting.Key] is { } played
+                && played != server.Given.GetValueOrDefault(setting.Key)?.Text
+            )
             {
                 server.Given[setting.Key] = new SettingValue(played, SettingSource.CommandLine, "--demo");
             }
         }
 
-        builder.Configuration.AddInMemoryCollection([.. Values(server, (await SettingHistory.Read(database, cancellation)).Values())]);
+        builder.Configuration.AddInMemoryCollection([
+            .. Values(server, (await SettingHistory.Read(database, cancellation)).Values()),
+        ]);
         builder.Services.AddSingleton(server);
         builder.Services.AddSingleton<IHostedService>(static services =>
-            ActivatorUtilities.CreateInstance<ClockTimer>(services, (Func<Task>)(() => services.GetRequiredService<SettingService>().Follow())));
+            ActivatorUtilities.CreateInstance<ClockTimer>(
+                services,
+                (Func<Task>)(() => services.GetRequiredService<SettingService>().Follow())
+            )
+        );
     }
 }

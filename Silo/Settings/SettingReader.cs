@@ -14,19 +14,34 @@ namespace Silo.Settings;
 /// says is left to the console and the defaults. A key that does not exist, or a value that its key does not take, ends the command.
 /// </summary>
 /// <param name="folders">Where <c>hub.json</c> is looked for unless <c>--config</c> names it.</param>
-internal sealed partial class SettingReader(Command root, ServerSettings settings, IDictionary environment, params string[] folders)
+internal sealed partial class SettingReader(
+    Command root,
+    ServerSettings settings,
+    IDictionary environment,
+    params string[] folders
+)
 {
-    private const string Prefix = "HUB__", FromFile = ":FILE", FileName = "hub.json", ConfigKey = "Config";
+    private const string Prefix = "HUB__",
+        FromFile = ":FILE",
+        FileName = "hub.json",
+        ConfigKey = "Config";
 
-    /// <summary>The file of earlier versions. It may hold what is not the hub's, and has the commands' options in the section <c>Hub</c>.</summary>
-    private const string OlderFile = "appsettings.json", OlderSection = "Hub:";
+    /// <summary>
+    /// The file of earlier versions. It may hold what is not the hub's, and has the commands' options in the section
+    /// <c>Hub</c>.
+    /// </summary>
+    private const string OlderFile = "appsettings.json",
+        OlderSection = "Hub:";
 
     private readonly SettingKeys _keys = new(root);
 
-    public static Option<string?> ConfigOption() => new("--config")
-    {
-        Description = "file with settings; default: hub.json in this folder or beside the program", HelpName = "FILE", Recursive = true,
-    };
+    public static Option<string?> ConfigOption() =>
+        new("--config")
+        {
+            Description = "file with settings; default: hub.json in this folder or beside the program",
+            HelpName = "FILE",
+            Recursive = true,
+        };
 
     /// <summary>Fills the settings, and answers the command with all its options, wherever they were set.</summary>
     /// <exception cref="CommandException">A setting is wrong.</exception>
@@ -41,24 +56,41 @@ internal sealed partial class SettingReader(Command root, ServerSettings setting
         }
 
         var options = SettingKeys.OptionsOf(command).Union(SettingKeys.OptionsOf(root)).ToList();
-        if (parsed.UnmatchedTokens.FirstOrDefault(static token => token.StartsWith("--", StringComparison.Ordinal))?.Split('=')[0] is { } unknown)
+        if (
+            parsed
+                .UnmatchedTokens.FirstOrDefault(static token => token.StartsWith("--", StringComparison.Ordinal))
+                ?.Split('=')[0] is
+            { } unknown
+        )
         {
-            throw new CommandException(ExitCode.BadOption, $"there is no option {unknown}; the nearest is {SettingKeys.Nearest(unknown, options.Select(static it => it.Name))}");
+            throw new CommandException(
+                ExitCode.BadOption,
+                $"there is no option {unknown}; the nearest is {SettingKeys.Nearest(unknown, options.Select(static it => it.Name))}"
+            );
         }
 
         var told = options.Where(option => parsed.GetResult(option) is { Implicit: false }).ToList();
-        Take(SettingSource.CommandLine, typed.Concat(told.Select(option => new Entry(
-            SettingKeys.KeyOf(option.Name), parsed.GetResult(option)!.Tokens is [.., var last] ? last.Value : "true", option.Name))));
+        Take(
+            SettingSource.CommandLine,
+            typed.Concat(
+                told.Select(option => new Entry(
+                    SettingKeys.KeyOf(option.Name),
+                    parsed.GetResult(option)!.Tokens is [.., var last] ? last.Value : "true",
+                    option.Name
+                ))
+            )
+        );
         TakeEnvironment();
         TakeFiles();
-        return command.Name == SimulateCommand.Name ? parsed : root.Parse(
-        [
-            .. rest,
-            .. from option in options.Except(told)
-               let given = settings.Given.GetValueOrDefault(SettingKeys.KeyOf(option.Name))
-               where given is not null
-               select $"{option.Name}={given.Text}",
-        ]);
+        return command.Name == SimulateCommand.Name
+            ? parsed
+            : root.Parse([
+                .. rest,
+                .. from option in options.Except(told)
+                let given = settings.Given.GetValueOrDefault(SettingKeys.KeyOf(option.Name))
+                where given is not null
+                select $"{option.Name}={given.Text}",
+            ]);
     }
 
     /// <summary>Takes <c>--Room:MemberRate=2</c> and <c>--Room:MemberRate 2</c> out of the arguments.</summary>
@@ -69,7 +101,9 @@ internal sealed partial class SettingReader(Command root, ServerSettings setting
         {
             if (Typed().Match(args[i]) is { Success: true, Groups: [_, var key, var value] })
             {
-                typed.Add(new Entry(key.Value, value.Success ? value.Value : args.ElementAtOrDefault(++i), $"--{key.Value}"));
+                typed.Add(
+                    new Entry(key.Value, value.Success ? value.Value : args.ElementAtOrDefault(++i), $"--{key.Value}")
+                );
             }
             else
             {
@@ -83,37 +117,77 @@ internal sealed partial class SettingReader(Command root, ServerSettings setting
     // Other names that begin with HUB_ are not ours: Kubernetes gives every pod HUB_PORT=tcp://… for a service called hub.
     private void TakeEnvironment()
     {
-        var all = environment.Keys.Cast<string>().Order(StringComparer.Ordinal)
-            .Select(name => new Entry(name.Replace("__", ":", StringComparison.Ordinal), (string?)environment[name], name)).ToList();
-        Take(SettingSource.Environment, all.Where(static it => it.Place.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)).Select(static it => it with { Key = it.Key["HUB:".Length..] }));
+        var all = environment
+            .Keys.Cast<string>()
+            .Order(StringComparer.Ordinal)
+            .Select(name => new Entry(
+                name.Replace("__", ":", StringComparison.Ordinal),
+                (string?)environment[name],
+                name
+            ))
+            .ToList();
+        Take(
+            SettingSource.Environment,
+            all.Where(static it => it.Place.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase))
+                .Select(static it => it with { Key = it.Key["HUB:".Length..] })
+        );
         // As earlier versions spelled them.
-        Take(SettingSource.Environment, all.Where(static it => it.Key is "HUB_DATABASE" or "HUB_DATABASE:FILE").Select(static it => it with { Key = it.Key["HUB_".Length..] }));
-        Take(SettingSource.Environment, all.Where(static it => !it.Place.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) && IsInSection(it.Key)));
+        Take(
+            SettingSource.Environment,
+            all.Where(static it => it.Key is "HUB_DATABASE" or "HUB_DATABASE:FILE")
+                .Select(static it => it with { Key = it.Key["HUB_".Length..] })
+        );
+        Take(
+            SettingSource.Environment,
+            all.Where(static it =>
+                !it.Place.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) && IsInSection(it.Key)
+            )
+        );
     }
 
     private void TakeFiles()
     {
-        if ((settings.Given.GetValueOrDefault(ConfigKey)?.Text ?? folders.Select(static folder => Path.Combine(folder, FileName)).FirstOrDefault(File.Exists)) is { } file)
+        if (
+            (
+                settings.Given.GetValueOrDefault(ConfigKey)?.Text
+                ?? folders.Select(static folder => Path.Combine(folder, FileName)).FirstOrDefault(File.Exists)
+            ) is
+            { } file
+        )
         {
             Take(SettingSource.File, Entries(Path.GetFullPath(file)));
         }
 
         if (Path.Combine(folders[^1], OlderFile) is var older && File.Exists(older))
         {
-            Take(SettingSource.File, Entries(older).Where(static it => it.Key.StartsWith(OlderSection, StringComparison.OrdinalIgnoreCase) || IsInSection(it.Key))
-                .Select(static it => IsInSection(it.Key) ? it : it with { Key = it.Key[OlderSection.Length..] }));
+            Take(
+                SettingSource.File,
+                Entries(older)
+                    .Where(static it =>
+                        it.Key.StartsWith(OlderSection, StringComparison.OrdinalIgnoreCase) || IsInSection(it.Key)
+                    )
+                    .Select(static it => IsInSection(it.Key) ? it : it with { Key = it.Key[OlderSection.Length..] })
+            );
         }
     }
 
     private static bool IsInSection(string key) =>
-        key.Split(':') is [{ Length: > 0 } name, _, ..] && SettingKeys.Sections.Any(section => section.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        key.Split(':') is [{ Length: > 0 } name, _, ..]
+        && SettingKeys.Sections.Any(section => section.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     private static List<Entry> Entries(string file)
     {
         try
         {
             using var stream = File.OpenRead(file);
-            return [.. new ConfigurationBuilder().AddJsonStream(stream).Build().AsEnumerable().Select(it => new Entry(it.Key.Replace("__", ":", StringComparison.Ordinal), it.Value, file))];
+            return
+            [
+                .. new ConfigurationBuilder()
+                    .AddJsonStream(stream)
+                    .Build()
+                    .AsEnumerable()
+                    .Select(it => new Entry(it.Key.Replace("__", ":", StringComparison.Ordinal), it.Value, file)),
+            ];
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -122,24 +196,38 @@ internal sealed partial class SettingReader(Command root, ServerSettings setting
         catch (Exception fault) when (fault is JsonException or FormatException)
         {
             // The parser's own words quote the file, and that may be a secret.
-            throw new CommandException(ExitCode.BadOption, fault is JsonException json ? $"{file} is not JSON at line {json.LineNumber + 1}" : $"{file}: {fault.Message}", fault);
+            throw new CommandException(
+                ExitCode.BadOption,
+                fault is JsonException json
+                    ? $"{file} is not JSON at line {json.LineNumber + 1}"
+                    : $"{file}: {fault.Message}",
+                fault
+            );
         }
     }
 
-    /// <summary>Adds what one source says to what the stronger ones have said. It is checked even where it loses.</summary>
+    /// <summary>
+    /// Adds what one source says to what the stronger ones have said. It is checked even where it loses.
+    /// </summary>
     private void Take(SettingSource source, IEnumerable<Entry> entries)
     {
-        var found = entries.Where(static entry => !string.IsNullOrWhiteSpace(entry.Value)).Select(entry => Identify(entry, source));
+        var found = entries
+            .Where(static entry => !string.IsNullOrWhiteSpace(entry.Value))
+            .Select(entry => Identify(entry, source));
         foreach (var same in found.GroupBy(static it => it.Entry.Key).ToList())
         {
             var (setting, entry, _) = same.First();
             if (same.Count() > 1 && same.Any(static it => it.Index is null))
             {
-                throw new CommandException(ExitCode.BadOption, $"{same.Key} is set twice: by {string.Join(" and ", same.Select(static it => it.Entry.Place).Distinct())}");
+                throw new CommandException(
+                    ExitCode.BadOption,
+                    $"{same.Key} is set twice: by {string.Join(" and ", same.Select(static it => it.Entry.Place).Distinct())}"
+                );
             }
 
-            var value = setting.Check(string.Join(',', same.OrderBy(static it => it.Index).Select(static it => it.Entry.Value)))
-                ?? throw new CommandException(ExitCode.BadOption, $"{same.Key} ({entry.Place}) takes {setting.Takes}");
+            var value = setting.Check(
+                string.Join(',', same.OrderBy(static it => it.Index).Select(static it => it.Entry.Value))
+            ) ?? throw new CommandException(ExitCode.BadOption, $"{same.Key} ({entry.Place}) takes {setting.Takes}");
             settings.Given.TryAdd(same.Key, new SettingValue(value, source, entry.Place));
         }
     }
@@ -152,29 +240,43 @@ internal sealed partial class SettingReader(Command root, ServerSettings setting
             return (own, entry with { Key = key }, null);
         }
 
-        var (cut, fromFile) = (Math.Max(0, entry.Key.LastIndexOf(':')), entry.Key.EndsWith(FromFile, StringComparison.OrdinalIgnoreCase));
+        var (cut, fromFile) = (
+            Math.Max(0, entry.Key.LastIndexOf(':')),
+            entry.Key.EndsWith(FromFile, StringComparison.OrdinalIgnoreCase)
+        );
         var listed = int.TryParse(entry.Key[cut..].TrimStart(':'), out var index);
         if ((fromFile || listed) && _keys.Find(entry.Key[..cut]) is var (setting, name))
         {
-            return fromFile ? (setting, entry with { Key = name, Value = Content(entry) }, null) : (setting, entry with { Key = name }, index);
+            return fromFile
+                ? (setting, entry with { Key = name, Value = Content(entry) }, null)
+                : (setting, entry with { Key = name }, index);
         }
 
         var nearest = _keys.Nearest(fromFile && entry.Key.IndexOf(':') < cut ? entry.Key[..cut] : entry.Key);
-        throw new CommandException(ExitCode.BadOption, source == SettingSource.Environment
-            ? $"there is no setting {entry.Place}; the nearest is {nearest} ({Prefix}{nearest.Replace(":", "__", StringComparison.Ordinal)})"
-            : $"there is no setting {entry.Key}{(source == SettingSource.File ? $" ({entry.Place})" : "")}; the nearest is {nearest}");
+        throw new CommandException(
+            ExitCode.BadOption,
+            source == SettingSource.Environment
+                ? $"there is no setting {entry.Place}; the nearest is {nearest} ({Prefix}{nearest.Replace(":", "__", StringComparison.Ordinal)})"
+                : $"there is no setting {entry.Key}{(source == SettingSource.File ? $" ({entry.Place})" : "")}; the nearest is {nearest}"
+        );
     }
 
     private static string Content(Entry entry)
     {
         try
         {
-            return File.ReadAllText(entry.Value!).TrimEnd('\r', '\n') is { Length: > 0 } content ? content : throw new IOException();
+            return File.ReadAllText(entry.Value!).TrimEnd('\r', '\n') is { Length: > 0 } content
+                ? content
+                : throw new IOException();
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             // Not its name: somebody may have put the secret itself there.
-            throw new CommandException(ExitCode.FileFault, $"the file that {entry.Key} ({entry.Place}) names is empty or cannot be read", fault);
+            throw new CommandException(
+                ExitCode.FileFault,
+                $"the file that {entry.Key} ({entry.Place}) names is empty or cannot be read",
+                fault
+            );
         }
     }
 

@@ -19,7 +19,12 @@ internal static class AuditHash
 
     /// <summary>Of one link of the chain.</summary>
     public static string Link(string previous, long id, long at, string action, string place, string digest) =>
-        Hash(string.Create(CultureInfo.InvariantCulture, $"{previous}\n{id}\n{at}\n{Field(action)}{Field(place)}{digest}"));
+        Hash(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{previous}\n{id}\n{at}\n{Field(action)}{Field(place)}{digest}"
+            )
+        );
 
     private static string Field(string text) =>
         string.Create(CultureInfo.InvariantCulture, $"{Encoding.UTF8.GetByteCount(text)}:{text}\n");

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Storage.Audit;
 
-/// <summary>What retention has said that it took: entries of the audit itself, so they are linked like all others.</summary>
+/// <summary>
+/// What retention has said that it took: entries of the audit itself, so they are linked like all others.
+/// </summary>
 internal sealed class AuditRemovals
 {
     public const string Action = AuditActions.Retain;
@@ -20,7 +22,10 @@ internal sealed class AuditRemovals
         var removals = new AuditRemovals();
         foreach (var detail in await database.QueryAsync<string>(ReadSql, new { Action }, cancellation))
         {
-            if (detail.Split(' ') is [var action, var text, _] && long.TryParse(text, CultureInfo.InvariantCulture, out var before))
+            if (
+                detail.Split(' ') is [var action, var text, _]
+                && long.TryParse(text, CultureInfo.InvariantCulture, out var before)
+            )
             {
                 removals._before[action] = Math.Max(before, removals._before.GetValueOrDefault(action));
             }

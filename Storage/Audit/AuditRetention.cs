@@ -4,7 +4,9 @@ using Storage.Journal;
 namespace Storage.Audit;
 
 /// <summary>A policy: content of a kind older than this many days is taken away.</summary>
-/// <param name="Kind">An action such as <c>roster.look</c>, or what stands before its dot, such as <c>roster</c>; the longer one holds.</param>
+/// <param name="Kind">
+/// An action such as <c>roster.look</c>, or what stands before its dot, such as <c>roster</c>; the longer one holds.
+/// </param>
 [method: ExplicitConstructor]
 public sealed record AuditPolicy(string Kind, int Days);
 
@@ -47,14 +49,33 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
         return database.WriteAsync(
             async (connection, transaction) =>
             {
-                await connection.ExecuteAsync(new CommandDefinition(
-                    days is null ? DropSql : SetSql, new { Kind = kind, Days = (long?)days }, transaction, cancellationToken: cancellation));
+                await connection.ExecuteAsync(
+                    new CommandDefinition(
+                        days is null ? DropSql : SetSql,
+                        new { Kind = kind, Days = (long?)days },
+                        transaction,
+                        cancellationToken: cancellation
+                    )
+                );
                 await AuditRows.AppendAsync(
-                    database, connection, transaction,
-                    [new AuditFact(time.GetUtcNow(), actor, AuditActions.Policy, "audit", $"{kind} {days?.ToString() ?? "-"}")], cancellation);
+                    database,
+                    connection,
+                    transaction,
+                    [
+                        new AuditFact(
+                            time.GetUtcNow(),
+                            actor,
+                            AuditActions.Policy,
+                            "audit",
+                            $"{kind} {days?.ToString() ?? "-"}"
+                        ),
+                    ],
+                    cancellation
+                );
                 return true;
             },
-            cancellation);
+            cancellation
+        );
     }
 
     /// <summary>Takes what is due; answers how many rows lost their content.</summary>
@@ -84,23 +105,46 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
             async (connection, transaction) =>
             {
                 await database.OrderAsync(connection, transaction, cancellation);
-                long rows = await connection.ExecuteAsync(new CommandDefinition(
-                    TakeSql, new { Action = action, Before = before }, transaction, cancellationToken: cancellation));
+                long rows = await connection.ExecuteAsync(
+                    new CommandDefinition(
+                        TakeSql,
+                        new { Action = action, Before = before },
+                        transaction,
+                        cancellationToken: cancellation
+                    )
+                );
                 if (rows > 0)
                 {
                     await AuditRows.AppendAsync(
-                        database, connection, transaction,
-                        [new AuditFact(now, "hub", AuditRemovals.Action, "audit", AuditRemovals.Detail(action, before, rows))], cancellation);
+                        database,
+                        connection,
+                        transaction,
+                        [
+                            new AuditFact(
+                                now,
+                                "hub",
+                                AuditRemovals.Action,
+                                "audit",
+                                AuditRemovals.Detail(action, before, rows)
+                            ),
+                        ],
+                        cancellation
+                    );
                 }
 
                 return rows;
             },
-            cancellation);
+            cancellation
+        );
 
-    private static AuditPolicy? Of(IEnumerable<AuditPolicy> policies, string action) => action.StartsWith("audit.", StringComparison.Ordinal)
-        ? null
-        : policies.Where(policy => action == policy.Kind || action.StartsWith($"{policy.Kind}.", StringComparison.Ordinal))
-            .MaxBy(static policy => policy.Kind.Length);
+    private static AuditPolicy? Of(IEnumerable<AuditPolicy> policies, string action) =>
+        action.StartsWith("audit.", StringComparison.Ordinal)
+            ? null
+            : policies
+                .Where(policy =>
+                    action == policy.Kind || action.StartsWith($"{policy.Kind}.", StringComparison.Ordinal)
+                )
+                .MaxBy(static policy => policy.Kind.Length);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -8,10 +8,14 @@ namespace Storage.Audit;
 /// <summary>Appends to the audit in a transaction that is not the journal's, such as an import's.</summary>
 internal static class AuditRows
 {
-    /// <summary>For the journal. The database links the rows into the chain: SQLite by the view's trigger, PostgreSQL all at once.</summary>
+    /// <summary>
+    /// For the journal. The database links the rows into the chain: SQLite by the view's trigger, PostgreSQL all at
+    /// once.
+    /// </summary>
     public static readonly RowStatement Append = new(
         "insert into audit_entry (at, actor, action, subject, detail) values ($1, $2, $3, $4, $5)",
-        "select audit_link($1, $2, $3, $4, $5)");
+        "select audit_link($1, $2, $3, $4, $5)"
+    );
 
     private const string AppendNamedSql =
         "insert into audit_entry (at, actor, action, subject, detail) values (@At, @Actor, @Action, @Subject, @Detail)";
@@ -22,17 +26,25 @@ internal static class AuditRows
 
     private const string MoveSql = "update audit_head set id = @Id, hash = @Hash";
 
-    private static readonly BulkTable Table = new("audit", "id, at, actor, action, subject, detail, place, salt, digest, hash");
+    private static readonly BulkTable Table = new(
+        "audit",
+        "id, at, actor, action, subject, detail, place, salt, digest, hash"
+    );
 
     /// <summary>
     /// Appends tens of thousands, as an import does: linked here, as the trigger links one. The caller says at which node
     /// each stands.
     /// </summary>
     public static async Task AppendAsync(
-        HubDatabase database, DbConnection connection, DbTransaction transaction, IEnumerable<(AuditFact Fact, string Place)> facts,
-        CancellationToken cancellation)
+        HubDatabase database,
+        DbConnection connection,
+        DbTransaction transaction,
+        IEnumerable<(AuditFact Fact, string Place)> facts,
+        CancellationToken cancellation
+    )
     {
-        CommandDefinition Command(string sql, object? parameters = null) => new(sql, parameters, transaction, cancellationToken: cancellation);
+        CommandDefinition Command(string sql, object? parameters = null) =>
+            new(sql, parameters, transaction, cancellationToken: cancellation);
 
         await database.OrderAsync(connection, transaction, cancellation);
         var (id, hash) = await connection.QuerySingleAsync<(long, string)>(Command(HoldSql));
@@ -54,16 +66,31 @@ internal static class AuditRows
     /// relations or append wait meanwhile.
     /// </summary>
     public static async Task AppendAsync(
-        HubDatabase database, DbConnection connection, DbTransaction transaction, IEnumerable<AuditFact> facts, CancellationToken cancellation)
+        HubDatabase database,
+        DbConnection connection,
+        DbTransaction transaction,
+        IEnumerable<AuditFact> facts,
+        CancellationToken cancellation
+    )
     {
         await database.OrderAsync(connection, transaction, cancellation);
         foreach (var fact in facts)
         {
-            await connection.ExecuteAsync(new CommandDefinition(
-                AppendNamedSql,
-                new { At = fact.At.Ms(), fact.Actor, fact.Action, fact.Subject, fact.Detail },
-                transaction,
-                cancellationToken: cancellation));
+            await connection.ExecuteAsync(
+                new CommandDefinition(
+                    AppendNamedSql,
+                    new
+                    {
+                        At = fact.At.Ms(),
+                        fact.Actor,
+                        fact.Action,
+                        fact.Subject,
+                        fact.Detail,
+                    },
+                    transaction,
+                    cancellationToken: cancellation
+                )
+            );
         }
     }
 }

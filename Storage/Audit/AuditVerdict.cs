@@ -8,5 +8,8 @@ public sealed record AuditVerdict(long Count, long Removed, string Head, AuditBr
 
 /// <summary>Where the chain breaks first.</summary>
 /// <param name="Position">Position of the first row that is not as it was written, or is not there.</param>
-/// <param name="Kind"><c>missing</c>, <c>content</c>, <c>link</c>, <c>removed</c> (content taken without a policy), <c>tail</c> or <c>head</c>.</param>
+/// <param name="Kind">
+/// <c>missing</c>, <c>content</c>, <c>link</c>, <c>removed</c> (content taken without a policy), <c>tail</c> or
+/// <c>head</c>.
+/// </param>
 public sealed record AuditBreak(long Position, string Kind);

@@ -20,7 +20,11 @@ public sealed class AuditVerifier(HubDatabase database)
 
     /// <param name="expected">A head noted earlier: its row must still be in the chain. Null: not asked.</param>
     /// <param name="told">Told the rows read so far.</param>
-    public async Task<AuditVerdict> RunAsync(string? expected = null, Action<long>? told = null, CancellationToken cancellation = default)
+    public async Task<AuditVerdict> RunAsync(
+        string? expected = null,
+        Action<long>? told = null,
+        CancellationToken cancellation = default
+    )
     {
         // Read first: the chain only grows, so it must reach at least this far.
         var head = (await database.FirstAsync<HeadRow>(HeadSql, null, cancellation))!;
@@ -64,8 +68,11 @@ public sealed class AuditVerifier(HubDatabase database)
             return new AuditBreak(expected, "missing");
         }
 
-        if (row.IsRemoved ? !removals.Cover(row.Action, row.At)
-            : AuditHash.Digest(row.Salt, row.Actor, row.Subject, row.Detail) != row.Digest)
+        if (
+            row.IsRemoved
+                ? !removals.Cover(row.Action, row.At)
+                : AuditHash.Digest(row.Salt, row.Actor, row.Subject, row.Detail) != row.Digest
+        )
         {
             return new AuditBreak(expected, row.IsRemoved ? "removed" : "content");
         }
@@ -75,12 +82,23 @@ public sealed class AuditVerifier(HubDatabase database)
             : new AuditBreak(expected, "link");
     }
 
-    private static bool Same(string one, string other) => string.Equals(one.Trim(), other, StringComparison.OrdinalIgnoreCase);
+    private static bool Same(string one, string other) =>
+        string.Equals(one.Trim(), other, StringComparison.OrdinalIgnoreCase);
 
     private sealed record HeadRow(long Id, string Hash);
 
     private sealed record Row(
-        long Id, long At, string Actor, string Action, string Subject, string Detail, string Place, string Salt, string Digest, string Hash)
+        long Id,
+        long At,
+        string Actor,
+        string Action,
+        string Subject,
+        string Detail,
+        string Place,
+        string Salt,
+        string Digest,
+        string Hash
+    )
     {
         public bool IsRemoved => Salt.Length == 0 && Actor.Length == 0 && Subject.Length == 0 && Detail.Length == 0;
     }

@@ -15,8 +15,17 @@ public sealed record BackupPart(string Name, string[] Columns, long Rows, string
 /// <param name="Key">Names the key of its secrets, and tells nothing about it.</param>
 /// <param name="MediaMissing">Uploads whose bytes were already gone at the source.</param>
 public sealed record BackupManifest(
-    int Format, DateTimeOffset At, string Product, string Schema, string Key, long AuditPosition, string AuditHead,
-    BackupPart[] Tables, BackupPart Media, long MediaMissing)
+    int Format,
+    DateTimeOffset At,
+    string Product,
+    string Schema,
+    string Key,
+    long AuditPosition,
+    string AuditHead,
+    BackupPart[] Tables,
+    BackupPart Media,
+    long MediaMissing
+)
 {
     public const int CurrentFormat = 1;
 }
@@ -27,7 +36,12 @@ public sealed class BackupException(BackupFault fault, string line, Exception? i
     public BackupFault Fault { get; } = fault;
 }
 
-public enum BackupFault { File, Key, NotEmpty }
+public enum BackupFault
+{
+    File,
+    Key,
+    NotEmpty,
+}
 
 /// <summary>
 /// A ZIP file with one entry for each table, one for all media, and a manifest with their counts and hashes. Values carry
@@ -35,11 +49,19 @@ public enum BackupFault { File, Key, NotEmpty }
 /// </summary>
 internal sealed class BackupFile(ZipArchive zip) : IDisposable
 {
-    private const string Manifest = "manifest.json", ManifestHash = "manifest.sha256";
+    private const string Manifest = "manifest.json",
+        ManifestHash = "manifest.sha256";
     private const int Buffer = 64 * 1024;
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    private enum Tag : byte { Null, Number, Text, Bytes, Real }
+    private enum Tag : byte
+    {
+        Null,
+        Number,
+        Text,
+        Bytes,
+        Real,
+    }
 
     /// <summary>Opens a backup, and hashes all of it before anything relies on it.</summary>
     /// <exception cref="BackupException">It is missing, cut short or changed.</exception>
@@ -72,11 +94,23 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
         catch (Exception fault)
         {
             file?.Dispose();
-            if (fault is InvalidDataException or JsonException or IOException or UnauthorizedAccessException or NotSupportedException or ArgumentException)
+            if (
+                fault
+                is InvalidDataException
+                    or JsonException
+                    or IOException
+                    or UnauthorizedAccessException
+                    or NotSupportedException
+                    or ArgumentException
+            )
             {
-                throw new BackupException(BackupFault.File, fault is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException
-                    ? $"the file {path} cannot be read"
-                    : $"the file {path} is damaged, cut short or not a backup; nothing was restored", fault);
+                throw new BackupException(
+                    BackupFault.File,
+                    fault is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException
+                        ? $"the file {path} cannot be read"
+                        : $"the file {path} is damaged, cut short or not a backup; nothing was restored",
+                    fault
+                );
             }
 
             throw;
@@ -112,21 +146,33 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
         }
     }
 
-    public static object? ReadValue(BinaryReader reader) => (Tag)reader.ReadByte() switch
-    {
-        Tag.Null => null,
-        Tag.Number => reader.Read7BitEncodedInt64(),
-        Tag.Real => reader.ReadDouble(),
-        Tag.Bytes => reader.ReadBytes(reader.Read7BitEncodedInt()),
-        _ => reader.ReadString(),
-    };
+    public static object? ReadValue(BinaryReader reader) =>
+        (Tag)reader.ReadByte() switch
+        {
+            Tag.Null => null,
+            Tag.Number => reader.Read7BitEncodedInt64(),
+            Tag.Real => reader.ReadDouble(),
+            Tag.Bytes => reader.ReadBytes(reader.Read7BitEncodedInt()),
+            _ => reader.ReadString(),
+        };
 
     /// <summary>Adds an entry; answers what <paramref name="write"/> counted, and the hash of what it wrote.</summary>
-    public async Task<(long Rows, string Sha256)> AddAsync(string name, CompressionLevel level, Func<BinaryWriter, Task<long>> write)
+    public async Task<(long Rows, string Sha256)> AddAsync(
+        string name,
+        CompressionLevel level,
+        Func<BinaryWriter, Task<long>> write
+    )
     {
         using var hash = SHA256.Create();
         long rows;
-        await using (var writer = new BinaryWriter(new BufferedStream(new CryptoStream(zip.CreateEntry(name, level).Open(), hash, CryptoStreamMode.Write), Buffer)))
+        await using (
+            var writer = new BinaryWriter(
+                new BufferedStream(
+                    new CryptoStream(zip.CreateEntry(name, level).Open(), hash, CryptoStreamMode.Write),
+                    Buffer
+                )
+            )
+        )
         {
             rows = await write(writer);
         }
@@ -137,7 +183,13 @@ internal sealed class BackupFile(ZipArchive zip) : IDisposable
     public void Add(BackupManifest manifest)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(manifest, Json);
-        foreach (var (name, bytes) in new[] { (Manifest, json), (ManifestHash, Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(json)))) })
+        foreach (
+            var (name, bytes) in new[]
+            {
+                (Manifest, json),
+                (ManifestHash, Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(json)))),
+            }
+        )
         {
             using var entry = zip.CreateEntry(name).Open();
             entry.Write(bytes);

@@ -3,11 +3,15 @@ using System.Text;
 
 namespace Storage.Backups;
 
-/// <summary>The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column.</summary>
+/// <summary>
+/// The key in <c>hub.key</c>. It seals the secrets in a backup (AES-256-GCM), each bound to its column.
+/// </summary>
 public sealed class BackupKey
 {
     public const string FileName = "hub.key";
-    private const int KeyBytes = 32, NonceBytes = 12, TagBytes = 16;
+    private const int KeyBytes = 32,
+        NonceBytes = 12,
+        TagBytes = 16;
 
     private readonly byte[] _key;
 
@@ -22,7 +26,9 @@ public sealed class BackupKey
     {
         try
         {
-            return Convert.FromBase64String(File.ReadAllText(path)) is { Length: KeyBytes } key ? new BackupKey(key) : throw new FormatException();
+            return Convert.FromBase64String(File.ReadAllText(path)) is { Length: KeyBytes } key
+                ? new BackupKey(key)
+                : throw new FormatException();
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatException)
         {
@@ -48,7 +54,13 @@ public sealed class BackupKey
         seal[0] = (byte)(value is string).Bit();
         RandomNumberGenerator.Fill(seal.AsSpan(1, NonceBytes));
         using var cipher = new AesGcm(_key, TagBytes);
-        cipher.Encrypt(seal.AsSpan(1, NonceBytes), plain, seal.AsSpan(1 + NonceBytes + TagBytes), seal.AsSpan(1 + NonceBytes, TagBytes), Encoding.UTF8.GetBytes(column));
+        cipher.Encrypt(
+            seal.AsSpan(1, NonceBytes),
+            plain,
+            seal.AsSpan(1 + NonceBytes + TagBytes),
+            seal.AsSpan(1 + NonceBytes, TagBytes),
+            Encoding.UTF8.GetBytes(column)
+        );
         return seal;
     }
 
@@ -56,7 +68,13 @@ public sealed class BackupKey
     {
         var plain = new byte[seal.Length - 1 - NonceBytes - TagBytes];
         using var cipher = new AesGcm(_key, TagBytes);
-        cipher.Decrypt(seal.AsSpan(1, NonceBytes), seal.AsSpan(1 + NonceBytes + TagBytes), seal.AsSpan(1 + NonceBytes, TagBytes), plain, Encoding.UTF8.GetBytes(column));
+        cipher.Decrypt(
+            seal.AsSpan(1, NonceBytes),
+            seal.AsSpan(1 + NonceBytes + TagBytes),
+            seal.AsSpan(1 + NonceBytes, TagBytes),
+            plain,
+            Encoding.UTF8.GetBytes(column)
+        );
         return IsText(seal) ? Encoding.UTF8.GetString(plain) : plain;
     }
 }

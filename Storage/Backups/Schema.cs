@@ -30,10 +30,16 @@ internal static class Schema
 
     /// <summary>The columns of every ordinary table, by table.</summary>
     public static async Task<ILookup<string, Column>> ReadAsync(HubDatabase database, DbTransaction transaction) =>
-        (await transaction.Connection!.QueryAsync<Column>(database.Product == "sqlite" ? SqliteSql : PostgresSql, transaction: transaction))
-        .ToLookup(static column => column.Table);
+        (
+            await transaction.Connection!.QueryAsync<Column>(
+                database.Product == "sqlite" ? SqliteSql : PostgresSql,
+                transaction: transaction
+            )
+        ).ToLookup(static column => column.Table);
 
-    /// <summary>Runs a statement that may go through a whole table, and answers the number that it reads, if any.</summary>
+    /// <summary>
+    /// Runs a statement that may go through a whole table, and answers the number that it reads, if any.
+    /// </summary>
     public static Task<long> Long(this DbTransaction transaction, Sql sql)
     {
         var (text, values) = sql.Read();

@@ -7,7 +7,9 @@ public sealed record AuditFacts(IReadOnlyList<AuditFact> Entries) : FactBatch
 }
 
 /// <summary>Who did what to whom and when.</summary>
-/// <param name="Action">Its kind, a dot, the action. Each feature has a class for its own, called <c>…Audit</c>.</param>
+/// <param name="Action">
+/// Its kind, a dot, the action. Each feature has a class for its own, called <c>…Audit</c>.
+/// </param>
 /// <param name="Detail">Ids and rule names only, never message text.</param>
 public sealed record AuditFact(DateTimeOffset At, string Actor, string Action, string Subject, string Detail)
 {

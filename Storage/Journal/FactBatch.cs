@@ -1,6 +1,8 @@
 namespace Storage.Journal;
 
-/// <summary>Facts that are committed together, all or none. Each kind stands with its noun and writes its rows itself.</summary>
+/// <summary>
+/// Facts that are committed together, all or none. Each kind stands with its noun and writes its rows itself.
+/// </summary>
 public abstract record FactBatch
 {
     /// <summary>
@@ -12,10 +14,10 @@ public abstract record FactBatch
     /// <summary>By how many entries the sequence grows.</summary>
     internal virtual int Growth => 0;
 
-    /// <summary>Throws where the batch contradicts itself, before it costs a transaction: that is a fault of the caller's code.</summary>
-    internal virtual void Check()
-    {
-    }
+    /// <summary>
+    /// Throws where the batch contradicts itself, before it costs a transaction: that is a fault of the caller's code.
+    /// </summary>
+    internal virtual void Check() { }
 
     /// <summary>
     /// Hands over its rows. It may be asked again: where one batch of a transaction is refused, the others are written anew.
@@ -23,9 +25,7 @@ public abstract record FactBatch
     internal abstract void Write(FactWriter writer);
 
     /// <summary>Follows the commit, before anybody is answered. It must not wait for the database.</summary>
-    internal virtual void Committed(HubDatabase database)
-    {
-    }
+    internal virtual void Committed(HubDatabase database) { }
 
     private protected static void CheckDense<T>(IReadOnlyList<T> entries, long head, Func<T, long> seq)
     {

@@ -67,13 +67,18 @@ internal sealed class RowStatement(string each, string all, bool must = false)
 
     public bool Must => must;
 
-    /// <param name="conflict">What is to be done where the row is there already; by default its batch is refused.</param>
+    /// <param name="conflict">
+    /// What is to be done where the row is there already; by default its batch is refused.
+    /// </param>
     /// <param name="must">A row that changes nothing takes its whole batch with it.</param>
     public static RowStatement Insert(string table, string columns, string conflict = "", bool must = false)
     {
         var into = string.Concat("insert into ", table, " (", columns, ") ");
         var values = string.Join(", ", columns.Split(',').Select(static (_, i) => $"${i + 1}"));
         return new RowStatement(
-            string.Concat(into, "values (", values, ") ", conflict), string.Concat(into, "select * from unnest(", values, ") ", conflict), must);
+            string.Concat(into, "values (", values, ") ", conflict),
+            string.Concat(into, "select * from unnest(", values, ") ", conflict),
+            must
+        );
     }
 }

@@ -11,7 +11,9 @@ public interface IJournal
     /// <summary>False while the database is known to be away: every batch would be refused.</summary>
     bool IsUp { get; }
 
-    /// <summary>Hands the batch to the process's single writer and waits for its commit. Never throws for a database fault.</summary>
+    /// <summary>
+    /// Hands the batch to the process's single writer and waits for its commit. Never throws for a database fault.
+    /// </summary>
     Task<Commit> AppendAsync(FactBatch batch, CancellationToken cancellation = default);
 }
 
@@ -20,10 +22,15 @@ public enum Commit
 {
     /// <summary>Committed: durable.</summary>
     Done,
-    /// <summary>Another activation owns the stream (fence or head differ) or a key exists already: nothing written.</summary>
+
+    /// <summary>
+    /// Another activation owns the stream (fence or head differ) or a key exists already: nothing written.
+    /// </summary>
     Fenced,
+
     /// <summary>The queue is full or the database is away: nothing written, try again later.</summary>
     Unavailable,
+
     /// <summary>The connection broke during the commit: it may or may not be written.</summary>
     Unknown,
 }

@@ -32,8 +32,10 @@ internal enum Fault
 {
     /// <summary>A key exists already: the batch loses, the connection is good.</summary>
     Rejected,
+
     /// <summary>This batch cannot be written as it is, or not now; the connection is good.</summary>
     Poison,
+
     /// <summary>The database is away or the connection is broken.</summary>
     Away,
 }
@@ -41,20 +43,19 @@ internal enum Fault
 /// <summary>A key exists already, told by a count of rows instead of by the driver.</summary>
 internal sealed class RejectedException : Exception
 {
-    public RejectedException() : this("A row of this key exists already and may not change.")
-    {
-    }
+    public RejectedException()
+        : this("A row of this key exists already and may not change.") { }
 
-    public RejectedException(string message) : base(message)
-    {
-    }
+    public RejectedException(string message)
+        : base(message) { }
 
-    public RejectedException(string message, Exception inner) : base(message, inner)
-    {
-    }
+    public RejectedException(string message, Exception inner)
+        : base(message, inner) { }
 }
 
-/// <summary>Lets tests die at the two moments that matter. A throw is treated as a connection that broke during the commit.</summary>
+/// <summary>
+/// Lets tests die at the two moments that matter. A throw is treated as a connection that broke during the commit.
+/// </summary>
 internal interface IJournalProbe
 {
     void BeforeCommit();

@@ -3,7 +3,8 @@ using System.Diagnostics;
 namespace Storage.Journal;
 
 /// <summary>A batch and the caller who waits for it.</summary>
-internal sealed class Pending(FactBatch batch) : TaskCompletionSource<Commit>(TaskCreationOptions.RunContinuationsAsynchronously)
+internal sealed class Pending(FactBatch batch)
+    : TaskCompletionSource<Commit>(TaskCreationOptions.RunContinuationsAsynchronously)
 {
     public FactBatch Batch { get; } = batch;
 
@@ -14,7 +15,9 @@ internal sealed class Pending(FactBatch batch) : TaskCompletionSource<Commit>(Ta
     public long QueuedAt { get; } = TimeProvider.System.GetTimestamp();
 }
 
-/// <summary>The bounded queue between the callers and the writer's thread. Refuses, never blocks, when full or shut.</summary>
+/// <summary>
+/// The bounded queue between the callers and the writer's thread. Refuses, never blocks, when full or shut.
+/// </summary>
 internal sealed class JournalQueue(int capacity)
 {
     private readonly Queue<Pending> _waiting = new();
@@ -70,8 +73,12 @@ internal sealed class JournalQueue(int capacity)
 
             _sequences.Clear();
             var entries = 0;
-            while (group.Count < JournalLimits.Group && entries < JournalLimits.GroupEntries
-                && _waiting.TryPeek(out var next) && Joins(next.Batch, ref entries))
+            while (
+                group.Count < JournalLimits.Group
+                && entries < JournalLimits.GroupEntries
+                && _waiting.TryPeek(out var next)
+                && Joins(next.Batch, ref entries)
+            )
             {
                 group.Add(_waiting.Dequeue());
             }

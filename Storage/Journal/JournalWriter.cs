@@ -24,9 +24,8 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
     private IJournalSession? _session;
     private volatile bool _up = true;
 
-    public JournalWriter(HubDatabase database, ILogger<JournalWriter> log) : this(database, log, null, JournalLimits.Queued)
-    {
-    }
+    public JournalWriter(HubDatabase database, ILogger<JournalWriter> log)
+        : this(database, log, null, JournalLimits.Queued) { }
 
     internal JournalWriter(HubDatabase database, ILogger log, IJournalProbe? probe, int queued)
     {
@@ -105,14 +104,19 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
         }
 
         JournalMetrics.Record(
-            batches, TimeProvider.System.GetElapsedTime(_group[0].QueuedAt, started), TimeProvider.System.GetElapsedTime(started));
+            batches,
+            TimeProvider.System.GetElapsedTime(_group[0].QueuedAt, started),
+            TimeProvider.System.GetElapsedTime(started)
+        );
         for (var i = 0; i < count; i++)
         {
             _group[i].TrySetResult(verdicts[i]);
         }
     }
 
-    /// <summary>All in bulk; where a row is refused, once more batch by batch, so that each is judged on its own.</summary>
+    /// <summary>
+    /// All in bulk; where a row is refused, once more batch by batch, so that each is judged on its own.
+    /// </summary>
     private bool TryWrite(ReadOnlySpan<FactBatch> batches, Span<Commit> verdicts)
     {
         try
@@ -237,7 +241,8 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
         {
             _session?.Dispose();
         }
-        catch (Exception error) when (error is System.Data.Common.DbException or IOException or InvalidOperationException)
+        catch (Exception error)
+            when (error is System.Data.Common.DbException or IOException or InvalidOperationException)
         {
             _log.StillAway(error.GetType().Name);
         }

@@ -22,11 +22,14 @@ internal sealed record Migration(int Version, string Name, string Shared, string
     /// The last step that a program must know to run on this one. A step only adds, unless its first line says
     /// <c>-- oldest program: N</c>.
     /// </summary>
-    public int Oldest => Shared.StartsWith(OldestMark, StringComparison.Ordinal)
-        ? int.Parse(Shared.Split('\n')[0].AsSpan(OldestMark.Length), CultureInfo.InvariantCulture)
-        : Math.Min(Version, FirstTolerant);
+    public int Oldest =>
+        Shared.StartsWith(OldestMark, StringComparison.Ordinal)
+            ? int.Parse(Shared.Split('\n')[0].AsSpan(OldestMark.Length), CultureInfo.InvariantCulture)
+            : Math.Min(Version, FirstTolerant);
 
-    /// <summary>A query on any released schema before this step. Each row names something running that the step would destroy.</summary>
+    /// <summary>
+    /// A query on any released schema before this step. Each row names something running that the step would destroy.
+    /// </summary>
     public string? Guard { get; init; }
 
     public IEnumerable<string> Scripts(string product) =>
@@ -36,15 +39,22 @@ internal sealed record Migration(int Version, string Name, string Shared, string
     private static List<Migration> Load()
     {
         var assembly = Assembly.GetExecutingAssembly();
-        var scripts = assembly.GetManifestResourceNames()
+        var scripts = assembly
+            .GetManifestResourceNames()
             .Where(name => name.StartsWith(Folder, StringComparison.Ordinal))
             .ToDictionary(name => name[Folder.Length..^".sql".Length], name => Read(assembly, name));
         return
         [
-            .. scripts.Keys.Where(name => !name.Contains('.', StringComparison.Ordinal)).Order(StringComparer.Ordinal)
+            .. scripts
+                .Keys.Where(name => !name.Contains('.', StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
                 .Select(name => new Migration(
-                    int.Parse(name.AsSpan(0, 4), CultureInfo.InvariantCulture), name, scripts[name],
-                    scripts.GetValueOrDefault(name + ".sqlite"), scripts.GetValueOrDefault(name + ".postgres"))
+                    int.Parse(name.AsSpan(0, 4), CultureInfo.InvariantCulture),
+                    name,
+                    scripts[name],
+                    scripts.GetValueOrDefault(name + ".sqlite"),
+                    scripts.GetValueOrDefault(name + ".postgres")
+                )
                 {
                     Guard = scripts.GetValueOrDefault(name + ".guard"),
                 }),

@@ -18,7 +18,8 @@ internal static class Migrator
     private const int Seconds = 3600;
     private const int FirstReleased = 21;
 
-    private const string Deadlock = "40P01", LockTaken = "55P03";
+    private const string Deadlock = "40P01",
+        LockTaken = "55P03";
     private const int Attempts = 60;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -30,7 +31,8 @@ internal static class Migrator
         )
         """;
 
-    public const string FloorTable = "create table if not exists schema_floor (version bigint not null primary key, oldest bigint not null)";
+    public const string FloorTable =
+        "create table if not exists schema_floor (version bigint not null primary key, oldest bigint not null)";
 
     private const string CurrentSql = "select coalesce(max(version), 0) from schema_version";
 
@@ -45,13 +47,19 @@ internal static class Migrator
         """;
 
     public static async Task RunAsync(
-        HubDatabase database, IReadOnlyList<Migration> migrations, CancellationToken cancellation)
+        HubDatabase database,
+        IReadOnlyList<Migration> migrations,
+        CancellationToken cancellation
+    )
     {
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                await database.WriteAsync((_, transaction) => RunAsync(database, transaction, migrations, cancellation), cancellation);
+                await database.WriteAsync(
+                    (_, transaction) => RunAsync(database, transaction, migrations, cancellation),
+                    cancellation
+                );
                 return;
             }
             catch (DbException fault) when (fault.SqlState is Deadlock or LockTaken && attempt < Attempts)
@@ -64,10 +72,15 @@ internal static class Migrator
 
     /// <summary>The same within the caller's transaction; answers how many steps it took.</summary>
     public static async Task<int> RunAsync(
-        HubDatabase database, DbTransaction transaction, IReadOnlyList<Migration> migrations, CancellationToken cancellation)
+        HubDatabase database,
+        DbTransaction transaction,
+        IReadOnlyList<Migration> migrations,
+        CancellationToken cancellation
+    )
     {
         var connection = transaction.Connection!;
-        CommandDefinition Command(string sql, object? parameters = null) => new(sql, parameters, transaction, Seconds, cancellationToken: cancellation);
+        CommandDefinition Command(string sql, object? parameters = null) =>
+            new(sql, parameters, transaction, Seconds, cancellationToken: cancellation);
 
         await connection.ExecuteAsync(Command(database.MigrationLock.Begin));
         await connection.ExecuteAsync(Command(VersionTable));
@@ -87,31 +100,64 @@ internal static class Migrator
                 await connection.ExecuteAsync(Command(script, new { UpgradeFrom = current }));
             }
 
-            await connection.ExecuteAsync(Command(RecordSql, new { migration.Version, migration.Name, migration.Oldest, At = TimeProvider.System.GetUtcNow().Ms() }));
+            await connection.ExecuteAsync(
+                Command(
+                    RecordSql,
+                    new
+                    {
+                        migration.Version,
+                        migration.Name,
+                        migration.Oldest,
+                        At = TimeProvider.System.GetUtcNow().Ms(),
+                    }
+                )
+            );
         }
 
         return steps.Count;
     }
 
     /// <exception cref="NewerSchemaException">A program that knows only so many steps cannot run on the schema.</exception>
-    public static async Task RefuseNewerAsync(DbConnection connection, DbTransaction? transaction, long current, long known)
+    public static async Task RefuseNewerAsync(
+        DbConnection connection,
+        DbTransaction? transaction,
+        long current,
+        long known
+    )
     {
-        if (current > known && await connection.ExecuteScalarAsync<long>(OldestSql, new { Known = known }, transaction) > known)
+        if (
+            current > known
+            && await connection.ExecuteScalarAsync<long>(OldestSql, new { Known = known }, transaction) > known
+        )
         {
-            throw new NewerSchemaException(string.Format(
-                CultureInfo.InvariantCulture,
-                "The database has schema version {0}, written by a newer hub; this one knows versions up to {1}. Start the newer hub or restore a backup.",
-                current, known));
+            throw new NewerSchemaException(
+                string.Format(
+                    CultureInfo.InvariantCulture,
+                    "The database has schema version {0}, written by a newer hub; this one knows versions up to {1}. Start the newer hub or restore a backup.",
+                    current,
+                    known
+                )
+            );
         }
     }
 
     /// <summary>What the guards of the steps find.</summary>
-    public static async Task<string[]> ObstaclesAsync(DbTransaction transaction, long current, IEnumerable<Migration> steps)
+    public static async Task<string[]> ObstaclesAsync(
+        DbTransaction transaction,
+        long current,
+        IEnumerable<Migration> steps
+    )
     {
         var found = new List<string>();
         foreach (var step in steps.Where(step => step.Guard is not null && current >= FirstReleased))
         {
-            found.AddRange(await transaction.Connection!.QueryAsync<string>(step.Guard!, transaction: transaction, commandTimeout: Seconds));
+            found.AddRange(
+                await transaction.Connection!.QueryAsync<string>(
+                    step.Guard!,
+                    transaction: transaction,
+                    commandTimeout: Seconds
+                )
+            );
         }
 
         return [.. found];

@@ -9,6 +9,7 @@ namespace Storage.Postgres;
 internal sealed class PostgresColumns(RowStatement statement) : Rows
 {
     private readonly NpgsqlBatchCommand _command = new(statement.All);
+
     // Made by the first row, which tells the types.
     private readonly List<IList> _columns = [];
     private int _next;
@@ -64,7 +65,9 @@ internal sealed class PostgresColumns(RowStatement statement) : Rows
         {
             var column = new List<T>();
             _columns.Add(column);
-            _command.Parameters.Add(new NpgsqlParameter<List<T>> { TypedValue = column, NpgsqlDbType = NpgsqlDbType.Array | type });
+            _command.Parameters.Add(
+                new NpgsqlParameter<List<T>> { TypedValue = column, NpgsqlDbType = NpgsqlDbType.Array | type }
+            );
         }
 
         return (List<T>)_columns[_next++];

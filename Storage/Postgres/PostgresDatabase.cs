@@ -15,19 +15,30 @@ internal sealed class PostgresDatabase : HubDatabase
 {
     public const int ConnectSeconds = 5;
     public const int CommandSeconds = 15;
-    /// <summary>After so long the server takes its locks from a process that stands still in the journal's transaction, or in one that others queue behind.</summary>
+
+    /// <summary>
+    /// After so long the server takes its locks from a process that stands still in the journal's transaction, or in
+    /// one that others queue behind.
+    /// </summary>
     public const string SilenceMost = "10s";
+
     /// <summary>
     /// Unless the connection string names its own. Each connection plans every statement several times before it keeps the plan, and
     /// planning costs more than running: a server that answered a rush with more connections would only get slower.
     /// </summary>
     public const int PoolSize = 20;
-    /// <summary>For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned all over again.</summary>
+
+    /// <summary>
+    /// For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned
+    /// all over again.
+    /// </summary>
     private const int PreparedMost = 400;
+
     // Any number that nobody else on the server uses for an advisory lock: "hub" in ASCII.
     // A step that waits for a table keeps every serving hub waiting behind it, so it gives up soon and is tried again.
     // It does so before the server looks for deadlocks, which might end a room's commit instead.
-    private const string LockSql = "set local lock_timeout = 0; select pg_advisory_xact_lock(6845794); set local lock_timeout = 500";
+    private const string LockSql =
+        "set local lock_timeout = 0; select pg_advisory_xact_lock(6845794); set local lock_timeout = 500";
 
     /// <summary>
     /// For the journal's connection alone: a server that stands still is told away after one command's patience, not
@@ -39,7 +50,12 @@ internal sealed class PostgresDatabase : HubDatabase
     private readonly NpgsqlDataSource _aside;
     private readonly NpgsqlDataSource _journal;
 
-    private PostgresDatabase(NpgsqlDataSource source, NpgsqlDataSource aside, NpgsqlDataSource journal, string connectionString)
+    private PostgresDatabase(
+        NpgsqlDataSource source,
+        NpgsqlDataSource aside,
+        NpgsqlDataSource journal,
+        string connectionString
+    )
     {
         (_source, _aside, _journal, ConnectionString) = (source, aside, journal, connectionString);
         Bulk = new PostgresBulkWriter();
@@ -49,7 +65,8 @@ internal sealed class PostgresDatabase : HubDatabase
 
     public override string ConnectionString { get; }
 
-    internal override string AwayMessage => "The PostgreSQL server cannot be reached, or refuses the user or the database.";
+    internal override string AwayMessage =>
+        "The PostgreSQL server cannot be reached, or refuses the user or the database.";
 
     internal override MigrationLock MigrationLock { get; } = new(LockSql);
 
@@ -71,7 +88,9 @@ internal sealed class PostgresDatabase : HubDatabase
                 // Hub leaves no state in a session, and resetting one adds seven statements to every query.
                 NoResetOnClose = true,
             };
-            settings.MaxPoolSize = settings.ShouldSerialize("Maximum Pool Size") ? settings.MaxPoolSize : Math.Max(PoolSize, settings.MinPoolSize);
+            settings.MaxPoolSize = settings.ShouldSerialize("Maximum Pool Size")
+                ? settings.MaxPoolSize
+                : Math.Max(PoolSize, settings.MinPoolSize);
             settings.Options = (settings.Options + " -c synchronous_commit=on").TrimStart();
             var pooled = settings.ToString();
             var source = new NpgsqlDataSourceBuilder(pooled).Build();
@@ -79,7 +98,12 @@ internal sealed class PostgresDatabase : HubDatabase
             var aside = new NpgsqlDataSourceBuilder(settings.ToString()).Build();
             settings.Options += $" -c idle_in_transaction_session_timeout={SilenceMost}";
             (settings.Timeout, settings.CancellationTimeout, settings.Pooling) = (JournalConnectSeconds, -1, false);
-            return new PostgresDatabase(source, aside, new NpgsqlDataSourceBuilder(settings.ToString()).Build(), pooled);
+            return new PostgresDatabase(
+                source,
+                aside,
+                new NpgsqlDataSourceBuilder(settings.ToString()).Build(),
+                pooled
+            );
         }
         catch (Exception error) when (error is ArgumentException or FormatException)
         {
@@ -105,13 +129,19 @@ internal sealed class PostgresDatabase : HubDatabase
     internal override ValueTask<DbTransaction> SnapshotAsync(DbConnection connection, CancellationToken cancellation) =>
         connection.BeginTransactionAsync(System.Data.IsolationLevel.RepeatableRead, cancellation);
 
-    internal override IJournalSession OpenJournalSession() => new PostgresJournalSession(this, _journal.OpenConnection());
+    internal override IJournalSession OpenJournalSession() =>
+        new PostgresJournalSession(this, _journal.OpenConnection());
 
-    internal override Task OrderAsync(DbConnection connection, DbTransaction transaction, CancellationToken cancellation) =>
-        connection.ExecuteAsync(new CommandDefinition(PostgresFacts.OrderSql, transaction: transaction, cancellationToken: cancellation));
+    internal override Task OrderAsync(
+        DbConnection connection,
+        DbTransaction transaction,
+        CancellationToken cancellation
+    ) =>
+        connection.ExecuteAsync(
+            new CommandDefinition(PostgresFacts.OrderSql, transaction: transaction, cancellationToken: cancellation)
+        );
 
-    internal override bool IsConflict(Exception error) =>
-        error is PostgresException { SqlState: [ '2', '3', .. ] };
+    internal override bool IsConflict(Exception error) => error is PostgresException { SqlState: ['2', '3', ..] };
 
     private static void GiveBack(DbConnection connection) => connection.Dispose();
 

@@ -4,14 +4,21 @@ using Storage.Journal;
 
 namespace Storage.Postgres;
 
-/// <summary>A group of batches as statements over arrays: frequent facts as columns, rare ones a statement each.</summary>
-internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection connection) : FactWriter(database), IDisposable
+/// <summary>
+/// A group of batches as statements over arrays: frequent facts as columns, rare ones a statement each.
+/// </summary>
+internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection connection)
+    : FactWriter(database),
+        IDisposable
 {
     /// <summary>
     /// Taken before anything whose order counts over all processes: changes of relations and the audit's chain. The
     /// lock's number is this program's own; it ends with the transaction.
     /// </summary>
-    internal const string OrderSql = "select set_config('idle_in_transaction_session_timeout', '" + PostgresDatabase.SilenceMost + "', true), pg_advisory_xact_lock(7110010)";
+    internal const string OrderSql =
+        "select set_config('idle_in_transaction_session_timeout', '"
+        + PostgresDatabase.SilenceMost
+        + "', true), pg_advisory_xact_lock(7110010)";
 
     private readonly Dictionary<RowStatement, PostgresColumns> _known = [];
     private readonly List<PostgresColumns> _rows = [];
@@ -99,7 +106,10 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
         }
 
         _batch.ExecuteNonQuery();
-        if (_rows.Exists(static rows => rows.Missed) || _single.Exists(static single => single.MustChange && single.Command.RecordsAffected == 0))
+        if (
+            _rows.Exists(static rows => rows.Missed)
+            || _single.Exists(static single => single.MustChange && single.Command.RecordsAffected == 0)
+        )
         {
             throw new RejectedException();
         }

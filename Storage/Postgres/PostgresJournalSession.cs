@@ -41,17 +41,21 @@ internal sealed class PostgresJournalSession(PostgresDatabase database, NpgsqlCo
 
     public void Rollback() => Run("rollback");
 
-    public Fault Classify(Exception error) => error switch
-    {
-        RejectedException => Fault.Rejected,
-        PostgresException { SqlState: ['2', '3', ..] } => Fault.Rejected,
-        // Connection, resources, operator, system, configuration: not this batch's fault.
-        PostgresException { SqlState: ['0', '8', ..] or ['5', '3', ..] or ['5', '7', ..] or ['5', '8', ..] or ['F', '0', ..] } => Fault.Away,
-        PostgresException => Fault.Poison,
-        NpgsqlException or TimeoutException or IOException => Fault.Away,
-        _ when connection.State != System.Data.ConnectionState.Open => Fault.Away,
-        _ => Fault.Poison,
-    };
+    public Fault Classify(Exception error) =>
+        error switch
+        {
+            RejectedException => Fault.Rejected,
+            PostgresException { SqlState: ['2', '3', ..] } => Fault.Rejected,
+            // Connection, resources, operator, system, configuration: not this batch's fault.
+            PostgresException
+            {
+                SqlState: ['0', '8', ..] or ['5', '3', ..] or ['5', '7', ..] or ['5', '8', ..] or ['F', '0', ..]
+            } => Fault.Away,
+            PostgresException => Fault.Poison,
+            NpgsqlException or TimeoutException or IOException => Fault.Away,
+            _ when connection.State != System.Data.ConnectionState.Open => Fault.Away,
+            _ => Fault.Poison,
+        };
 
     public void Dispose()
     {

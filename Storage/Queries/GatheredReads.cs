@@ -5,14 +5,21 @@ namespace Storage.Queries;
 /// it are gathered into one read, for as long as more keep coming. So thousands who come back in the same seconds cost
 /// few reads. A read that fails fails for all who waited for it; the next one is made anew.
 /// </summary>
-/// <param name="read">Reads the values of distinct keys; keys without one are left out. At most <see cref="KeysMost"/> at a time.</param>
+/// <param name="read">
+/// Reads the values of distinct keys; keys without one are left out. At most <see cref="KeysMost"/> at a time.
+/// </param>
 /// <param name="time">Real time: what waits here waits for a moment's company, not for a deadline of the hub.</param>
-public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IReadOnlyDictionary<string, T>>> read, TimeProvider? time = null)
+public sealed class GatheredReads<T>(
+    Func<IReadOnlyCollection<string>, Task<IReadOnlyDictionary<string, T>>> read,
+    TimeProvider? time = null
+)
     where T : class
 {
     public const int KeysMost = 500;
+
     /// <summary>The longest that one waits for company.</summary>
     public static readonly TimeSpan WaitMost = TimeSpan.FromMilliseconds(250);
+
     /// <summary>Nobody came for so long: those who wait go.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
@@ -21,7 +28,9 @@ public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IRea
     private Dictionary<string, TaskCompletionSource<T?>> _waiting = new(StringComparer.Ordinal);
     private bool _running;
 
-    /// <summary>How long a question may wait for company. Keep it short where a person is waiting for the answer.</summary>
+    /// <summary>
+    /// How long a question may wait for company. Keep it short where a person is waiting for the answer.
+    /// </summary>
     public TimeSpan Patience { get; init; } = WaitMost;
 
     /// <summary>The value of a key; null where there is none. Giving up does not end the read.</summary>
@@ -33,7 +42,10 @@ public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IRea
         {
             if (!_waiting.TryGetValue(key, out mine!))
             {
-                _waiting.Add(key, mine = new TaskCompletionSource<T?>(TaskCreationOptions.RunContinuationsAsynchronously));
+                _waiting.Add(
+                    key,
+                    mine = new TaskCompletionSource<T?>(TaskCreationOptions.RunContinuationsAsynchronously)
+                );
             }
 
             first = !_running;
@@ -99,7 +111,10 @@ public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IRea
             var batch = _waiting;
             if (batch.Count > KeysMost)
             {
-                batch = new Dictionary<string, TaskCompletionSource<T?>>(_waiting.Take(KeysMost), StringComparer.Ordinal);
+                batch = new Dictionary<string, TaskCompletionSource<T?>>(
+                    _waiting.Take(KeysMost),
+                    StringComparer.Ordinal
+                );
                 foreach (var key in batch.Keys)
                 {
                     _waiting.Remove(key);

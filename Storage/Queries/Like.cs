@@ -4,8 +4,12 @@ namespace Storage.Queries;
 internal static class Like
 {
     /// <summary>Texts that hold the word as it was typed.</summary>
-    public static string Word(string word) => "%" + word
-        .Replace("!", "!!", StringComparison.Ordinal).Replace("%", "!%", StringComparison.Ordinal).Replace("_", "!_", StringComparison.Ordinal) + "%";
+    public static string Word(string word) =>
+        "%"
+        + word.Replace("!", "!!", StringComparison.Ordinal)
+            .Replace("%", "!%", StringComparison.Ordinal)
+            .Replace("_", "!_", StringComparison.Ordinal)
+        + "%";
 
     /// <summary>Texts in lower case that hold this.</summary>
     public static string Holding(string text) => Word(text.ToLowerInvariant());

@@ -1,6 +1,8 @@
 namespace Storage.Queries;
 
-/// <summary>Pages of lists: <see cref="Default"/> rows unless asked otherwise, never more than <see cref="Most"/>.</summary>
+/// <summary>
+/// Pages of lists: <see cref="Default"/> rows unless asked otherwise, never more than <see cref="Most"/>.
+/// </summary>
 public static class Paging
 {
     public const int Default = 50;

@@ -13,7 +13,9 @@ namespace Storage.Sqlite;
 /// </summary>
 internal sealed partial class ReadConnection(string settings, Func<string, string> dialect) : SqliteConnection(settings)
 {
-    /// <summary>Enough for all pages that members open. A full cache is emptied, and the frequent queries come back first.</summary>
+    /// <summary>
+    /// Enough for all pages that members open. A full cache is emptied, and the frequent queries come back first.
+    /// </summary>
     internal const int Capacity = 256;
 
     private readonly Dictionary<(SqlShape Shape, Type Row), Prepared> _prepared = [];
@@ -23,7 +25,9 @@ internal sealed partial class ReadConnection(string settings, Func<string, strin
         var (command, parsers) = Prepare(sql, typeof(T));
         for (var i = 0; i < sql.Values.Count; i++)
         {
-            command.Parameters[i].Value = sql.Values[i] is Sql.ListParameter list ? list.Json : sql.Values[i] ?? DBNull.Value;
+            command.Parameters[i].Value = sql.Values[i] is Sql.ListParameter list
+                ? list.Json
+                : sql.Values[i] ?? DBNull.Value;
         }
 
         var rows = new List<T>();
@@ -36,12 +40,19 @@ internal sealed partial class ReadConnection(string settings, Func<string, strin
                 parsers.Add(types, parse = reader.GetRowParser<object?>(typeof(T)));
             }
 
-            rows.Add(parse!(reader) switch
-            {
-                T row => row,
-                null => default!,
-                var other => (T)Convert.ChangeType(other, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), CultureInfo.InvariantCulture),
-            });
+            rows.Add(
+                parse!(reader) switch
+                {
+                    T row => row,
+                    null => default!,
+                    var other => (T)
+                        Convert.ChangeType(
+                            other,
+                            Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T),
+                            CultureInfo.InvariantCulture
+                        ),
+                }
+            );
         }
 
         return rows;
@@ -61,18 +72,23 @@ internal sealed partial class ReadConnection(string settings, Func<string, strin
         }
 
         var command = new SqliteCommand(Limit().Replace(dialect(sql.Shape.Named), "$0 + 0"), this);
-        command.Parameters.AddRange(Enumerable.Range(1, sql.Values.Count).Select(static nth => new SqliteParameter { ParameterName = $"@p{nth}" }));
+        command.Parameters.AddRange(
+            Enumerable
+                .Range(1, sql.Values.Count)
+                .Select(static nth => new SqliteParameter { ParameterName = $"@p{nth}" })
+        );
         return _prepared[(sql.Shape, row)] = new Prepared(command, []);
     }
 
     // In SQLite a value has a type, not a column, and Dapper makes a parser for the types that it sees in the first row.
-    private static string TypesOf(SqliteDataReader reader) => string.Create(reader.FieldCount, reader.Handle, static (types, statement) =>
-    {
-        for (var i = 0; i < types.Length; i++)
+    private static string TypesOf(SqliteDataReader reader) =>
+        string.Create(reader.FieldCount, reader.Handle, static (types, statement) =>
         {
-            types[i] = (char)raw.sqlite3_column_type(statement, i);
-        }
-    });
+            for (var i = 0; i < types.Length; i++)
+            {
+                types[i] = (char)raw.sqlite3_column_type(statement, i);
+            }
+        });
 
     // SQLite plans a statement again on every run if its limit is a bare parameter, but not if it is an expression.
     [GeneratedRegex(@"\blimit @\w+")]

@@ -7,7 +7,12 @@ namespace Storage.Sqlite;
 internal sealed class SqliteBulkWriter : IBulkWriter
 {
     public Task WriteAsync(
-        DbConnection connection, DbTransaction transaction, BulkTable table, IEnumerable<object?[]> rows, CancellationToken cancellation)
+        DbConnection connection,
+        DbTransaction transaction,
+        BulkTable table,
+        IEnumerable<object?[]> rows,
+        CancellationToken cancellation
+    )
     {
         using var statement = new SqliteStatement((SqliteConnection)connection, table.Insert);
         foreach (var row in rows)

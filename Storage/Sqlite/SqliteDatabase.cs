@@ -16,6 +16,7 @@ namespace Storage.Sqlite;
 internal sealed class SqliteDatabase : HubDatabase
 {
     public const string FileName = "hub.db";
+
     /// <summary>Readers at once; more callers wait.</summary>
     public const int Readers = 8;
     private const int BusyMs = 5_000;
@@ -24,6 +25,7 @@ internal sealed class SqliteDatabase : HubDatabase
     private readonly SqliteConnection _writer;
     private readonly SemaphoreSlim _writing = new(1, 1);
     private readonly SemaphoreSlim _reading = new(Readers, Readers);
+
     /// <summary>The one that was used last goes out first: it has the most pages in its cache.</summary>
     private readonly ConcurrentStack<ReadConnection> _readers = [];
 
@@ -45,7 +47,12 @@ internal sealed class SqliteDatabase : HubDatabase
     public override string Product => "sqlite";
 
     public override string ConnectionString =>
-        new SqliteConnectionStringBuilder { DataSource = Path.Combine(_folder, FileName), Mode = SqliteOpenMode.ReadWrite, DefaultTimeout = BusyMs / 1000 }.ToString();
+        new SqliteConnectionStringBuilder
+        {
+            DataSource = Path.Combine(_folder, FileName),
+            Mode = SqliteOpenMode.ReadWrite,
+            DefaultTimeout = BusyMs / 1000,
+        }.ToString();
 
     internal override string AwayMessage => $"The database file {Path.Combine(_folder, FileName)} cannot be opened.";
 
@@ -73,9 +80,13 @@ internal sealed class SqliteDatabase : HubDatabase
                 // It is there, and was not opened: closing it would take away the locks that this process may hold on it.
             }
 
-            return new SqliteDatabase(folder, Open(new SqliteConnection(Settings(folder, SqliteOpenMode.ReadWriteCreate)), WriterSettings));
+            return new SqliteDatabase(
+                folder,
+                Open(new SqliteConnection(Settings(folder, SqliteOpenMode.ReadWriteCreate)), WriterSettings)
+            );
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or SqliteException or ArgumentException)
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException or SqliteException or ArgumentException)
         {
             throw new DatabaseUnavailableException($"The data folder {folder} cannot be opened.", error);
         }
@@ -127,7 +138,8 @@ internal sealed class SqliteDatabase : HubDatabase
         }
     }
 
-    internal override ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation) => new(new Lease(TakeReader(), reader => _readers.Push((ReadConnection)reader)));
+    internal override ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation) =>
+        new(new Lease(TakeReader(), reader => _readers.Push((ReadConnection)reader)));
 
     internal override async ValueTask<Lease> WriteAsync(CancellationToken cancellation)
     {
@@ -149,7 +161,11 @@ internal sealed class SqliteDatabase : HubDatabase
     internal override IJournalSession OpenJournalSession() => new SqliteJournalSession(this);
 
     // There is one writer, over all processes.
-    internal override Task OrderAsync(DbConnection connection, DbTransaction transaction, CancellationToken cancellation) => Task.CompletedTask;
+    internal override Task OrderAsync(
+        DbConnection connection,
+        DbTransaction transaction,
+        CancellationToken cancellation
+    ) => Task.CompletedTask;
 
     private protected override string InList => "in (select value from json_each($1))";
 
@@ -158,7 +174,10 @@ internal sealed class SqliteDatabase : HubDatabase
 
     private void GiveBackWriter(DbConnection connection) => _writing.Release();
 
-    private SqliteConnection TakeReader() => _readers.TryPop(out var open) ? open : Open(new ReadConnection(Settings(_folder, SqliteOpenMode.ReadOnly), Dialect), ReaderSettings);
+    private SqliteConnection TakeReader() =>
+        _readers.TryPop(out var open)
+            ? open
+            : Open(new ReadConnection(Settings(_folder, SqliteOpenMode.ReadOnly), Dialect), ReaderSettings);
 
     private void GiveBackReader(DbConnection connection)
     {
@@ -166,14 +185,15 @@ internal sealed class SqliteDatabase : HubDatabase
         _reading.Release();
     }
 
-    private static string Settings(string folder, SqliteOpenMode mode) => new SqliteConnectionStringBuilder
-    {
-        DataSource = Path.Combine(folder, FileName),
-        Mode = mode,
-        ForeignKeys = true,
-        Pooling = false,
-        DefaultTimeout = BusyMs / 1000,
-    }.ToString();
+    private static string Settings(string folder, SqliteOpenMode mode) =>
+        new SqliteConnectionStringBuilder
+        {
+            DataSource = Path.Combine(folder, FileName),
+            Mode = mode,
+            ForeignKeys = true,
+            Pooling = false,
+            DefaultTimeout = BusyMs / 1000,
+        }.ToString();
 
     private static SqliteConnection Open(SqliteConnection connection, string pragmas)
     {
@@ -181,8 +201,16 @@ internal sealed class SqliteDatabase : HubDatabase
         {
             connection.Open();
             connection.Execute(pragmas);
-            connection.CreateFunction<string, string, string, string, string>("audit_digest", AuditHash.Digest, isDeterministic: true);
-            connection.CreateFunction<string, long, long, string, string, string, string>("audit_hash", AuditHash.Link, isDeterministic: true);
+            connection.CreateFunction<string, string, string, string, string>(
+                "audit_digest",
+                AuditHash.Digest,
+                isDeterministic: true
+            );
+            connection.CreateFunction<string, long, long, string, string, string, string>(
+                "audit_hash",
+                AuditHash.Link,
+                isDeterministic: true
+            );
             return connection;
         }
         catch

@@ -3,8 +3,12 @@ using Storage.Journal;
 
 namespace Storage.Sqlite;
 
-/// <summary>The journal's statements on SQLite, each prepared once. A refused row throws; the caller rolls back.</summary>
-internal sealed class SqliteFacts(SqliteDatabase database, SqliteConnection connection) : FactWriter(database), IDisposable
+/// <summary>
+/// The journal's statements on SQLite, each prepared once. A refused row throws; the caller rolls back.
+/// </summary>
+internal sealed class SqliteFacts(SqliteDatabase database, SqliteConnection connection)
+    : FactWriter(database),
+        IDisposable
 {
     /// <summary>By <see cref="RowStatement"/>, or by text.</summary>
     private readonly Dictionary<object, SqliteStatement> _prepared = [];
@@ -14,9 +18,7 @@ internal sealed class SqliteFacts(SqliteDatabase database, SqliteConnection conn
     public override void Write(RowWrite row) => Prepare(row.Sql, row.Sql, row.MustChange).Bind(row.Values).Add();
 
     // There is one writer, over all processes.
-    public override void Order()
-    {
-    }
+    public override void Order() { }
 
     public void Run(string sql) => Prepare(sql, sql, must: false).Run();
 

@@ -4,7 +4,9 @@ using Storage.Journal;
 
 namespace Storage.Sqlite;
 
-/// <summary>The journal on SQLite: prepared statements on the one writing connection, held for a transaction at a time.</summary>
+/// <summary>
+/// The journal on SQLite: prepared statements on the one writing connection, held for a transaction at a time.
+/// </summary>
 internal sealed class SqliteJournalSession(SqliteDatabase database) : IJournalSession
 {
     private Lease? _lease;
@@ -61,14 +63,15 @@ internal sealed class SqliteJournalSession(SqliteDatabase database) : IJournalSe
         }
     }
 
-    public Fault Classify(Exception error) => error switch
-    {
-        RejectedException => Fault.Rejected,
-        SqliteException { SqliteErrorCode: raw.SQLITE_CONSTRAINT } => Fault.Rejected,
-        SqliteException { SqliteErrorCode: raw.SQLITE_TOOBIG or raw.SQLITE_MISMATCH } => Fault.Poison,
-        SqliteException => Fault.Away,
-        _ => Fault.Poison,
-    };
+    public Fault Classify(Exception error) =>
+        error switch
+        {
+            RejectedException => Fault.Rejected,
+            SqliteException { SqliteErrorCode: raw.SQLITE_CONSTRAINT } => Fault.Rejected,
+            SqliteException { SqliteErrorCode: raw.SQLITE_TOOBIG or raw.SQLITE_MISMATCH } => Fault.Poison,
+            SqliteException => Fault.Away,
+            _ => Fault.Poison,
+        };
 
     public void Dispose()
     {

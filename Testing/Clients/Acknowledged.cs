@@ -25,7 +25,10 @@ public sealed class Acknowledged
     public long SlowestMs => Interlocked.Read(ref _slowestMs);
 
     /// <summary>The longest time in which nothing at all was acknowledged.</summary>
-    public TimeSpan LongestPause => _moments.Order().ToArray() is { Length: > 1 } all ? all.Zip(all[1..], Stopwatch.GetElapsedTime).Max() : TimeSpan.Zero;
+    public TimeSpan LongestPause =>
+        _moments.Order().ToArray() is { Length: > 1 } all
+            ? all.Zip(all[1..], Stopwatch.GetElapsedTime).Max()
+            : TimeSpan.Zero;
 
     public void Add(long seq, string text)
     {

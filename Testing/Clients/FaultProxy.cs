@@ -8,11 +8,16 @@ namespace Testing;
 public enum Wire
 {
     Clean,
+
     /// <summary>Each byte goes alone, in a packet of its own.</summary>
     OneByte,
+
     /// <summary>Nothing passes and nothing is closed: the peer is there and silent.</summary>
     HalfOpen,
-    /// <summary>One chunk of ten waits for 200–800 ms and holds up all behind it: what a lost packet looks like above TCP.</summary>
+
+    /// <summary>
+    /// One chunk of ten waits for 200–800 ms and holds up all behind it: what a lost packet looks like above TCP.
+    /// </summary>
     Stalls,
 }
 
@@ -52,7 +57,9 @@ public sealed class FaultProxy : IAsyncDisposable
         set
         {
             _wire = value;
-            Interlocked.Exchange(ref _change, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
+            Interlocked
+                .Exchange(ref _change, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
+                .TrySetResult();
         }
     }
 
@@ -88,7 +95,8 @@ public sealed class FaultProxy : IAsyncDisposable
                 _pairs[pair] = carrying.Task;
                 _ = CarryAsync(pair, carrying);
             }
-            catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException or SocketException)
+            catch (Exception fault)
+                when (fault is OperationCanceledException or ObjectDisposedException or SocketException)
             {
                 // The proxy ends.
             }

@@ -23,7 +23,8 @@ public static class HubClient
             new JsonHubProtocol(Options.Create(new JsonHubProtocolOptions())),
             new UriEndPoint(socket),
             services,
-            NullLoggerFactory.Instance);
+            NullLoggerFactory.Instance
+        );
     }
 
     /// <summary>Calls a method of the hub and answers its JSON.</summary>

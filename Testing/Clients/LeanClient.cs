@@ -26,8 +26,10 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Where it counts; another one may take over between two phases of a run.</summary>
     public Tally Tally { get; set; } = tally;
+
     /// <summary>What opens its connection, where that is not the usual way.</summary>
     public HttpMessageInvoker? Via { get; init; }
+
     /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
     public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
     public long Head { get; private set; }
@@ -35,12 +37,16 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     public long Received { get; private set; }
     public long Duplicates { get; private set; }
     public long OutOfOrder { get; private set; }
+
     /// <summary>Messages that were passed over, even if they came later.</summary>
     public long Gaps { get; private set; }
+
     /// <summary>Messages that the hub said it did not show live.</summary>
     public long LeftOut { get; private set; }
+
     /// <summary>The history that <see cref="Head"/> is a position of.</summary>
     public string? Epoch { get; private set; }
+
     /// <summary>Whether the last Join went on from the position that was sent.</summary>
     public bool Recovered { get; private set; }
     public Task Reading { get; private set; } = Task.CompletedTask;
@@ -53,7 +59,11 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             _socket.Options.SetRequestHeader("Cookie", $"hub-session={token}");
         }
 
-        await _socket.ConnectAsync(new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), Via, cancellation);
+        await _socket.ConnectAsync(
+            new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"),
+            Via,
+            cancellation
+        );
         await SendAsync("{\"protocol\":\"json\",\"version\":1}");
         Reading = ReadAsync();
         _ = PingAsync();
@@ -75,7 +85,10 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     public async Task<bool> ResumeAsync(string gathering, LeanClient lost)
     {
         Head = lost.Head;
-        var (ok, head) = await CallAsync("Join", $"{JsonSerializer.Serialize(gathering)},{JsonSerializer.Serialize(lost.Epoch)},{lost.Head}");
+        var (ok, head) = await CallAsync(
+            "Join",
+            $"{JsonSerializer.Serialize(gathering)},{JsonSerializer.Serialize(lost.Epoch)},{lost.Head}"
+        );
         Head = Math.Max(Head, head);
         return ok;
     }
@@ -85,7 +98,10 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     {
         var now = Stopwatch.GetTimestamp();
         var text = now.ToString(CultureInfo.InvariantCulture) + " " + padding;
-        var answer = await CallAsync("Post", $$"""{{JsonSerializer.Serialize(gathering)}},{"clientId":"{{clientId}}","text":"{{text}}"}""");
+        var answer = await CallAsync(
+            "Post",
+            $$"""{{JsonSerializer.Serialize(gathering)}},{"clientId":"{{clientId}}","text":"{{text}}"}"""
+        );
         if (now >= Tally.From)
         {
             Tally.Acknowledgement.Add(Stopwatch.GetElapsedTime(now));
@@ -102,13 +118,16 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     }
 
     /// <summary>Forgets the room it was in, to count in the next one.</summary>
-    public void Restart(Tally next) => (Tally, Head, Received, Duplicates, OutOfOrder, Gaps, LeftOut, _skipped) = (next, 0, 0, 0, 0, 0, 0, new());
+    public void Restart(Tally next) =>
+        (Tally, Head, Received, Duplicates, OutOfOrder, Gaps, LeftOut, _skipped) = (next, 0, 0, 0, 0, 0, 0, new());
 
     /// <param name="arguments">JSON values, separated by commas.</param>
     public async Task<(bool Ok, long Number)> CallAsync(string target, string arguments)
     {
         var id = Interlocked.Increment(ref _call);
-        var answer = _calls[id] = new TaskCompletionSource<(bool, long)>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answer = _calls[id] = new TaskCompletionSource<(bool, long)>(
+            TaskCreationOptions.RunContinuationsAsynchronously
+        );
         if (_socket.State != WebSocketState.Open)
         {
             throw new IOException("The connection is closed.");
@@ -123,7 +142,12 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         await _sending.WaitAsync();
         try
         {
-            await _socket.SendAsync(Encoding.UTF8.GetBytes(message + (char)Separator), WebSocketMessageType.Text, true, CancellationToken.None);
+            await _socket.SendAsync(
+                Encoding.UTF8.GetBytes(message + (char)Separator),
+                WebSocketMessageType.Text,
+                true,
+                CancellationToken.None
+            );
         }
         finally
         {
@@ -141,7 +165,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
                 await SendAsync("{\"type\":6}");
             }
         }
-        catch (Exception fault) when (fault is WebSocketException or ObjectDisposedException or InvalidOperationException)
+        catch (Exception fault)
+            when (fault is WebSocketException or ObjectDisposedException or InvalidOperationException)
         {
             // The socket is gone; the reader has said so.
         }
@@ -168,7 +193,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
                 Take();
             }
         }
-        catch (Exception fault) when (fault is WebSocketException or ObjectDisposedException or OperationCanceledException)
+        catch (Exception fault)
+            when (fault is WebSocketException or ObjectDisposedException or OperationCanceledException)
         {
             // Closed by either side.
         }

@@ -22,6 +22,7 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
     private byte[] _buffer = new byte[4 * 1024];
 
     public long Head { get; private set; }
+
     // It only counts: what came twice shows as more deliveries than were due.
     public long Duplicates => 0;
     public long OutOfOrder => 0;
@@ -44,14 +45,28 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
         var seq = Interlocked.Increment(ref _posted);
         if (publish is not null)
         {
-            var body = JsonSerializer.Serialize(new { s = seq, k = "message", at = 1_700_000_000_000, by = "m-bench1", name = "成员1", id = clientId, text }, Plain);
+            var body = JsonSerializer.Serialize(
+                new
+                {
+                    s = seq,
+                    k = "message",
+                    at = 1_700_000_000_000,
+                    by = "m-bench1",
+                    name = "成员1",
+                    id = clientId,
+                    text,
+                },
+                Plain
+            );
             using var content = new StringContent(body, Encoding.UTF8, "application/json");
             using var answer = await publish.PostAsync("/pub", content);
             answer.EnsureSuccessStatusCode();
         }
         else
         {
-            var answer = _calls[clientId] = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            var answer = _calls[clientId] = new TaskCompletionSource(
+                TaskCreationOptions.RunContinuationsAsynchronously
+            );
             await SendAsync(JsonSerializer.SerializeToUtf8Bytes(new { id = clientId, text }, Plain));
             await answer.Task.WaitAsync(TimeSpan.FromSeconds(60));
         }
@@ -71,7 +86,10 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
         _sending.Dispose();
     }
 
-    private static readonly JsonSerializerOptions Plain = new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Plain = new()
+    {
+        Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private async Task SendAsync(byte[] message)
     {
@@ -90,7 +108,7 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
     {
         try
         {
-            for (var filled = 0; ;)
+            for (var filled = 0; ; )
             {
                 if (filled == _buffer.Length)
                 {
@@ -111,7 +129,8 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
                 }
             }
         }
-        catch (Exception fault) when (fault is WebSocketException or ObjectDisposedException or OperationCanceledException)
+        catch (Exception fault)
+            when (fault is WebSocketException or ObjectDisposedException or OperationCanceledException)
         {
             // Closed by either side.
         }

@@ -6,8 +6,10 @@ namespace Testing;
 public enum Next
 {
     Nothing,
+
     /// <summary>Entries are missing: call Replay after <see cref="RoomLog.Last"/>.</summary>
     Replay,
+
     /// <summary>Another history: Join without a position.</summary>
     JoinAnew,
 }
@@ -20,14 +22,18 @@ public sealed class RoomLog(string gathering)
 {
     public string? Epoch { get; private set; }
     public long Last { get; private set; }
+
     /// <summary>Entries that came a second time and were passed over.</summary>
     public long Repeated { get; private set; }
     public long Gaps { get; private set; }
+
     /// <summary>Messages that the hub said it did not show live.</summary>
     public long LeftOut { get; private set; }
     public long Snapshots { get; private set; }
+
     /// <summary>Called with each new entry, in order.</summary>
     public Action<JsonElement>? Applied { get; set; }
+
     /// <summary>Called with each snapshot that replaces what was held.</summary>
     public Action<JsonElement>? Replaced { get; set; }
 
@@ -100,8 +106,12 @@ public sealed class RoomLog(string gathering)
     }
 
     // What a large room is not shown live; it stands in the log.
-    private static Queue<(long First, long Last)> Runs(JsonElement frame) => new(
-        frame.TryGetProperty("x", out var runs) ? runs.EnumerateArray().Select(static run => (run[0].GetInt64(), run[1].GetInt64())) : []);
+    private static Queue<(long First, long Last)> Runs(JsonElement frame) =>
+        new(
+            frame.TryGetProperty("x", out var runs)
+                ? runs.EnumerateArray().Select(static run => (run[0].GetInt64(), run[1].GetInt64()))
+                : []
+        );
 
     private void Pass(Queue<(long First, long Last)>? leftOut)
     {

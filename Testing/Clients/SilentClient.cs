@@ -13,7 +13,10 @@ namespace Testing;
 public sealed class SilentClient : IDisposable
 {
     private const string Established = "01";
-    private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { ReceiveBufferSize = 2_048 };
+    private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+    {
+        ReceiveBufferSize = 2_048,
+    };
 
     public int Port => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
@@ -25,10 +28,14 @@ public sealed class SilentClient : IDisposable
     {
         var local = $":{server:X4}";
         // The kernel may tell of one twice while others come and go.
-        return File.ReadLines("/proc/net/tcp").Skip(1)
+        return File.ReadLines("/proc/net/tcp")
+            .Skip(1)
             .Select(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .Where(columns => columns[1].EndsWith(local, StringComparison.Ordinal) && columns[3] == Established)
-            .GroupBy(static columns => Convert.ToInt32(columns[2].Split(':')[1], 16), static columns => Convert.ToInt64(columns[4].Split(':')[0], 16))
+            .GroupBy(
+                static columns => Convert.ToInt32(columns[2].Split(':')[1], 16),
+                static columns => Convert.ToInt64(columns[4].Split(':')[0], 16)
+            )
             .ToDictionary(static connection => connection.Key, static connection => connection.Last());
     }
 
@@ -36,7 +43,10 @@ public sealed class SilentClient : IDisposable
     public async Task EnterAsync(string url, string token, string gathering, CancellationToken cancellation)
     {
         await OpenAsync(url, token, cancellation);
-        await SendAsync($$"""{"type":1,"invocationId":"1","target":"Join","arguments":[{{JsonSerializer.Serialize(gathering)}},null,null]}""", cancellation);
+        await SendAsync(
+            $$"""{"type":1,"invocationId":"1","target":"Join","arguments":[{{JsonSerializer.Serialize(gathering)}},null,null]}""",
+            cancellation
+        );
     }
 
     /// <summary>Connects, shakes hands, and asks for nothing.</summary>
@@ -44,9 +54,13 @@ public sealed class SilentClient : IDisposable
     {
         var address = new Uri(url);
         await _socket.ConnectAsync(IPAddress.Parse(address.Host), address.Port, cancellation);
-        await _socket.SendAsync(Encoding.ASCII.GetBytes(
-            $"GET /hub HTTP/1.1\r\nHost: {address.Authority}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nOrigin: {url}\r\n"
-            + $"Cookie: hub-session={token}\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"), cancellation);
+        await _socket.SendAsync(
+            Encoding.ASCII.GetBytes(
+                $"GET /hub HTTP/1.1\r\nHost: {address.Authority}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nOrigin: {url}\r\n"
+                    + $"Cookie: hub-session={token}\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
+            ),
+            cancellation
+        );
         var answer = new byte[2_048];
         var got = await _socket.ReceiveAsync(answer, cancellation);
         if (!Encoding.ASCII.GetString(answer, 0, got).StartsWith("HTTP/1.1 101", StringComparison.Ordinal))
@@ -59,7 +73,8 @@ public sealed class SilentClient : IDisposable
     }
 
     /// <summary>Completes when the hub says something: to who asks for nothing, a ping.</summary>
-    public async Task HearAsync(CancellationToken cancellation) => _ = await _socket.ReceiveAsync(new byte[64], cancellation);
+    public async Task HearAsync(CancellationToken cancellation) =>
+        _ = await _socket.ReceiveAsync(new byte[64], cancellation);
 
     /// <summary>Breaks the connection as a network does that is gone: no farewell, the hub's next send fails.</summary>
     public void Reset() => _socket.Close(0);
@@ -70,9 +85,10 @@ public sealed class SilentClient : IDisposable
     private async Task SendAsync(string message, CancellationToken cancellation)
     {
         var body = Encoding.UTF8.GetBytes(message + "\u001e");
-        byte[] frame = body.Length < 126
-            ? [0x81, (byte)(0x80 | body.Length), 0, 0, 0, 0, .. body]
-            : [0x81, 0xFE, (byte)(body.Length >> 8), (byte)body.Length, 0, 0, 0, 0, .. body];
+        byte[] frame =
+            body.Length < 126
+                ? [0x81, (byte)(0x80 | body.Length), 0, 0, 0, 0, .. body]
+                : [0x81, 0xFE, (byte)(body.Length >> 8), (byte)body.Length, 0, 0, 0, 0, .. body];
         await _socket.SendAsync(frame, cancellation);
     }
 }

@@ -1,6 +1,8 @@
 namespace Testing;
 
-/// <summary>The seqs that a client has passed over. They tell a message that comes late from one that comes twice.</summary>
+/// <summary>
+/// The seqs that a client has passed over. They tell a message that comes late from one that comes twice.
+/// </summary>
 public sealed class Skipped
 {
     private readonly List<(long First, long Last)> _runs = [];

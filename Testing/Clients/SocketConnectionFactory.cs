@@ -13,7 +13,10 @@ namespace Testing;
 /// </summary>
 public sealed class SocketConnectionFactory(string? cookie, string origin) : IConnectionFactory
 {
-    public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public async ValueTask<ConnectionContext> ConnectAsync(
+        EndPoint endpoint,
+        CancellationToken cancellationToken = default
+    )
     {
         var socket = new ClientWebSocket();
         socket.Options.SetRequestHeader("Origin", origin);
@@ -98,7 +101,12 @@ public sealed class SocketConnectionFactory(string? cookie, string origin) : ICo
                     var read = await _out.Reader.ReadAsync();
                     if (!read.Buffer.IsEmpty)
                     {
-                        await _socket.SendAsync(read.Buffer.ToArray(), WebSocketMessageType.Text, true, CancellationToken.None);
+                        await _socket.SendAsync(
+                            read.Buffer.ToArray(),
+                            WebSocketMessageType.Text,
+                            true,
+                            CancellationToken.None
+                        );
                     }
 
                     _out.Reader.AdvanceTo(read.Buffer.End);

@@ -28,14 +28,34 @@ public sealed class Survivor(Habitat home, string token, int index)
 
     /// <summary>Head of the last snapshot: what came before is not in this log.</summary>
     public long From { get; private set; } = -1;
-    public long Last { get { lock (_gate) { return _log.Last; } } }
+    public long Last
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _log.Last;
+            }
+        }
+    }
+
     /// <summary>Snapshots taken; the first is the entrance.</summary>
     public long Snapshots => _log.Snapshots;
+
     /// <summary>Entries that came a second time.</summary>
     public long Repeated => _log.Repeated;
 
     /// <summary>Completes when it is in the room, anew after each break.</summary>
-    public Task Inside { get { lock (_gate) { return _inside.Task; } } }
+    public Task Inside
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _inside.Task;
+            }
+        }
+    }
 
     /// <summary>Posts no more; <see cref="LiveAsync"/> ends.</summary>
     public void Finish()
@@ -108,7 +128,8 @@ public sealed class Survivor(Habitat home, string token, int index)
 
     private static TaskCompletionSource Fresh() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static int HashOf(JsonElement entry) => Hash(entry.TryGetProperty("text", out var text) ? text.GetString() : null);
+    private static int HashOf(JsonElement entry) =>
+        Hash(entry.TryGetProperty("text", out var text) ? text.GetString() : null);
 
     private static int Hash(string? text) => string.GetHashCode(text ?? "", StringComparison.Ordinal);
 
@@ -124,7 +145,9 @@ public sealed class Survivor(Habitat home, string token, int index)
     private async Task PostAsync()
     {
         var (text, started) = ($"{index}/{_posted}", Stopwatch.GetTimestamp());
-        var ack = await _hub!.Ask("Post", home.Gathering, new { clientId = $"c-{index}-{_posted}", text }).WaitAsync(AnswerMost);
+        var ack = await _hub!
+            .Ask("Post", home.Gathering, new { clientId = $"c-{index}-{_posted}", text })
+            .WaitAsync(AnswerMost);
         home.Acknowledged.Took(started);
         if (ack.GetProperty("ok").GetBoolean())
         {
@@ -178,7 +201,8 @@ public sealed class Survivor(Habitat home, string token, int index)
         try
         {
             await hub.StartAsync(patience);
-            var answer = await hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position).WaitAsync(AnswerMost, patience);
+            var answer = await hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position)
+                .WaitAsync(AnswerMost, patience);
             if (!answer.GetProperty("ok").GetBoolean())
             {
                 throw new IOException("The room is not open now.");

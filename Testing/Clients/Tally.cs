@@ -11,8 +11,10 @@ public sealed class Tally
     public Latency Delivery { get; } = new();
     public Latency Acknowledgement { get; } = new();
     public long Delivered => Interlocked.Read(ref _delivered);
+
     /// <summary>Messages of SignalR's protocol that came in, pings and answers included.</summary>
     public long Frames => Interlocked.Read(ref _frames);
+
     /// <summary>Only what is posted from then on counts; Stopwatch ticks.</summary>
     public long From { get; set; } = long.MaxValue;
 
@@ -33,7 +35,8 @@ public sealed class Latency
 {
     private readonly long[] _counts = new long[60_001];
 
-    public void Add(TimeSpan took) => Interlocked.Increment(ref _counts[Math.Clamp((int)took.TotalMilliseconds, 0, _counts.Length - 1)]);
+    public void Add(TimeSpan took) =>
+        Interlocked.Increment(ref _counts[Math.Clamp((int)took.TotalMilliseconds, 0, _counts.Length - 1)]);
 
     public int Percentile(double share)
     {

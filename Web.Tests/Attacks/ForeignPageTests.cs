@@ -9,7 +9,14 @@ namespace Web.Tests.Attacks;
 public sealed class ForeignPageTests(HubServer hub)
 {
     public static TheoryData<string> Changing =>
-        new(AuthorizationMatrix.Load().Rows.Where(static row => row.StartsWith("POST ", StringComparison.Ordinal) || row.StartsWith("DELETE ", StringComparison.Ordinal)));
+        new(
+            AuthorizationMatrix
+                .Load()
+                .Rows.Where(static row =>
+                    row.StartsWith("POST ", StringComparison.Ordinal)
+                    || row.StartsWith("DELETE ", StringComparison.Ordinal)
+                )
+        );
 
     [Theory]
     [MemberData(nameof(Changing))]
@@ -17,7 +24,15 @@ public sealed class ForeignPageTests(HubServer hub)
     {
         var scene = await Scene.ForRefusalsAsync(hub, row);
         using var caller = await hub.CallAsync(Tenant.Officer);
-        foreach (var (header, value) in new[] { ("Origin", "https://evil.example"), ("Origin", "null"), ("Sec-Fetch-Site", "cross-site"), ("Sec-Fetch-Site", "same-site") })
+        foreach (
+            var (header, value) in new[]
+            {
+                ("Origin", "https://evil.example"),
+                ("Origin", "null"),
+                ("Sec-Fetch-Site", "cross-site"),
+                ("Sec-Fetch-Site", "same-site"),
+            }
+        )
         {
             var request = Rehearsals.Request(row, scene, Tenant.Officer, caller.Token);
             request.Headers.Add("X-Hub-Client", "1");
@@ -26,7 +41,10 @@ public sealed class ForeignPageTests(HubServer hub)
         }
 
         // A form or an image cannot set the header.
-        (await caller.SendBareAsync(Rehearsals.Request(row, scene, Tenant.Officer, caller.Token))).Expect(HttpStatusCode.Forbidden, "request.origin");
+        (await caller.SendBareAsync(Rehearsals.Request(row, scene, Tenant.Officer, caller.Token))).Expect(
+            HttpStatusCode.Forbidden,
+            "request.origin"
+        );
         (await caller.GetAsync("/api/me")).Expect(HttpStatusCode.OK);
     }
 

@@ -2,7 +2,10 @@ using Bench.Fuzz;
 
 namespace Web.Tests.Attacks;
 
-/// <summary>S1 and more: every parser of foreign bytes under its corpus and some thousand mutations of it; <c>bench fuzz</c> goes on for as long as asked.</summary>
+/// <summary>
+/// S1 and more: every parser of foreign bytes under its corpus and some thousand mutations of it; <c>bench fuzz</c>
+/// goes on for as long as asked.
+/// </summary>
 public sealed class FuzzTests
 {
     private const int Inputs = 10_000;
@@ -14,7 +17,9 @@ public sealed class FuzzTests
     [Trait("Category", "Slow")]
     public void S1_no_spoiled_input_breaks_what_reads_it(string name)
     {
-        var (rounds, failure) = FuzzRun.Run(Targets.All.Single(target => target.Name == name), seed: 1, static round => round < Inputs);
+        var (rounds, failure) = FuzzRun.Run(Targets.All.Single(target => target.Name == name), seed: 1, static round =>
+            round < Inputs
+        );
         Assert.True(failure is null, failure?.ToString());
         Assert.Equal(Inputs, rounds);
     }

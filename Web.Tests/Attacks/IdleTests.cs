@@ -29,21 +29,23 @@ public sealed class IdleTests : IAsyncLifetime
     public async Task S12_a_connection_without_a_request_or_with_half_of_one_is_closed_within_fifteen_seconds()
     {
         string[] beginnings = ["", "GET /hub HT", "GET /hub HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\n"];
-        var lasted = await Task.WhenAll(beginnings.Select(async beginning =>
-        {
-            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-            await socket.ConnectAsync(IPAddress.Loopback, new Uri(_hub.Origin).Port);
-            await socket.SendAsync(Encoding.ASCII.GetBytes(beginning));
-            var clock = Stopwatch.StartNew();
-            using var patience = new CancellationTokenSource(Patience);
-            var buffer = new byte[1024];
-            while (await socket.ReceiveAsync(buffer, patience.Token) > 0)
+        var lasted = await Task.WhenAll(
+            beginnings.Select(async beginning =>
             {
-                // A refusal may come first.
-            }
+                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+                await socket.ConnectAsync(IPAddress.Loopback, new Uri(_hub.Origin).Port);
+                await socket.SendAsync(Encoding.ASCII.GetBytes(beginning));
+                var clock = Stopwatch.StartNew();
+                using var patience = new CancellationTokenSource(Patience);
+                var buffer = new byte[1024];
+                while (await socket.ReceiveAsync(buffer, patience.Token) > 0)
+                {
+                    // A refusal may come first.
+                }
 
-            return clock.Elapsed;
-        }));
+                return clock.Elapsed;
+            })
+        );
 
         Assert.All(lasted, static time => Assert.InRange(time, TimeSpan.Zero, Most));
     }

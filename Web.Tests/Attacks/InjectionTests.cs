@@ -48,16 +48,30 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
         var typed = Uri.EscapeDataString(text);
         // Each route meets a third of the texts, and all texts meet routes of each kind.
         var turn = Injection.Corpus.Select(static it => it.Single()).ToList().IndexOf(text) % 3;
-        foreach (var row in Table.Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal)).Where((_, at) => at % 3 == turn))
+        foreach (
+            var row in Table
+                .Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal))
+                .Where((_, at) => at % 3 == turn)
+        )
         {
             var scene = await Scene.SetAsync(hub, Rehearsals.NeedsClosed(row), row: row);
             using var caller = await hub.CallAsync(Tenant.Officer);
             var plain = Rehearsals.Request(row, scene, Tenant.Officer, caller.Token);
             var path = plain.RequestUri!.OriginalString;
-            await TryAsync(caller, plain.Method, $"{path}?{string.Join('&', Queries.Select(name => $"{name}={typed}"))}", null);
+            await TryAsync(
+                caller,
+                plain.Method,
+                $"{path}?{string.Join('&', Queries.Select(name => $"{name}={typed}"))}",
+                null
+            );
             if (row.Contains("{id}", StringComparison.Ordinal))
             {
-                await TryAsync(caller, plain.Method, row.Split(' ')[1].Replace("{id}", typed, StringComparison.Ordinal), null);
+                await TryAsync(
+                    caller,
+                    plain.Method,
+                    row.Split(' ')[1].Replace("{id}", typed, StringComparison.Ordinal),
+                    null
+                );
             }
 
             if (plain.Content is StringContent body)
@@ -79,15 +93,25 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
         using var officer = await hub.CallAsync(Tenant.Officer);
         var id = TestGatherings.NewId();
         var topic = JsonSerializer.Serialize(text)[1..^1];
-        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: topic))).Expect(HttpStatusCode.Created);
+        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: topic))).Expect(
+            HttpStatusCode.Created
+        );
         using var socket = await HubSocket.OpenAsync(hub.Origin, officer.Token, hub.Origin);
         await socket.InvokeAsync("Join", $"\"{id}\"", "null", "null");
-        Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Post", $"\"{id}\"", JsonSerializer.Serialize(new { clientId = "c-1", text }))));
+        Assert.Equal(
+            "ok",
+            HubSocket.OutcomeOf(
+                await socket.InvokeAsync("Post", $"\"{id}\"", JsonSerializer.Serialize(new { clientId = "c-1", text }))
+            )
+        );
 
         var brief = (await officer.GetAsync($"/api/gatherings/{id}")).Expect(HttpStatusCode.OK).Json;
         var log = (await officer.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal(PlainText.Clean(text), brief.GetProperty("topic").GetString());
-        Assert.Equal(PlainText.Clean(text, lines: true), log.GetProperty("entries").EnumerateArray().Last().GetProperty("text").GetString());
+        Assert.Equal(
+            PlainText.Clean(text, lines: true),
+            log.GetProperty("entries").EnumerateArray().Last().GetProperty("text").GetString()
+        );
     }
 
     private static async Task TryAsync(HubCaller caller, HttpMethod method, string path, string? body)
@@ -108,7 +132,12 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
             }
             else if (node is JsonObject fields)
             {
-                foreach (var name in fields.Where(static f => f.Value?.GetValueKind() == JsonValueKind.String).Select(static f => f.Key).ToArray())
+                foreach (
+                    var name in fields
+                        .Where(static f => f.Value?.GetValueKind() == JsonValueKind.String)
+                        .Select(static f => f.Key)
+                        .ToArray()
+                )
                 {
                     var spoiled = (JsonObject)fields.DeepClone();
                     spoiled[name] = text;
@@ -126,12 +155,20 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     // People, nodes of the tree, offices in it, passwords: what no message of anyone may change. A table that is gone fails the question.
-    private async Task<Shape> ShapeAsync() => (await hub.Services.GetRequiredService<HubDatabase>().QueryAsync<Shape>(
-        """
-        select (select count(*) from member) as members, (select count(*) from node where id in ('b-root', 'b-one', 'b-two') and dissolved_at is null) as nodes,
-            (select count(*) from office where node like 'b-%') as offices,
-            (select count(*) from credential) as credentials, (select min(name) || max(name) from member) as names
-        """, null, CancellationToken.None)).Single();
+    private async Task<Shape> ShapeAsync() =>
+        (
+            await hub
+                .Services.GetRequiredService<HubDatabase>()
+                .QueryAsync<Shape>(
+                    """
+                    select (select count(*) from member) as members, (select count(*) from node where id in ('b-root', 'b-one', 'b-two') and dissolved_at is null) as nodes,
+                        (select count(*) from office where node like 'b-%') as offices,
+                        (select count(*) from credential) as credentials, (select min(name) || max(name) from member) as names
+                    """,
+                    null,
+                    CancellationToken.None
+                )
+        ).Single();
 
     private sealed record Shape(long Members, long Nodes, long Offices, long Credentials, string Names);
 }

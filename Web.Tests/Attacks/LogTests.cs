@@ -3,10 +3,16 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Attacks;
 
-/// <summary>S11: a whole story, with everything logged that any part of the process can log, and nothing of it in the lines.</summary>
+/// <summary>
+/// S11: a whole story, with everything logged that any part of the process can log, and nothing of it in the lines.
+/// </summary>
 public sealed class LogTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
 {
-    private const string Said = "机密之言-4471", Reason = "私人原因-8812", Topic = "内部题目-9937", Wrong = "WrongPassword-6613", Typed = "误填-2290";
+    private const string Said = "机密之言-4471",
+        Reason = "私人原因-8812",
+        Topic = "内部题目-9937",
+        Wrong = "WrongPassword-6613",
+        Typed = "误填-2290";
 
     [Fact]
     public async Task S11_a_whole_story_leaves_no_word_no_figure_and_no_secret_in_the_log()
@@ -19,7 +25,9 @@ public sealed class LogTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
         var id = $"\"{gathering}\"";
         await desk.InvokeAsync("Join", id, "null", "null");
         await phone.InvokeAsync("Join", id, "null", "null");
-        var seq = (await phone.InvokeAsync("Post", id, Json(new { clientId = "c-1", text = Said }))).GetProperty("seq").GetInt64();
+        var seq = (await phone.InvokeAsync("Post", id, Json(new { clientId = "c-1", text = Said })))
+            .GetProperty("seq")
+            .GetInt64();
         await phone.InvokeAsync("React", id, $"{seq}", "\"👍\"", "true");
         await desk.InvokeAsync("Hide", id, $"{seq}", Json(Reason));
         await desk.InvokeAsync("Decide", id, "\"c-2\"", Json(Said));
@@ -31,9 +39,14 @@ public sealed class LogTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
         await phone.InvokeAsync("Join", Json(Typed), Json(Typed), "0");
         using (var stranger = hub.Anonymous())
         {
-            await stranger.PostAsync("/api/sign-in", $$"""{"number":"{{Tenant.Spare.Number}}","password":"{{Wrong}}"}""");
+            await stranger.PostAsync(
+                "/api/sign-in",
+                $$"""{"number":"{{Tenant.Spare.Number}}","password":"{{Wrong}}"}"""
+            );
             await stranger.PostAsync("/api/sign-in", $$"""{"number":"{{Typed}}","password":"{{Wrong}}" """);
-            await stranger.GetAsync($"/api/gatherings/{Uri.EscapeDataString(Typed)}?after={Uri.EscapeDataString(Typed)}");
+            await stranger.GetAsync(
+                $"/api/gatherings/{Uri.EscapeDataString(Typed)}?after={Uri.EscapeDataString(Typed)}"
+            );
         }
 
         await member.PostAsync("/api/password", $$"""{"current":"{{Wrong}}","next":"{{Wrong}}"}""");
@@ -51,7 +64,14 @@ public sealed class LogTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
         Assert.NotEmpty(log);
         string[] secrets =
         [
-            Said, Reason, Topic, Wrong, Typed, Person.Password, officer.Token!, Tenant.BranchName,
+            Said,
+            Reason,
+            Topic,
+            Wrong,
+            Typed,
+            Person.Password,
+            officer.Token!,
+            Tenant.BranchName,
             .. Tenant.People.SelectMany(static p => new[] { p.Number, p.Name }),
         ];
         Assert.All(secrets.Concat(secrets.Select(Uri.EscapeDataString)), secret =>
@@ -77,11 +97,28 @@ public sealed class LogTests(TalkativeHub hub) : IClassFixture<TalkativeHub>
             (await socket.InvokeAsync("Post")).ToString(),
             (await socket.InvokeAsync("NoSuchMethod", "1")).ToString(),
         ];
-        foreach (var word in new[] { "Exception", "   at ", "System.", "Microsoft.", "Sqlite", "Npgsql", "/work/", ".cs:line" })
+        foreach (
+            var word in new[]
+            {
+                "Exception",
+                "   at ",
+                "System.",
+                "Microsoft.",
+                "Sqlite",
+                "Npgsql",
+                "/work/",
+                ".cs:line",
+            }
+        )
         {
             // SignalR's own sentence for a method that is none.
-            Assert.All(answers, answer => Assert.DoesNotContain(
-                word, answer.Replace("HubException: Method does not exist.", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase));
+            Assert.All(answers, answer =>
+                Assert.DoesNotContain(
+                    word,
+                    answer.Replace("HubException: Method does not exist.", "", StringComparison.Ordinal),
+                    StringComparison.OrdinalIgnoreCase
+                )
+            );
         }
     }
 

@@ -29,14 +29,20 @@ public sealed class ReplayTests(HubServer server)
     {
         var gathering = await server.OpenAsync();
         using var caller = await server.SignInAsync(Tenant.Member);
-        var devices = await Task.WhenAll(Enumerable.Range(0, 5).Select(async _ =>
-        {
-            var device = await RoomClient.ConnectAsync(server, caller.Token!, gathering);
-            await device.JoinAsync();
-            return device;
-        }));
+        var devices = await Task.WhenAll(
+            Enumerable
+                .Range(0, 5)
+                .Select(async _ =>
+                {
+                    var device = await RoomClient.ConnectAsync(server, caller.Token!, gathering);
+                    await device.JoinAsync();
+                    return device;
+                })
+        );
 
-        var acks = await Task.WhenAll(devices.SelectMany(static d => Enumerable.Range(0, 3).Select(_ => d.PostAsync("c-same", "同一句"))));
+        var acks = await Task.WhenAll(
+            devices.SelectMany(static d => Enumerable.Range(0, 3).Select(_ => d.PostAsync("c-same", "同一句")))
+        );
 
         Assert.Single(acks.Select(Seq).Distinct());
         Assert.Equal(["同一句"], await TextsAsync(gathering));
@@ -77,12 +83,15 @@ public sealed class ReplayTests(HubServer server)
             {
                 await speaker.JoinAsync();
             }
-        }
-        while (!moved.GetProperty("ok").GetBoolean());
+        } while (!moved.GetProperty("ok").GetBoolean());
 
         var again = await speaker.PostAsync("c-1", "一次");
         var member = await server.ActorAsync(Tenant.Member);
-        var elsewhere = await server.SubmitAsync(gathering, new Enter(member, "d-elsewhere"), new Post(member, "c-1", "又一次", null, null));
+        var elsewhere = await server.SubmitAsync(
+            gathering,
+            new Enter(member, "d-elsewhere"),
+            new Post(member, "c-1", "又一次", null, null)
+        );
 
         Assert.Equal([first, first], [Seq(again), elsewhere[1].Seq]);
         Assert.Equal(["一次", "之后"], await TextsAsync(gathering));
@@ -95,10 +104,14 @@ public sealed class ReplayTests(HubServer server)
         using var above = await server.SignInAsync(Tenant.OfficerAbove);
         var id = TestGatherings.NewId();
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => officer.PostAsync("/api/gatherings", TestGatherings.Body(id))));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 5).Select(_ => officer.PostAsync("/api/gatherings", TestGatherings.Body(id)))
+        );
 
         Assert.All(answers, static reply => reply.Expect(HttpStatusCode.Created));
-        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: "另一个"))).Expect(HttpStatusCode.Conflict);
+        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: "另一个"))).Expect(
+            HttpStatusCode.Conflict
+        );
         (await above.PostAsync("/api/gatherings", TestGatherings.Body(id))).Expect(HttpStatusCode.Conflict);
         Assert.Single(await EntriesAsync(id));
     }

@@ -40,7 +40,10 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
         await using var back = await RoomClient.ConnectAsync(server, Tenant.NonRegistered, gathering);
         var joined = await back.Hub.Ask("Join", gathering, epoch, last);
         Assert.True(joined.GetProperty("recovered").GetBoolean());
-        Assert.Equal(Enumerable.Range((int)last + 1, (int)(missed - last)), joined.GetProperty("entries").EnumerateArray().Select(static e => e.GetProperty("s").GetInt32()));
+        Assert.Equal(
+            Enumerable.Range((int)last + 1, (int)(missed - last)),
+            joined.GetProperty("entries").EnumerateArray().Select(static e => e.GetProperty("s").GetInt32())
+        );
     }
 
     [Fact]
@@ -63,7 +66,10 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
             await using var elsewhere = await HubDatabase.OpenAsIsAsync(hub.Storage);
             await elsewhere.Execute($"delete from session");
 
-            Assert.Equal("signed-out", (await client.EventAsync("bye").WaitAsync(ClosedMost)).GetProperty("code").GetString());
+            Assert.Equal(
+                "signed-out",
+                (await client.EventAsync("bye").WaitAsync(ClosedMost)).GetProperty("code").GetString()
+            );
         }
         finally
         {
@@ -77,7 +83,9 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
     public async Task A_socket_whose_session_ended_before_its_handshake_is_not_served()
     {
         using var caller = await server.SignInAsync(Tenant.Spare);
-        using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin, beforeHandshake: () => caller.PostAsync("/api/sign-out", "{}"));
+        using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin, beforeHandshake: () =>
+            caller.PostAsync("/api/sign-out", "{}")
+        );
 
         Assert.Equal("signed-out", (await socket.HearAsync("bye")).GetProperty("code").GetString());
         Assert.Empty(server.Services.GetRequiredService<HubConnections>().Of(Tenant.Spare.Id));
@@ -94,9 +102,18 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
     }
 
     // As another node would: the row is gone, and the message about it was lost.
-    private Task<int> EndAsync(string token) => server.Services.GetRequiredService<HubDatabase>().WriteAsync(
-        (connection, transaction) => connection.ExecuteAsync("delete from session where id = @Id", new { Id = SessionToken.IdOf(token) }, transaction),
-        CancellationToken.None);
+    private Task<int> EndAsync(string token) =>
+        server
+            .Services.GetRequiredService<HubDatabase>()
+            .WriteAsync(
+                (connection, transaction) =>
+                    connection.ExecuteAsync(
+                        "delete from session where id = @Id",
+                        new { Id = SessionToken.IdOf(token) },
+                        transaction
+                    ),
+                CancellationToken.None
+            );
 
     /// <summary>Holds back a web node's calls to the directory, which it makes every second.</summary>
     private sealed class StandingSilo : IOutgoingGrainCallFilter
@@ -111,7 +128,10 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
 
         public async Task Invoke(IOutgoingGrainCallContext context)
         {
-            if (_called is { } called && context is { Grain: IGatewayDirectoryGrain, MethodName: nameof(IGatewayDirectoryGrain.Register) })
+            if (
+                _called is { } called
+                && context is { Grain: IGatewayDirectoryGrain, MethodName: nameof(IGatewayDirectoryGrain.Register) }
+            )
             {
                 called.TrySetResult();
                 await _woken.Task;

@@ -9,17 +9,21 @@ namespace Web.Tests.Attacks;
 [Collection(GatheringsServer.Name)]
 public sealed class UnicodeTests(HubServer hub)
 {
-    public static TheoryData<string, string> Tricks => new()
-    {
-        { "报告\u202Egpj.exe", "报告gpj.exe" },
-        { "\u2066隐\u2069藏\u200F", "隐藏" },
-        { "零\u200B宽\u200C\uFEFF字", "零宽字" },
-        { "塔" + new string('\u0489', 4_000), "塔" + new string('\u0489', 8) },
-        { "层" + string.Concat(Enumerable.Repeat("\u0489\u0489\u0489\u200B", 200)), "层" + new string('\u0489', 8) },
-        { "标签\U000E0041\U000E0042", "标签" },
-        { "行\u2028段\u2029尾", "行段尾" },
-        { "铃\u0007\u001b[31m红", "铃[31m红" },
-    };
+    public static TheoryData<string, string> Tricks =>
+        new()
+        {
+            { "报告\u202Egpj.exe", "报告gpj.exe" },
+            { "\u2066隐\u2069藏\u200F", "隐藏" },
+            { "零\u200B宽\u200C\uFEFF字", "零宽字" },
+            { "塔" + new string('\u0489', 4_000), "塔" + new string('\u0489', 8) },
+            {
+                "层" + string.Concat(Enumerable.Repeat("\u0489\u0489\u0489\u200B", 200)),
+                "层" + new string('\u0489', 8)
+            },
+            { "标签\U000E0041\U000E0042", "标签" },
+            { "行\u2028段\u2029尾", "行段尾" },
+            { "铃\u0007\u001b[31m红", "铃[31m红" },
+        };
 
     [Theory]
     [MemberData(nameof(Tricks))]

@@ -38,6 +38,10 @@ public sealed class ActivityStoryTests(DemoHub hub)
         await secretary.SayAsync("欢迎大家");
         await Expect(phone.MessageWith("欢迎大家")).ToBeVisibleAsync();
 
-        static string In(int minutes) => DateTime.UtcNow.AddHours(8).AddMinutes(minutes).ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
+        static string In(int minutes) =>
+            DateTime
+                .UtcNow.AddHours(8)
+                .AddMinutes(minutes)
+                .ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }
 }

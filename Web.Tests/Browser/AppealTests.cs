@@ -52,5 +52,8 @@ public sealed class AppealTests(DemoHub hub)
         await Expect(desk.At("case")).ToHaveAttributeAsync("data-state", "solved");
     }
 
-    private static string Inspector(string readers) => string.Concat(readers.Split('：')[^1].Split('、').Where(static it => it.Contains("纪检", StringComparison.Ordinal)));
+    private static string Inspector(string readers) =>
+        string.Concat(
+            readers.Split('：')[^1].Split('、').Where(static it => it.Contains("纪检", StringComparison.Ordinal))
+        );
 }

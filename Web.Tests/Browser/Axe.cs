@@ -17,7 +17,11 @@ internal static class Axe
 
     private static string? _script;
 
-    /// <summary>The script as an expression; evaluated through the debugger, which the content policy does not stop.</summary>
+    /// <summary>
+    /// The script as an expression; evaluated through the debugger, which the content policy does not stop.
+    /// </summary>
     public static async Task<string> ScriptAsync() =>
-        _script ??= await File.ReadAllTextAsync(Path.Combine(DemoHub.Screenshots, "..", "..", "Web", "ClientApp", "node_modules", "axe-core", "axe.min.js"));
+        _script ??= await File.ReadAllTextAsync(
+            Path.Combine(DemoHub.Screenshots, "..", "..", "Web", "ClientApp", "node_modules", "axe-core", "axe.min.js")
+        );
 }

@@ -41,6 +41,8 @@ public sealed class BookingStoryTests(DemoHub hub)
         await desk.GoAsync(new Uri(phone.Page.Url).AbsolutePath);
         await desk.At("booking-approve").ClickAsync();
         await Expect(phone.At("booking-state")).ToHaveTextAsync(phone.Says("已预订", "Booked"));
-        Assert.DoesNotContain(sent, static it => it.Contains("40.06", StringComparison.Ordinal) || it.Contains("116.31", StringComparison.Ordinal));
+        Assert.DoesNotContain(sent, static it =>
+            it.Contains("40.06", StringComparison.Ordinal) || it.Contains("116.31", StringComparison.Ordinal)
+        );
     }
 }

@@ -2,14 +2,19 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>A member who has forgotten the password, and the deputy on the phone, at 360 px and at 1440 px, in both languages.</summary>
+/// <summary>
+/// A member who has forgotten the password, and the deputy on the phone, at 360 px and at 1440 px, in both languages.
+/// </summary>
 [Trait("Category", "Browser")]
 public sealed class CodeStoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Theory]
     [InlineData(true, "zh-CN")]
     [InlineData(false, "en-GB")]
-    public async Task A_forgotten_password_is_helped_by_an_officer_with_a_code_that_is_read_out(bool phone, string locale)
+    public async Task A_forgotten_password_is_helped_by_an_officer_with_a_code_that_is_read_out(
+        bool phone,
+        string locale
+    )
     {
         var (number, _) = hub.SignIns[phone ? 1 : 4];
         await using var officer = await hub.VisitAsync($"code-officer-{(phone ? 360 : 1440)}", phone, locale);
@@ -65,13 +70,28 @@ public sealed class CodeStoryTests(DemoHub hub) : IClassFixture<DemoHub>
     public async Task A_passkey_is_the_second_step_until_the_hub_gets_another_address_and_then_a_recovery_code_is()
     {
         // Browsers make no passkeys for an IP address.
-        await using var member = await DemoHub.VisitAsync(hub.Origin.Replace("127.0.0.1", "localhost", StringComparison.Ordinal), "passkey", phone: true, english: false);
+        await using var member = await DemoHub.VisitAsync(
+            hub.Origin.Replace("127.0.0.1", "localhost", StringComparison.Ordinal),
+            "passkey",
+            phone: true,
+            english: false
+        );
         var chromium = await member.Context.NewCDPSessionAsync(member.Page);
         await chromium.SendAsync("WebAuthn.enable");
-        await chromium.SendAsync("WebAuthn.addVirtualAuthenticator", new()
-        {
-            ["options"] = new { protocol = "ctap2", transport = "internal", hasResidentKey = true, hasUserVerification = true, isUserVerified = true },
-        });
+        await chromium.SendAsync(
+            "WebAuthn.addVirtualAuthenticator",
+            new()
+            {
+                ["options"] = new
+                {
+                    protocol = "ctap2",
+                    transport = "internal",
+                    hasResidentKey = true,
+                    hasUserVerification = true,
+                    isUserVerified = true,
+                },
+            }
+        );
         await member.ReturnAsync(hub.SignIns[2]);
         await member.GoAsync("/me/account");
         await member.At("add-passkey").ClickAsync();

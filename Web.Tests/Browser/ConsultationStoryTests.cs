@@ -12,8 +12,16 @@ namespace Web.Tests.Browser;
 public sealed class ConsultationStoryTests(DemoHub hub)
 {
     private const string Subject = "组织关系转入要带什么";
-    private static readonly string Picture =
-        Path.Combine(DemoHub.Screenshots, "..", "..", "Web", "ClientApp", "public", "icons", "hub-192.png");
+    private static readonly string Picture = Path.Combine(
+        DemoHub.Screenshots,
+        "..",
+        "..",
+        "Web",
+        "ClientApp",
+        "public",
+        "icons",
+        "hub-192.png"
+    );
 
     [Fact]
     public async Task A_question_from_the_phone_to_the_closed_answer()
@@ -55,7 +63,9 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await member.CheckAccessAsync("thread");
     }
 
-    /// <summary>What was begun on the phone is there at the member's desk, and what is struck out there is gone from the phone.</summary>
+    /// <summary>
+    /// What was begun on the phone is there at the member's desk, and what is struck out there is gone from the phone.
+    /// </summary>
     private async Task BeginElsewhere(Visitor member)
     {
         await using var desk = await hub.VisitAsync("ask-member-desk", phone: false);
@@ -93,9 +103,17 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await secretary.At("hand-over-to").First.WaitForAsync();
         await secretary.ShootAsync("hand-over");
         await secretary.CheckAccessAsync("hand-over");
-        await secretary.At("hand-over-to").Filter(new LocatorFilterOptions { HasText = secretary.Says("副书记", "Deputy secretary") }).ClickAsync();
+        await secretary
+            .At("hand-over-to")
+            .Filter(new LocatorFilterOptions { HasText = secretary.Says("副书记", "Deputy secretary") })
+            .ClickAsync();
         await Expect(secretary.At("composer")).ToHaveCountAsync(0);
-        await Expect(member.At("consultation-note").Filter(new LocatorFilterOptions { HasText = member.Says("转交给", "handed it over") })).ToHaveCountAsync(1);
+        await Expect(
+                member
+                    .At("consultation-note")
+                    .Filter(new LocatorFilterOptions { HasText = member.Says("转交给", "handed it over") })
+            )
+            .ToHaveCountAsync(1);
         await deputy.At("nav-desk").ClickAsync();
         await Expect(deputy.At("matter-consultation")).ToContainTextAsync(Subject);
         await deputy.At("matter-consultation").GetByRole(AriaRole.Link).ClickAsync();
@@ -124,7 +142,8 @@ public sealed class ConsultationStoryTests(DemoHub hub)
     private static async Task LooksEverywhere(Visitor secretary, Visitor superior, Visitor member)
     {
         await superior.Page.GotoAsync(new Uri(member.Page.Url).AbsolutePath);
-        await Expect(superior.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync(superior.Says("没有找到", "Not found"));
+        await Expect(superior.Page.GetByRole(AriaRole.Alert))
+            .ToContainTextAsync(superior.Says("没有找到", "Not found"));
         await Expect(superior.At("consultation-message")).ToHaveCountAsync(0);
         await superior.ShootAsync("refused");
 

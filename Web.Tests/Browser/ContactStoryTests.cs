@@ -2,7 +2,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>A secretary, an enterprise's contact, a bank and an applicant, of whom only the first has an account.</summary>
+/// <summary>
+/// A secretary, an enterprise's contact, a bank and an applicant, of whom only the first has an account.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(MembersHub.Name)]
 public sealed class ContactStoryTests(DemoHub hub)
@@ -22,7 +24,12 @@ public sealed class ContactStoryTests(DemoHub hub)
         await secretary.At("link-close").ClickAsync();
 
         await secretary.GoAsync("/org/contracts");
-        var (name, filings) = ((await (await secretary.Context.APIRequest.GetAsync("/api/me")).JsonAsync())!.Value.GetProperty("name").GetString()!, secretary.At("filing"));
+        var (name, filings) = (
+            (await (await secretary.Context.APIRequest.GetAsync("/api/me")).JsonAsync())!
+                .Value.GetProperty("name")
+                .GetString()!,
+            secretary.At("filing")
+        );
         await Expect(filings).ToHaveCountAsync(1);
         await contact.At("file").ClickAsync();
         await contact.Page.Locator("[type=date]").FillAsync($"{DateTime.UtcNow.AddDays(-2):yyyy-MM-dd}");

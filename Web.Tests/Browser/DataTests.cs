@@ -5,7 +5,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>Rolls in and out, the audit, my data and corrections: at a desk in Chinese, on a phone in English.</summary>
+/// <summary>
+/// Rolls in and out, the audit, my data and corrections: at a desk in Chinese, on a phone in English.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(MembersHub.Name)]
 public sealed class DataTests(DemoHub hub)
@@ -121,6 +123,11 @@ public sealed class DataTests(DemoHub hub)
             book.Row([$"{root}/新设党支部", "新党员", "正式党员", phone, "2016-07-01", "书记"]);
         }
 
-        return new FilePayload { Name = "名册.xlsx", MimeType = "application/octet-stream", Buffer = stream.ToArray() };
+        return new FilePayload
+        {
+            Name = "名册.xlsx",
+            MimeType = "application/octet-stream",
+            Buffer = stream.ToArray(),
+        };
     }
 }

@@ -4,12 +4,16 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>The demo tenant as <c>run --demo</c> creates it. It is created once per process, and each hub starts with a copy.</summary>
+/// <summary>
+/// The demo tenant as <c>run --demo</c> creates it. It is created once per process, and each hub starts with a copy.
+/// </summary>
 internal static class DemoData
 {
     private static readonly Lazy<Task<StorageOptions>> Original = new(CreateAsync);
 
-    /// <summary>Copies the data folder. Returns the connection string of a copy of the database, or null on SQLite.</summary>
+    /// <summary>
+    /// Copies the data folder. Returns the connection string of a copy of the database, or null on SQLite.
+    /// </summary>
     public static async Task<string?> CopyAsync(string folder)
     {
         var original = await Original.Value;
@@ -35,7 +39,9 @@ internal static class DemoData
         await using var database = await HubDatabase.OpenAsync(storage);
         foreach (var signIn in await DemoTenant.EnsureAsync(database, folder.Path, default))
         {
-            await database.Execute($"update credential set hash = {QuickHash.Of(signIn.Password)} where member = (select id from member where number = {signIn.Number})");
+            await database.Execute(
+                $"update credential set hash = {QuickHash.Of(signIn.Password)} where member = (select id from member where number = {signIn.Number})"
+            );
         }
 
         return storage;

@@ -10,7 +10,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>The built hub with the demo tenant on its own <see cref="TestDatabase"/>, and a real Chromium to look at it.</summary>
+/// <summary>
+/// The built hub with the demo tenant on its own <see cref="TestDatabase"/>, and a real Chromium to look at it.
+/// </summary>
 public class DemoHub : IAsyncLifetime
 {
     private const string Ready = "listening on ";
@@ -30,14 +32,20 @@ public class DemoHub : IAsyncLifetime
     /// <summary>Where everybody's phone is shown.</summary>
     internal string Phones { get; private set; } = "";
 
-    /// <summary>Settings of the hub, named as in the environment. A hub with settings runs as a process of its own.</summary>
+    /// <summary>
+    /// Settings of the hub, named as in the environment. A hub with settings runs as a process of its own.
+    /// </summary>
     protected virtual IReadOnlyDictionary<string, string> Settings { get; } = new Dictionary<string, string>();
 
-    /// <summary>The secretary first, then three members of the same committee, then the first member's branch secretary and deputy, then the root's secretary, then the secretary of the branch beside.</summary>
+    /// <summary>
+    /// The secretary first, then three members of the same committee, then the first member's branch secretary and
+    /// deputy, then the root's secretary, then the secretary of the branch beside.
+    /// </summary>
     internal IReadOnlyList<(string Number, string Password)> SignIns { get; private set; } = [];
 
     /// <summary>Where screenshots go: <c>artifacts/screenshots</c> of the checkout.</summary>
-    internal static string Screenshots { get; } = Directory.CreateDirectory(Path.Combine(Repository.Root(), "artifacts", "screenshots")).FullName;
+    internal static string Screenshots { get; } =
+        Directory.CreateDirectory(Path.Combine(Repository.Root(), "artifacts", "screenshots")).FullName;
 
     public virtual async Task InitializeAsync()
     {
@@ -51,7 +59,12 @@ public class DemoHub : IAsyncLifetime
             Phones = said.Split("everybody's phone is at ") is [_, var place] ? place.Split(": ")[0] : "";
         }
 
-        SignIns = [.. File.ReadLines(_folder["data/demo-sign-ins.txt"]).Select(line => line.Split('\t')).Select(p => (p[1], p[2]))];
+        SignIns =
+        [
+            .. File.ReadLines(_folder["data/demo-sign-ins.txt"])
+                .Select(line => line.Split('\t'))
+                .Select(p => (p[1], p[2])),
+        ];
     }
 
     public virtual async Task DisposeAsync()
@@ -68,11 +81,21 @@ public class DemoHub : IAsyncLifetime
     }
 
     /// <summary>Changes the services of a hub that runs in this process.</summary>
-    protected virtual void Adjust(IServiceCollection services) => services.Configure<PasswordHasherOptions>(QuickHash.Use);
+    protected virtual void Adjust(IServiceCollection services) =>
+        services.Configure<PasswordHasherOptions>(QuickHash.Use);
 
     private Func<Task<string?>> StartProcess()
     {
-        _hub = HubProcess.Start(TestDatabase.Settings(_postgres).Concat(Settings).ToDictionary(), "run", "--demo", "--quiet", "--data", _folder["data"], "--port", "0");
+        _hub = HubProcess.Start(
+            TestDatabase.Settings(_postgres).Concat(Settings).ToDictionary(),
+            "run",
+            "--demo",
+            "--quiet",
+            "--data",
+            _folder["data"],
+            "--port",
+            "0"
+        );
         return _hub.ReadLineAsync;
     }
 
@@ -80,7 +103,19 @@ public class DemoHub : IAsyncLifetime
     private Func<Task<string?>> StartHere()
     {
         var pipe = new Pipe();
-        var settings = new RunSettings(IPAddress.Loopback, 0, _folder["data"], _postgres, Demo: true, Roles.Both, LogLevel.Error, ClusterSettings.None) { Quiet = true };
+        var settings = new RunSettings(
+            IPAddress.Loopback,
+            0,
+            _folder["data"],
+            _postgres,
+            Demo: true,
+            Roles.Both,
+            LogLevel.Error,
+            ClusterSettings.None
+        )
+        {
+            Quiet = true,
+        };
         _running = Task.Run(async () =>
         {
             await using var output = new StreamWriter(pipe.Writer.AsStream());
@@ -93,29 +128,43 @@ public class DemoHub : IAsyncLifetime
     /// A browser of its own (own cookies, own storage), wide like a desk or narrow like a phone. On PostgreSQL everyone
     /// speaks the other language: so each story is seen at both widths in both.
     /// </summary>
-    /// <param name="worker">With the worker that keeps the app for when the network is away: it fetches every screen at the first visit.</param>
+    /// <param name="worker">
+    /// With the worker that keeps the app for when the network is away: it fetches every screen at the first visit.
+    /// </param>
     internal Task<Visitor> VisitAsync(string name, bool phone, string locale = "zh-CN", bool worker = false) =>
         VisitAsync(Origin, name, phone, (locale == "en-GB") != TestDatabase.OnPostgres, worker);
 
-    internal static async Task<Visitor> VisitAsync(string origin, string name, bool phone, bool english, bool worker = false)
+    internal static async Task<Visitor> VisitAsync(
+        string origin,
+        string name,
+        bool phone,
+        bool english,
+        bool worker = false
+    )
     {
         Assert.True(BrowserFonts.Configuration is not null || !OperatingSystem.IsLinux(), BrowserFonts.Missing);
         var browser = await Chromium.SharedAsync(draws: Visitor.Pictured);
-        var context = await browser.NewContextAsync(new BrowserNewContextOptions
-        {
-            ViewportSize = phone ? new ViewportSize { Width = 360, Height = 740 } : new ViewportSize { Width = 1440, Height = 900 },
-            HasTouch = phone,
-            Locale = english ? "en-GB" : "zh-CN",
-            BaseURL = origin,
-            IgnoreHTTPSErrors = true,
-            ServiceWorkers = worker ? ServiceWorkerPolicy.Allow : ServiceWorkerPolicy.Block,
-            AcceptDownloads = true,
-            // What glides or fades costs frames, and every look would have to wait for its end.
-            ReducedMotion = ReducedMotion.Reduce,
-        });
+        var context = await browser.NewContextAsync(
+            new BrowserNewContextOptions
+            {
+                ViewportSize = phone
+                    ? new ViewportSize { Width = 360, Height = 740 }
+                    : new ViewportSize { Width = 1440, Height = 900 },
+                HasTouch = phone,
+                Locale = english ? "en-GB" : "zh-CN",
+                BaseURL = origin,
+                IgnoreHTTPSErrors = true,
+                ServiceWorkers = worker ? ServiceWorkerPolicy.Allow : ServiceWorkerPolicy.Block,
+                AcceptDownloads = true,
+                // What glides or fades costs frames, and every look would have to wait for its end.
+                ReducedMotion = ReducedMotion.Reduce,
+            }
+        );
         if (english)
         {
-            await context.AddInitScriptAsync("localStorage.getItem('hub.locale') ?? localStorage.setItem('hub.locale', 'en')");
+            await context.AddInitScriptAsync(
+                "localStorage.getItem('hub.locale') ?? localStorage.setItem('hub.locale', 'en')"
+            );
         }
 
         return await Visitor.OpenAsync(name, context, english);

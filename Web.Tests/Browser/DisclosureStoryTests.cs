@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
-using Microsoft.Playwright;
 using Demo.Seed;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>Somebody reports on a phone, and an inspector answers one of the demo's reports, whose hour has passed.</summary>
+/// <summary>
+/// Somebody reports on a phone, and an inspector answers one of the demo's reports, whose hour has passed.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(MembersHub.Name)]
 public sealed class DisclosureStoryTests(DemoHub hub)
@@ -19,7 +21,9 @@ public sealed class DisclosureStoryTests(DemoHub hub)
         await visitor.Page.GotoAsync("/");
         var tab = await visitor.Context.RunAndWaitForPageAsync(() => visitor.At("report-link").ClickAsync());
         await tab.GetByTestId("box-warning").WaitForAsync();
-        Assert.True(await tab.EvaluateAsync<bool>("opener === null && document.referrer === '' && document.title === '闪聚'"));
+        Assert.True(
+            await tab.EvaluateAsync<bool>("opener === null && document.referrer === '' && document.title === '闪聚'")
+        );
         await tab.CloseAsync();
 
         await visitor.ReturnAsync(hub.SignIns[1]);
@@ -33,7 +37,9 @@ public sealed class DisclosureStoryTests(DemoHub hub)
         await visitor.At("unit-option").First.ClickAsync();
         await visitor.At("box-name").FillAsync("贾正经");
         await visitor.At("box-text").FillAsync("加班费被扣下，说是支部活动经费。");
-        await visitor.At("box-pictures").SetInputFilesAsync(Path.Combine(Repository.Root(), "Demo", "Seed", "Study", "probation.jpg"));
+        await visitor
+            .At("box-pictures")
+            .SetInputFilesAsync(Path.Combine(Repository.Root(), "Demo", "Seed", "Study", "probation.jpg"));
         await Look.LookAsync(visitor, "box", Labels);
         Assert.Empty(await Look.EverywhereAsync(visitor, "box", again: true));
         await visitor.At("box-next").ClickAsync();
@@ -54,7 +60,12 @@ public sealed class DisclosureStoryTests(DemoHub hub)
         await Look.LookAsync(visitor, "box-own", Labels);
         Assert.All(asked, static it => Assert.Matches(@"//[^/]+(/api)?/box/[\w.-]*$", it));
         Assert.Equal(stored, await visitor.Context.StorageStateAsync());
-        Assert.Equal(0, await visitor.Page.EvaluateAsync<int>("async () => (await caches.keys()).length + (await indexedDB.databases()).length"));
+        Assert.Equal(
+            0,
+            await visitor.Page.EvaluateAsync<int>(
+                "async () => (await caches.keys()).length + (await indexedDB.databases()).length"
+            )
+        );
     }
 
     private async Task AnswerAsync(string text)

@@ -31,10 +31,21 @@ public sealed class DuesStoryTests(DemoHub hub)
         await Expect(other.At("dues-card")).ToContainTextAsync(other.Says("已交纳", "Paid"));
 
         await phone.At("receipt-picture").ClickAsync();
-        Assert.StartsWith("data:image/png", await phone.At("receipt-save").GetAttributeAsync("href"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "data:image/png",
+            await phone.At("receipt-save").GetAttributeAsync("href"),
+            StringComparison.Ordinal
+        );
 
         // The same two devices pay the next months, because signing others in would take longer than paying.
-        Assert.True((await phone.Context.APIRequest.PostAsync($"{hub.Phones}/faults", new() { DataObject = new { payments = new List<string> { "callbackLost" }, orders = 1 } })).Ok);
+        Assert.True(
+            (
+                await phone.Context.APIRequest.PostAsync(
+                    $"{hub.Phones}/faults",
+                    new() { DataObject = new { payments = new List<string> { "callbackLost" }, orders = 1 } }
+                )
+            ).Ok
+        );
         await phone.GoAsync("/me/dues");
         await phone.At("dues-ahead").ClickAsync();
         await phone.At("dues-pay").ClickAsync();
@@ -42,7 +53,9 @@ public sealed class DuesStoryTests(DemoHub hub)
         await phone.At("provider-pay").ClickAsync();
         await Expect(phone.At("dues-receipt")).ToContainTextAsync("壹佰元整");
         await Expect(other.At("dues-card")).ToContainTextAsync(other.Says("已交纳", "Paid"));
-        var order = await phone.Context.APIRequest.GetAsync($"{hub.Phones}/pay/orders/{new Uri(phone.Page.Url).Segments[^1]}");
+        var order = await phone.Context.APIRequest.GetAsync(
+            $"{hub.Phones}/pay/orders/{new Uri(phone.Page.Url).Segments[^1]}"
+        );
         Assert.Equal("callbackLost", (await order.JsonAsync())!.Value.GetProperty("faults")[0].GetString());
     }
 
@@ -59,7 +72,9 @@ public sealed class DuesStoryTests(DemoHub hub)
             await phone.Page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = media });
             foreach (var table in await tables.AllAsync())
             {
-                var yuan = (await table.Locator("tbody tr:not(.part) td:visible").AllInnerTextsAsync()).Select(static it => decimal.Parse(it, CultureInfo.InvariantCulture)).ToArray();
+                var yuan = (await table.Locator("tbody tr:not(.part) td:visible").AllInnerTextsAsync())
+                    .Select(static it => decimal.Parse(it, CultureInfo.InvariantCulture))
+                    .ToArray();
                 Assert.Equal(yuan[3], yuan[0] + yuan[1] - yuan[2]);
             }
         }

@@ -19,29 +19,149 @@ public sealed class EveryScreenTests(DemoHub hub)
 
     private static readonly string[] Officers =
     [
-        "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/leavers", "/org/cards", "/org/unit-transfer",
-        "/org/coverage", "/org/instructors", "/org/visits", "/org/coverage-policy", "/org/grid-card/b-demogrid00000000000000",
-        "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
-        "/org/assessment", "/org/criteria", "/org/audits", "/org/audits/ba-demo", "/org/tasks", "/org/tasks/tb-demo", "/org/files",
-        "/org/contracts", "/org/attestations", "/org/selections", "/org/selections/sl-demo",
-        "/org/invite", "/org/elections", "/org/approvals", "/elections/el-demo-above",
-        "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
-        "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
-        "/org/cases", "/org/agencies", "/org/desk-duty", "/org/case-limits", "/org/report-policy", "/org/year", "/org/duty-policy",
-        "/org/hours", "/org/classes", "/org/classes/edit",
-        "/org/volunteering", "/org/rota", "/activities/all/ac-demo-bid", "/activities/all/ac-demo-aid",
+        "/org",
+        "/org/tree",
+        "/org/enterprises",
+        "/stats",
+        "/census",
+        "/org/transfers",
+        "/org/dues",
+        "/org/funds",
+        "/org/dues-policy",
+        "/org/pocket",
+        "/org/leavers",
+        "/org/cards",
+        "/org/unit-transfer",
+        "/org/coverage",
+        "/org/instructors",
+        "/org/visits",
+        "/org/coverage-policy",
+        "/org/grid-card/b-demogrid00000000000000",
+        "/org/meetings",
+        "/org/ledger",
+        "/org/forms",
+        "/org/bulletins",
+        "/org/results",
+        "/org/figures",
+        "/org/assessment",
+        "/org/criteria",
+        "/org/audits",
+        "/org/audits/ba-demo",
+        "/org/tasks",
+        "/org/tasks/tb-demo",
+        "/org/files",
+        "/org/contracts",
+        "/org/attestations",
+        "/org/selections",
+        "/org/selections/sl-demo",
+        "/org/invite",
+        "/org/elections",
+        "/org/approvals",
+        "/elections/el-demo-above",
+        "/org/offices",
+        "/org/members",
+        "/org/birthdays",
+        "/org/development",
+        "/org/voting",
+        "/org/late-entry",
+        "/org/declarations",
+        "/org/import",
+        "/org/export",
+        "/org/corrections",
+        "/org/filings",
+        "/org/audit",
+        "/org/virtual",
+        "/org/texts",
+        "/operate",
+        "/desk",
+        "/summon",
+        "/org/study",
+        "/org/chats",
+        "/org/lessons",
+        "/org/cases",
+        "/org/agencies",
+        "/org/desk-duty",
+        "/org/case-limits",
+        "/org/report-policy",
+        "/org/year",
+        "/org/duty-policy",
+        "/org/hours",
+        "/org/classes",
+        "/org/classes/edit",
+        "/org/volunteering",
+        "/org/rota",
+        "/activities/all/ac-demo-bid",
+        "/activities/all/ac-demo-aid",
     ];
 
     private static readonly string[] Members =
     [
-        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/services/suggest", "/services/forum", "/services", "/services/requests", "/services/appeal", "/services/code", "/me/work", "/me/life", "/me/programs",
-        "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/account", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
-        "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password", "/forgot", "/accessibility",
-        "/join", $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",
-        "/elections", "/elections/el-demo", "/posts/pe-demo-vote", "/evaluations/ev-demo-grades",
-        "/selections", "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
-        "/activities/all", "/activities/all/ac-demo-joint", "/activities/projects", "/activities/projects/pj-demo-long", "/activities/volunteering", "/activities/volunteering/st-demo",
-        "/activities/venues/vn-demo", "/services/appointments/dd-demo",
+        "/study/lessons",
+        "/study/lessons/new",
+        "/study/lessons/y-demo000000000000000000",
+        "/services/suggest",
+        "/services/forum",
+        "/services",
+        "/services/requests",
+        "/services/appeal",
+        "/services/code",
+        "/me/work",
+        "/me/life",
+        "/me/programs",
+        "/",
+        "/study",
+        "/study/quiz",
+        "/study/choices",
+        "/study/articles",
+        "/study/s-demo000000000000000008",
+        "/points",
+        "/me",
+        "/me/rights",
+        "/me/privacy",
+        "/me/notices",
+        "/me/account",
+        "/me/reading",
+        "/me/month",
+        "/me/data",
+        "/ask",
+        "/transfer",
+        "/transfer/new",
+        "/card/new",
+        "/groups",
+        "/me/dues",
+        "/branch/funds",
+        "/groups/find",
+        "/groups/new/virtual",
+        "/groups/new/life",
+        "/register",
+        "/find",
+        "/search",
+        "/declare",
+        "/declare/status",
+        "/guest/g-none",
+        "/password",
+        "/forgot",
+        "/accessibility",
+        "/join",
+        $"/meeting/{Planned}",
+        "/decisions",
+        $"/check-in/{Planned}",
+        "/elections",
+        "/elections/el-demo",
+        "/posts/pe-demo-vote",
+        "/evaluations/ev-demo-grades",
+        "/selections",
+        "/study/training",
+        "/study/classes/tc-demo-running",
+        "/study/bases/tb-demo",
+        "/activities/all",
+        "/activities/all/ac-demo-joint",
+        "/activities/projects",
+        "/activities/projects/pj-demo-long",
+        "/activities/volunteering",
+        "/activities/volunteering/st-demo",
+        "/activities/venues/vn-demo",
+        "/services/appointments/dd-demo",
     ];
 
     [Fact]
@@ -57,14 +177,28 @@ public sealed class EveryScreenTests(DemoHub hub)
         await phone.At("poll-pinned").WaitForAsync();
         var gathering = secretary.Page.Url.Split('/')[^1];
 
-        List<string> faults = [.. await Look.EverywhereAsync(secretary, "console", fills: true), .. await Look.EverywhereAsync(phone, "room", fills: true)];
+        List<string> faults =
+        [
+            .. await Look.EverywhereAsync(secretary, "console", fills: true),
+            .. await Look.EverywhereAsync(phone, "room", fills: true),
+        ];
         await AtOnceAsync(secretary, "console-again", "console-queue", "console-polls", "composer");
         await AtOnceAsync(phone, "room-attended", "poll-vote", "question-text", "composer", "hand-raise");
         await secretary.Page.SetViewportSizeAsync(360, 740);
-        Assert.Empty(await secretary.At("roster-row").Locator("p").EvaluateAllAsync<string[]>(
-            "all => all.filter(it => it.scrollWidth > it.clientWidth).map(it => it.innerText)"));
+        Assert.Empty(
+            await secretary
+                .At("roster-row")
+                .Locator("p")
+                .EvaluateAllAsync<string[]>(
+                    "all => all.filter(it => it.scrollWidth > it.clientWidth).map(it => it.innerText)"
+                )
+        );
         await secretary.At("console-tab-stream").ClickAsync();
-        Assert.InRange((await secretary.At("room-message").Locator(".bubble").First.BoundingBoxAsync())!.Width, 250, 320);
+        Assert.InRange(
+            (await secretary.At("room-message").Locator(".bubble").First.BoundingBoxAsync())!.Width,
+            250,
+            320
+        );
         await ReachAsync(phone);
         await EarnAsync(phone);
         await ReadBackAsync(phone);
@@ -73,17 +207,29 @@ public sealed class EveryScreenTests(DemoHub hub)
         await Expect(secretary.At("nav-now")).ToHaveCountAsync(0);
         faults.AddRange(await Look.EverywhereAsync(secretary, "hall", from: 768, fills: true));
         // The last window is 1920 px wide: what is smaller than 28 px there is not read from the last row.
-        Assert.Empty(await secretary.Page.EvaluateAsync<string[]>("""
-            () => [...document.querySelectorAll('.hall *')]
-              .filter(it => [...it.childNodes].some(one => one.nodeType === 3 && one.data.trim()) && parseFloat(getComputedStyle(it).fontSize) < 28)
-              .map(it => `${it.innerText}: ${getComputedStyle(it).fontSize}`)
-            """));
+        Assert.Empty(
+            await secretary.Page.EvaluateAsync<string[]>(
+                """
+                () => [...document.querySelectorAll('.hall *')]
+                  .filter(it => [...it.childNodes].some(one => one.nodeType === 3 && one.data.trim()) && parseFloat(getComputedStyle(it).fontSize) < 28)
+                  .map(it => `${it.innerText}: ${getComputedStyle(it).fontSize}`)
+                """
+            )
+        );
         // On a wall 3 m wide, seen from 6 m away, a phone has then 4 pixels for each square of the code.
-        Assert.InRange(await secretary.At("qr").EvaluateAsync<double>("it => it.getBoundingClientRect().width / it.viewBox.baseVal.width"), 10, 20);
+        Assert.InRange(
+            await secretary
+                .At("qr")
+                .EvaluateAsync<double>("it => it.getBoundingClientRect().width / it.viewBox.baseVal.width"),
+            10,
+            20
+        );
         await secretary.CheckAccessAsync("hall");
         // Everybody sees the wall: it says who speaks, and not who is here, who leads or who has raised a hand.
         var source = await secretary.Page.ContentAsync();
-        Assert.DoesNotContain(new[] { secretary, phone, english }, it => source.Contains(it.Name, StringComparison.Ordinal));
+        Assert.DoesNotContain(new[] { secretary, phone, english }, it =>
+            source.Contains(it.Name, StringComparison.Ordinal)
+        );
         faults.AddRange(await InterruptAsync(secretary, phone, english));
         await PlanAsync(secretary, gathering);
         faults.AddRange(await WalkAsync(phone, Members));
@@ -112,27 +258,50 @@ public sealed class EveryScreenTests(DemoHub hub)
     {
         var api = secretary.Context.APIRequest;
         var brief = (await (await api.GetAsync($"/api/gatherings/{running}")).JsonAsync())!.Value;
-        var (node, opensAt) = (brief.GetProperty("node").GetString(), brief.GetProperty("opensAt").GetInt64() + TimeSpan.MillisecondsPerDay);
-        var answer = await api.PostAsync("/api/gatherings", new APIRequestContextOptions
-        {
-            DataObject = new { id = Planned, node, subtree = true, type = "branchMeeting", topic = "Next year", opensAt, place = "二楼活动室", agenda = new[] { new { title = "讨论工作计划" } } },
-            Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
-        });
+        var (node, opensAt) = (
+            brief.GetProperty("node").GetString(),
+            brief.GetProperty("opensAt").GetInt64() + TimeSpan.MillisecondsPerDay
+        );
+        var answer = await api.PostAsync(
+            "/api/gatherings",
+            new APIRequestContextOptions
+            {
+                DataObject = new
+                {
+                    id = Planned,
+                    node,
+                    subtree = true,
+                    type = "branchMeeting",
+                    topic = "Next year",
+                    opensAt,
+                    place = "二楼活动室",
+                    agenda = new[] { new { title = "讨论工作计划" } },
+                },
+                Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
+            }
+        );
         Assert.True(answer.Ok, await answer.TextAsync());
     }
 
-    /// <summary>Whoever holds the phone in one hand speaks, votes and raises a hand with its thumb: nothing of it stands in the upper third.</summary>
+    /// <summary>
+    /// Whoever holds the phone in one hand speaks, votes and raises a hand with its thumb: nothing of it stands in the
+    /// upper third.
+    /// </summary>
     private static async Task ReachAsync(Visitor phone)
     {
         await phone.Page.SetViewportSizeAsync(360, 740);
         await phone.At("poll-pinned").GetByTestId("poll-vote").WaitForAsync();
-        Assert.Empty(await phone.Page.EvaluateAsync<string[]>("""
-            () => [false, true].flatMap(large => {
-              document.documentElement.classList.toggle('large-type', large)
-              return ['poll-option', 'poll-vote', 'composer', 'hand-raise']
-                .filter(it => document.querySelector(`[data-testid=${it}]`).getBoundingClientRect().top < innerHeight / 3)
-            })
-            """));
+        Assert.Empty(
+            await phone.Page.EvaluateAsync<string[]>(
+                """
+                () => [false, true].flatMap(large => {
+                  document.documentElement.classList.toggle('large-type', large)
+                  return ['poll-option', 'poll-vote', 'composer', 'hand-raise']
+                    .filter(it => document.querySelector(`[data-testid=${it}]`).getBoundingClientRect().top < innerHeight / 3)
+                })
+                """
+            )
+        );
     }
 
     /// <summary>On a desktop a meeting is followed without scrolling.</summary>
@@ -154,22 +323,28 @@ public sealed class EveryScreenTests(DemoHub hub)
         foreach (var width in new[] { 360, 768, 1440 })
         {
             await phone.Page.SetViewportSizeAsync(width, 900);
-            Assert.Empty(await phone.Page.EvaluateAsync<string[]>("""
-                () => {
-                  const places = () => [...document.querySelectorAll('.bubble, .bubble p, [data-testid=composer]')].map(it => JSON.stringify(it.getBoundingClientRect()))
-                  const after = places()
-                  document.querySelectorAll('[data-testid=message-points]').forEach(it => { it.hidden = true })
-                  const before = places()
-                  document.querySelectorAll('[data-testid=message-points]').forEach(it => { it.hidden = false })
-                  return after.filter((it, at) => it !== before[at])
-                }
-                """));
+            Assert.Empty(
+                await phone.Page.EvaluateAsync<string[]>(
+                    """
+                    () => {
+                      const places = () => [...document.querySelectorAll('.bubble, .bubble p, [data-testid=composer]')].map(it => JSON.stringify(it.getBoundingClientRect()))
+                      const after = places()
+                      document.querySelectorAll('[data-testid=message-points]').forEach(it => { it.hidden = true })
+                      const before = places()
+                      document.querySelectorAll('[data-testid=message-points]').forEach(it => { it.hidden = false })
+                      return after.filter((it, at) => it !== before[at])
+                    }
+                    """
+                )
+            );
         }
 
         await phone.Page.SetViewportSizeAsync(360, 740);
     }
 
-    /// <summary>Another summons comes into the room while the network is away: both take a place of their own.</summary>
+    /// <summary>
+    /// Another summons comes into the room while the network is away: both take a place of their own.
+    /// </summary>
     private static async Task<IReadOnlyList<string>> InterruptAsync(Visitor secretary, Visitor phone, Visitor english)
     {
         await secretary.GoAsync("/summon");
@@ -193,7 +368,10 @@ public sealed class EveryScreenTests(DemoHub hub)
         await phone.SayAsync(string.Join('\n', Enumerable.Repeat("三号门的灯今天就换。", 80)));
         await phone.At("room-log").EvaluateAsync("log => { log.scrollTop = -500 }");
         await phone.At("room-latest").WaitForAsync();
-        var (log, latest) = (await phone.At("room-log").BoundingBoxAsync(), await phone.At("room-latest").BoundingBoxAsync());
+        var (log, latest) = (
+            await phone.At("room-log").BoundingBoxAsync(),
+            await phone.At("room-latest").BoundingBoxAsync()
+        );
         Assert.True(latest!.Y >= log!.Y + log.Height, "The way back to the latest message covers what is read.");
         await phone.At("room-latest").ClickAsync();
         await Expect(phone.At("room-latest")).ToHaveCountAsync(0);

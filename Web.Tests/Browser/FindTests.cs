@@ -4,7 +4,9 @@ using static Web.Tests.Browser.Look;
 
 namespace Web.Tests.Browser;
 
-/// <summary>Finding by topic and industry, and the clubs of a branch, at 360 px in English and at 1440 px in Chinese.</summary>
+/// <summary>
+/// Finding by topic and industry, and the clubs of a branch, at 360 px in English and at 1440 px in Chinese.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(MembersHub.Name)]
 public sealed class FindTests(DemoHub hub)
@@ -37,7 +39,9 @@ public sealed class FindTests(DemoHub hub)
         await desk.At("club-end").ClickAsync();
         await desk.AnswerAsync();
         await Expect(desk.At("club-branches")).ToHaveCountAsync(0);
-        var branch = await desk.Page.EvaluateAsync<string>("fetch('/api/me').then((r) => r.json()).then((me) => me.node)");
+        var branch = await desk.Page.EvaluateAsync<string>(
+            "fetch('/api/me').then((r) => r.json()).then((me) => me.node)"
+        );
         await desk.GoAsync($"/branch/{branch}");
         await desk.At("club-link").ClickAsync();
         await desk.At("club-words").FillAsync("读书");

@@ -41,12 +41,21 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await secretary.At("not-set-up").WaitForAsync();
 
         await NameAsync(secretary, link, "青禾党支部");
-        await ImportAsync(secretary, Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files", "02-roster-branch-list.xlsx"));
+        await ImportAsync(
+            secretary,
+            Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files", "02-roster-branch-list.xlsx")
+        );
         // This roster names no secretary.
         await PressAsync(secretary.At("setup-candidate").Filter(new LocatorFilterOptions { HasText = "林望舒" }));
         await SignInAsync(secretary, people: "3");
 
-        await InviteAndMeetAsync(secretary, slips: 2, bySlip: "欧阳知秋", byCode: ("沈砚", "139 0001 0003"), expected: 3);
+        await InviteAndMeetAsync(
+            secretary,
+            slips: 2,
+            bySlip: "欧阳知秋",
+            byCode: ("沈砚", "139 0001 0003"),
+            expected: 3
+        );
     }
 
     [Fact]
@@ -66,10 +75,17 @@ public sealed partial class FirstDayTests : IAsyncLifetime
 
         // The slips are those of the branches' secretaries.
         await InviteAndMeetAsync(
-            secretary, slips: 40, bySlip: NameOf(50), byCode: (NameOf(1_234), PhoneOf(1_234)), expected: 2_000, isSecretary: true);
+            secretary,
+            slips: 40,
+            bySlip: NameOf(50),
+            byCode: (NameOf(1_234), PhoneOf(1_234)),
+            expected: 2_000,
+            isSecretary: true
+        );
     }
 
-    private static string NameOf(int nth) => $"{"赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦许何"[nth % 20]}{"春夏秋冬山川江海云林"[nth / 20 % 10]}{"安宁康平明亮远航文武"[nth / 200]}";
+    private static string NameOf(int nth) =>
+        $"{"赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦许何"[nth % 20]}{"春夏秋冬山川江海云林"[nth / 20 % 10]}{"安宁康平明亮远航文武"[nth / 200]}";
 
     private static string PhoneOf(int nth) => $"{13_900_030_000 + nth}";
 
@@ -88,7 +104,15 @@ public sealed partial class FirstDayTests : IAsyncLifetime
             book.Row(["序号", "姓名", "党内职务", "入党时间", "联系电话"]);
             foreach (var nth in Enumerable.Range(branch * 50, 50))
             {
-                book.Row([$"{(nth % 50) + 1}", NameOf(nth), nth == 1 ? "党委书记" : nth % 50 == 0 ? "支部书记" : "", "2011.06", PhoneOf(nth)]);
+                book.Row([
+                    $"{(nth % 50) + 1}",
+                    NameOf(nth),
+                    nth == 1 ? "党委书记"
+                    : nth % 50 == 0 ? "支部书记"
+                    : "",
+                    "2011.06",
+                    PhoneOf(nth),
+                ]);
             }
         }
 
@@ -125,12 +149,19 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await LookAsync(secretary, "setup-secretary");
         await PressAsync(secretary.At("setup-finish"));
         await secretary.At("address-local").WaitForAsync();
-        await Expect(secretary.At("invite-turnout")).ToContainTextAsync(secretary.Says($"1/{people}", $"1 of {people}"));
+        await Expect(secretary.At("invite-turnout"))
+            .ToContainTextAsync(secretary.Says($"1/{people}", $"1 of {people}"));
         await LookAsync(secretary, "invite");
     }
 
     private async Task InviteAndMeetAsync(
-        Visitor secretary, int slips, string bySlip, (string Name, string Phone) byCode, int expected, bool isSecretary = false)
+        Visitor secretary,
+        int slips,
+        string bySlip,
+        (string Name, string Phone) byCode,
+        int expected,
+        bool isSecretary = false
+    )
     {
         await PressAsync(secretary.At("invite-group"));
         var group = await secretary.At("qr").GetAttributeAsync("data-address");

@@ -21,7 +21,10 @@ public sealed class FirstVisitTests(DemoHub hub)
         await using var phone = await DemoHub.VisitAsync(hub.Origin, "first", phone: true, english: false);
         await phone.ReturnAsync(hub.SignIns[1]);
         var start = await (await phone.Context.APIRequest.GetAsync("/")).TextAsync();
-        var reading = (await (await phone.Context.APIRequest.GetAsync("/api/study")).JsonAsync())!.Value.GetProperty("pick").GetProperty("title").GetString()!;
+        var reading = (await (await phone.Context.APIRequest.GetAsync("/api/study")).JsonAsync())!
+            .Value.GetProperty("pick")
+            .GetProperty("title")
+            .GetString()!;
         var app = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
         var connected = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var answered = new ConcurrentBag<string>();
@@ -33,7 +36,10 @@ public sealed class FirstVisitTests(DemoHub hub)
             {
                 app.SetResult(route);
             }
-            else if (start.Contains(path, StringComparison.Ordinal) || (path is "/api/me" or "/api/today" && !answered.Contains(path)))
+            else if (
+                start.Contains(path, StringComparison.Ordinal)
+                || (path is "/api/me" or "/api/today" && !answered.Contains(path))
+            )
             {
                 answered.Add(path);
                 await route.ContinueAsync();
@@ -47,18 +53,26 @@ public sealed class FirstVisitTests(DemoHub hub)
         await (await app.Task).ContinueAsync();
         await Expect(phone.At("study-feature")).ToContainTextAsync(reading);
         await Expect(phone.At("now-glance")).ToHaveCountAsync(0);
-        Assert.InRange(answered.Count(static path => path.StartsWith("/assets/", StringComparison.Ordinal)) + 1, 1, Files);
+        Assert.InRange(
+            answered.Count(static path => path.StartsWith("/assets/", StringComparison.Ordinal)) + 1,
+            1,
+            Files
+        );
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task An_app_whose_download_breaks_off_says_so_and_starts_anew_at_a_tap_or_when_the_network_is_back(bool tap)
+    public async Task An_app_whose_download_breaks_off_says_so_and_starts_anew_at_a_tap_or_when_the_network_is_back(
+        bool tap
+    )
     {
         await using var phone = await DemoHub.VisitAsync(hub.Origin, "broken-off", phone: true, english: false);
         await phone.ReturnAsync(hub.SignIns[1]);
         var app = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await phone.Page.RouteAsync("**/assets/index-*", route => app.TrySetResult(route) ? Task.CompletedTask : route.ContinueAsync());
+        await phone.Page.RouteAsync("**/assets/index-*", route =>
+            app.TrySetResult(route) ? Task.CompletedTask : route.ContinueAsync()
+        );
         await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
         await phone.At("now-glance").WaitForAsync();
 
@@ -67,7 +81,9 @@ public sealed class FirstVisitTests(DemoHub hub)
         await Expect(phone.At("app-stalled")).ToContainTextAsync("连不上服务器");
         await Expect(phone.At("now-glance")).ToHaveCountAsync(0);
 
-        await (tap ? phone.At("app-stalled").GetByRole(AriaRole.Button).ClickAsync() : phone.Context.SetOfflineAsync(false));
+        await (
+            tap ? phone.At("app-stalled").GetByRole(AriaRole.Button).ClickAsync() : phone.Context.SetOfflineAsync(false)
+        );
         await phone.At("study-feature").WaitForAsync();
     }
 }

@@ -13,13 +13,16 @@ public sealed class FontTests
     {
         await using var visitor = await DemoHub.VisitAsync("http://127.0.0.1", "fonts", phone: true, english: true);
 
-        var widths = await visitor.Page.EvaluateAsync<double[]>("""
+        var widths = await visitor.Page.EvaluateAsync<double[]>(
+            """
             family => [`${family}, 'Noto Sans CJK SC'`, `'Noto Sans CJK SC'`].map(font => {
               const pen = document.createElement('canvas').getContext('2d')
               pen.font = `35px ${font}`
               return pen.measureText('Committee election 换届选举').width
             })
-            """, family);
+            """,
+            family
+        );
 
         Assert.Equal(widths[1], widths[0]);
         // Letters are not rounded to whole pixels.
@@ -33,10 +36,12 @@ public sealed class FontTests
     {
         await using var visitor = await DemoHub.VisitAsync("http://127.0.0.1", "song", phone: true, english: true);
         // Narrow letters fill two lines in a monospaced font, and one in any other.
-        await visitor.Page.SetContentAsync($$"""
+        await visitor.Page.SetContentAsync(
+            $$"""
             <style>:root { --sans: sans-serif; --song: monospace } h1 { width: 300px; font: 20px {{family}} }</style>
             <h1>{{string.Join(' ', Enumerable.Repeat("illi", 9))}}</h1>
-            """);
+            """
+        );
 
         var faults = await Look.EverywhereAsync(visitor, "title", again: true);
 

@@ -5,16 +5,23 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>A hub that takes every room for a large one and shows no message of others live: what a big room does in a busy second.</summary>
+/// <summary>
+/// A hub that takes every room for a large one and shows no message of others live: what a big room does in a busy
+/// second.
+/// </summary>
 public sealed class LargeRoomHub : DemoHub
 {
     protected override void Adjust(IServiceCollection services) =>
-        base.Adjust(services
-            .Configure<LiveOptions>(static live => (live.WholeRoomMost, live.ShownASecond) = (1, 0))
-            .Configure<RoomOptions>(static room => (room.MemberRate, room.RoomRate) = (0, 0)));
+        base.Adjust(
+            services
+                .Configure<LiveOptions>(static live => (live.WholeRoomMost, live.ShownASecond) = (1, 0))
+                .Configure<RoomOptions>(static room => (room.MemberRate, room.RoomRate) = (0, 0))
+        );
 }
 
-/// <summary>What a large room does not show live stands as a row that opens it, in both languages at both widths.</summary>
+/// <summary>
+/// What a large room does not show live stands as a row that opens it, in both languages at both widths.
+/// </summary>
 [Trait("Category", "Browser")]
 public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHub>
 {
@@ -27,7 +34,11 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
     {
         var width = phone ? 360 : 1440;
         await using var author = await hub.VisitAsync($"large-author-{language}-{width}", phone: true);
-        await using var reader = await hub.VisitAsync($"large-{language}-{width}", phone, language == "en" ? "en-GB" : "zh-CN");
+        await using var reader = await hub.VisitAsync(
+            $"large-{language}-{width}",
+            phone,
+            language == "en" ? "en-GB" : "zh-CN"
+        );
         await author.ReturnAsync(hub.SignIns[0]);
         await reader.ReturnAsync(hub.SignIns[1]);
         await author.GoAsync("/summon");
@@ -74,17 +85,25 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
         await phone.SummonAsync();
         var room = phone.Page.Url.Split('/')[^1];
         using var writer = new LeanClient(new Tally());
-        await writer.ConnectAsync(hub.Origin, (await phone.Context.CookiesAsync()).Single(static it => it.Name == "hub-session").Value, default);
+        await writer.ConnectAsync(
+            hub.Origin,
+            (await phone.Context.CookiesAsync()).Single(static it => it.Name == "hub-session").Value,
+            default
+        );
         await writer.JoinAsync(room);
         await phone.GoAsync($"/room/{room}");
         await phone.At("composer").WaitForAsync();
         for (var nth = 1; nth <= 95; nth++)
         {
-            Assert.True((await writer.PostAsync(room, $"c-{nth}", string.Join(@"\n", Enumerable.Repeat($"No. {nth}", 6)))).Ok);
+            Assert.True(
+                (await writer.PostAsync(room, $"c-{nth}", string.Join(@"\n", Enumerable.Repeat($"No. {nth}", 6)))).Ok
+            );
         }
 
         await phone.MessageWith("No. 95").WaitForAsync();
 
-        Assert.All(await phone.At("room-log").EvaluateAsync<int[]>(readBack), static moved => Assert.InRange(moved, 398, 402));
+        Assert.All(await phone.At("room-log").EvaluateAsync<int[]>(readBack), static moved =>
+            Assert.InRange(moved, 398, 402)
+        );
     }
 }

@@ -4,7 +4,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>In the same collection as the other story that records, so that they take turns at the one test microphone.</summary>
+/// <summary>
+/// In the same collection as the other story that records, so that they take turns at the one test microphone.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(RoomsHub.Name)]
 public sealed class LessonTests(DemoHub hub)
@@ -29,33 +31,51 @@ public sealed class LessonTests(DemoHub hub)
         await Row(phone, "早班的三件事").ClickAsync();
         // The hub accepts no other codec. What comes back has to decode to the beep of Chromium's test microphone.
         Assert.InRange(
-            await phone.At("lesson-player").EvaluateAsync<double>("""
-                async player => {
-                  const sound = await new OfflineAudioContext(1, 1, 16000).decodeAudioData(await (await fetch(player.src)).arrayBuffer())
-                  return sound.getChannelData(0).reduce((peak, sample) => Math.max(peak, sample), 0)
-                }
-                """),
-            0.01, 1.5);
+            await phone
+                .At("lesson-player")
+                .EvaluateAsync<double>(
+                    """
+                    async player => {
+                      const sound = await new OfflineAudioContext(1, 1, 16000).decodeAudioData(await (await fetch(player.src)).arrayBuffer())
+                      return sound.getChannelData(0).reduce((peak, sample) => Math.max(peak, sample), 0)
+                    }
+                    """
+                ),
+            0.01,
+            1.5
+        );
         await phone.At("lesson-back").ClickAsync();
     }
 
     private static async Task UploadThroughFlightMode(Visitor phone)
     {
         var (offsets, landed) = (new ConcurrentQueue<string>(), false);
-        await phone.Context.RouteAsync(static url => url.Contains("?offset=", StringComparison.Ordinal), async route =>
-        {
-            if (!offsets.IsEmpty && !landed)
+        await phone.Context.RouteAsync(
+            static url => url.Contains("?offset=", StringComparison.Ordinal),
+            async route =>
             {
-                await phone.Context.SetOfflineAsync(true);
-                await route.AbortAsync("internetdisconnected");
-                return;
-            }
+                if (!offsets.IsEmpty && !landed)
+                {
+                    await phone.Context.SetOfflineAsync(true);
+                    await route.AbortAsync("internetdisconnected");
+                    return;
+                }
 
-            offsets.Enqueue(route.Request.Url.Split('=')[^1]);
-            await route.ContinueAsync();
-        });
+                offsets.Enqueue(route.Request.Url.Split('=')[^1]);
+                await route.ContinueAsync();
+            }
+        );
         await phone.At("lesson-new").ClickAsync();
-        await phone.At("lesson-file").SetInputFilesAsync(new FilePayload { Name = "lesson.mp4", MimeType = "video/mp4", Buffer = SampleRecordings.Video(600_000) });
+        await phone
+            .At("lesson-file")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "lesson.mp4",
+                    MimeType = "video/mp4",
+                    Buffer = SampleRecordings.Video(600_000),
+                }
+            );
         await Send(phone, "飞行模式");
         await Expect(phone.At("lesson-sending")).ToHaveAttributeAsync("data-waiting", "true");
         await phone.ShootAsync("offline");
@@ -75,5 +95,6 @@ public sealed class LessonTests(DemoHub hub)
         await phone.At("lesson-send").ClickAsync();
     }
 
-    private static ILocator Row(Visitor phone, string title) => phone.At("lesson-row").Filter(new LocatorFilterOptions { HasText = title });
+    private static ILocator Row(Visitor phone, string title) =>
+        phone.At("lesson-row").Filter(new LocatorFilterOptions { HasText = title });
 }

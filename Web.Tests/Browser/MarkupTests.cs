@@ -2,7 +2,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>S7: markup through every place where people write shows as text in a real browser, and runs nowhere.</summary>
+/// <summary>
+/// S7: markup through every place where people write shows as text in a real browser, and runs nowhere.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(ScreensHub.Name)]
 public sealed class MarkupTests(DemoHub hub)
@@ -52,8 +54,11 @@ public sealed class MarkupTests(DemoHub hub)
         foreach (var visitor in new[] { secretary, phone, english })
         {
             await Expect(visitor.Page.Locator("body")).ToContainTextAsync(Corpus[1], new() { UseInnerText = true });
-            Assert.True(await visitor.Page.EvaluateAsync<bool>(
-                "window.broken === undefined && !document.querySelector('main img[src=x], main iframe, main script, main svg[onload], main a[href^=javascript]')"));
+            Assert.True(
+                await visitor.Page.EvaluateAsync<bool>(
+                    "window.broken === undefined && !document.querySelector('main img[src=x], main iframe, main script, main svg[onload], main a[href^=javascript]')"
+                )
+            );
         }
     }
 }

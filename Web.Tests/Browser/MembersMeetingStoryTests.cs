@@ -22,7 +22,10 @@ public sealed class SmallHub : HubServer
 public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<SmallHub>, IAsyncLifetime
 {
     private const string Branch = "b-story";
-    /// <summary>The four candidates in stroke order, the two scrutineers, the secretary, and the person to be admitted.</summary>
+
+    /// <summary>
+    /// The four candidates in stroke order, the two scrutineers, the secretary, and the person to be admitted.
+    /// </summary>
     private static readonly string[] Names = ["丁宁", "王富", "王大利", "邓超", "孔亮", "尹青", "方敏", "毛遂"];
 
     private readonly List<Visitor> _people = [];
@@ -55,34 +58,72 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
         await Chair.At("minutes-amend").WaitForAsync();
         var printed = await PrintedMinutes.ReadAsync(Chair);
         // The font shares some glyphs with Kangxi radicals, which is how the reader returns them.
-        const string Votes = "[毛⽑]遂.*应到7.到会7.赞成6.反对1.弃权0.通过.*选举委员.*丁宁当选赞成7.*第2轮.*邓超当选赞成4.*选举书记.*王[大⼤]利当选赞成7.*选举书记.*丁宁当选赞成3";
+        const string Votes =
+            "[毛⽑]遂.*应到7.到会7.赞成6.反对1.弃权0.通过.*选举委员.*丁宁当选赞成7.*第2轮.*邓超当选赞成4.*选举书记.*王[大⼤]利当选赞成7.*选举书记.*丁宁当选赞成3";
         Assert.True(Regex.IsMatch(printed, Votes), printed);
 
         await Above.ShootAsync("election-confirm");
         await Above.At("election-confirm").ClickAsync();
         await StageAsync(Above, "confirmed");
         var committee = await hub.Services.GetRequiredService<OfficeService>().Running(Branch, hub.Clock.GetUtcNow());
-        Assert.Equal([("丁宁", Role.Secretary), ("王大利", Role.CommitteeMember), ("王富", Role.CommitteeMember)], committee.Select(static it => (it.Name, it.Role)));
+        Assert.Equal(
+            [("丁宁", Role.Secretary), ("王大利", Role.CommitteeMember), ("王富", Role.CommitteeMember)],
+            committee.Select(static it => (it.Name, it.Role))
+        );
     }
 
     public async Task InitializeAsync()
     {
         RosterMember[] members =
         [
-            .. Names.Select(static (name, n) => new RosterMember(
-                $"m-story{n}", RegistrationNumber.Mint(110_108, 2020, 7, n + 1), name, n < 7 ? Category.Full : Category.Candidate, Relation.Registered, Branch,
-                new DateOnly(2020, 7, 1), null, InitialCode.Hash(Person.Password), false)),
+            .. Names.Select(
+                static (name, n) =>
+                    new RosterMember(
+                        $"m-story{n}",
+                        RegistrationNumber.Mint(110_108, 2020, 7, n + 1),
+                        name,
+                        n < 7 ? Category.Full : Category.Candidate,
+                        Relation.Registered,
+                        Branch,
+                        new DateOnly(2020, 7, 1),
+                        null,
+                        InitialCode.Hash(Person.Password),
+                        false
+                    )
+            ),
         ];
-        await hub.Services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan(
-            [new RosterNode(Branch, Tenant.Root, NodeKind.Branch, "望江站党支部", $"/{Tenant.Root}/{Branch}/")], members, [new RosterOffice(members[6].Id, Role.Secretary, Branch)]));
+        await hub
+            .Services.GetRequiredService<RosterWriter>()
+            .ImportAsync(
+                new RosterPlan(
+                    [new RosterNode(Branch, Tenant.Root, NodeKind.Branch, "望江站党支部", $"/{Tenant.Root}/{Branch}/")],
+                    members,
+                    [new RosterOffice(members[6].Id, Role.Secretary, Branch)]
+                )
+            );
 
-        var (above, today) = (await hub.ActorAsync(Tenant.OfficerAbove), new HubCalendar().DateOf(hub.Clock.GetUtcNow()));
+        var (above, today) = (
+            await hub.ActorAsync(Tenant.OfficerAbove),
+            new HubCalendar().DateOf(hub.Clock.GetUtcNow())
+        );
         var reviews = hub.Services.GetRequiredService<AdmissionReviews>();
-        Assert.Null(await reviews.Introduce(above, members[7].Id, new NameIntroducers(Moves.Request(), [members[0].Id, members[1].Id])));
+        Assert.Null(
+            await reviews.Introduce(
+                above,
+                members[7].Id,
+                new NameIntroducers(Moves.Request(), [members[0].Id, members[1].Id])
+            )
+        );
         Assert.Null(await reviews.Record(above, members[7].Id, new RecordReview(Moves.Request(), today, "预审合格")));
-        Assert.Null(await hub.Services.GetRequiredService<PhonePermissions>().Set(above, Branch, new AllowPhones(Moves.Request(), "试点", today.AddDays(30))));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<PhonePermissions>()
+                .Set(above, Branch, new AllowPhones(Moves.Request(), "试点", today.AddDays(30)))
+        );
 
-        foreach (var (n, number) in members[..7].Select(static it => it.Number).Append(Tenant.OfficerAbove.Number).Index())
+        foreach (
+            var (n, number) in members[..7].Select(static it => it.Number).Append(Tenant.OfficerAbove.Number).Index()
+        )
         {
             _people.Add(await DemoHub.VisitAsync(hub.Origin, $"meeting-{n}", phone: n < 6, english: false));
             await _people[n].ReturnAsync((number, Person.Password));
@@ -125,7 +166,9 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
         await Chair.Page.GetByRole(AriaRole.Link, new() { Name = "主持台" }).ClickAsync();
         await Chair.At("vote-panel").WaitForAsync();
         var console = new Uri(Chair.Page.Url).AbsolutePath;
-        await Task.WhenAll(Phones.Select(phone => phone.GoAsync(console.Replace("console", "room", StringComparison.Ordinal))));
+        await Task.WhenAll(
+            Phones.Select(phone => phone.GoAsync(console.Replace("console", "room", StringComparison.Ordinal)))
+        );
         await Task.WhenAll(Phones.Select(static phone => phone.At("vote-standing").WaitForAsync()));
         await Chair.At("roster-filter").SelectOptionAsync("present");
         foreach (var name in Names[..7])
@@ -182,16 +225,20 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
 
     private async Task VoteAsync(Func<Visitor, string[]> choices)
     {
-        await Task.WhenAll(Phones.Append(Chair).Select(async voter =>
-        {
-            foreach (var (row, choice) in choices(voter).Index())
-            {
-                await voter.At($"vote-{choice}").Nth(row).CheckAsync();
-            }
+        await Task.WhenAll(
+            Phones
+                .Append(Chair)
+                .Select(async voter =>
+                {
+                    foreach (var (row, choice) in choices(voter).Index())
+                    {
+                        await voter.At($"vote-{choice}").Nth(row).CheckAsync();
+                    }
 
-            await voter.At("vote-send").ClickAsync();
-            await voter.At("vote-done").WaitForAsync();
-        }));
+                    await voter.At("vote-send").ClickAsync();
+                    await voter.At("vote-done").WaitForAsync();
+                })
+        );
         await Expect(Chair.At("vote-ballots")).ToContainTextAsync("7");
         await Chair.At("vote-close").ClickAsync();
         await Chair.At("vote-close-confirm").ClickAsync();
@@ -204,8 +251,14 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
         await Chair.At("count-enter").ClickAsync();
         (string Field, int Count)[] figures =
         [
-            ("issued", papers), ("returned", papers), ("valid", papers), ("invalid", 0),
-            .. ayes.SelectMany((count, row) => new[] { ($"{row}-ayes", count), ($"{row}-noes", papers - count), ($"{row}-abstentions", 0) }),
+            ("issued", papers),
+            ("returned", papers),
+            ("valid", papers),
+            ("invalid", 0),
+            .. ayes.SelectMany(
+                (count, row) =>
+                    new[] { ($"{row}-ayes", count), ($"{row}-noes", papers - count), ($"{row}-abstentions", 0) }
+            ),
         ];
         foreach (var (field, count) in figures)
         {
@@ -225,5 +278,6 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
         }
     }
 
-    private static Task StageAsync(Visitor person, string stage) => Expect(person.At("election")).ToHaveAttributeAsync("data-stage", stage);
+    private static Task StageAsync(Visitor person, string stage) =>
+        Expect(person.At("election")).ToHaveAttributeAsync("data-stage", stage);
 }

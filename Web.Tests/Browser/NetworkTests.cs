@@ -4,7 +4,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
 
-/// <summary>A phone that loses its network keeps what was typed and sends it once; English screens; the keyboard.</summary>
+/// <summary>
+/// A phone that loses its network keeps what was typed and sends it once; English screens; the keyboard.
+/// </summary>
 [Trait("Category", "Browser")]
 [Collection(RoomsHub.Name)]
 public sealed class NetworkTests(DemoHub hub)
@@ -50,12 +52,20 @@ public sealed class NetworkTests(DemoHub hub)
         string[] played = ["/api/me", .. Bench.Noon.Phone.Today.Select(static path => $"/api/{path}")];
         var made = new System.Collections.Concurrent.ConcurrentBag<Microsoft.Playwright.IRequest>();
         phone.Page.Request += (_, request) => made.Add(request);
-        var all = Task.WhenAll(played.Select(path => phone.Page.WaitForResponseAsync(response => new Uri(response.Url).AbsolutePath == path)).ToList());
+        var all = Task.WhenAll(
+            played
+                .Select(path => phone.Page.WaitForResponseAsync(response => new Uri(response.Url).AbsolutePath == path))
+                .ToList()
+        );
         await phone.GoAsync("/");
         await all;
-        Assert.Empty(made.Where(static it => it is { Method: "GET", ResourceType: "fetch" }).Select(static it => new Uri(it.Url).AbsolutePath).Except(played)
-            // A new device first asks what the others have seen.
-            .Except([.. Bench.Noon.Phone.Again.Select(static path => $"/api/{path}"), "/api/me/own"]));
+        Assert.Empty(
+            made.Where(static it => it is { Method: "GET", ResourceType: "fetch" })
+                .Select(static it => new Uri(it.Url).AbsolutePath)
+                .Except(played)
+                // A new device first asks what the others have seen.
+                .Except([.. Bench.Noon.Phone.Again.Select(static path => $"/api/{path}"), "/api/me/own"])
+        );
     }
 
     [Fact]
@@ -65,10 +75,16 @@ public sealed class NetworkTests(DemoHub hub)
         await phone.ReturnAsync(hub.SignIns[1]);
         var network = await phone.Context.NewCDPSessionAsync(phone.Page);
         await network.SendAsync("Network.enable");
-        await network.SendAsync("Network.emulateNetworkConditions", new Dictionary<string, object>
-        {
-            ["offline"] = false, ["latency"] = 150, ["downloadThroughput"] = 750_000 / 8, ["uploadThroughput"] = 250_000 / 8,
-        });
+        await network.SendAsync(
+            "Network.emulateNetworkConditions",
+            new Dictionary<string, object>
+            {
+                ["offline"] = false,
+                ["latency"] = 150,
+                ["downloadThroughput"] = 750_000 / 8,
+                ["uploadThroughput"] = 250_000 / 8,
+            }
+        );
         await phone.GoAsync("/");
         await Expect(phone.Page.GetByText(phone.Says("今天就到这里", "That is all for today"))).ToBeVisibleAsync();
         await Expect(phone.At("refusal")).ToHaveCountAsync(0);
@@ -90,7 +106,8 @@ public sealed class NetworkTests(DemoHub hub)
         network.Event("Network.responseReceived").OnEvent += (_, told) =>
         {
             var response = told!.Value.GetProperty("response");
-            kept[told.Value.GetProperty("requestId").GetString()!] = response.TryGetProperty("fromServiceWorker", out var worker) && worker.GetBoolean();
+            kept[told.Value.GetProperty("requestId").GetString()!] =
+                response.TryGetProperty("fromServiceWorker", out var worker) && worker.GetBoolean();
         };
         network.Event("Network.loadingFinished").OnEvent += (_, told) =>
         {
@@ -101,7 +118,9 @@ public sealed class NetworkTests(DemoHub hub)
             }
         };
         network.Event("Network.webSocketFrameReceived").OnEvent += (_, told) =>
-            loaded.Enqueue(("frame", told!.Value.GetProperty("response").GetProperty("payloadData").GetString()!.Length));
+            loaded.Enqueue(
+                ("frame", told!.Value.GetProperty("response").GetProperty("payloadData").GetString()!.Length)
+            );
         await network.SendAsync("Network.enable");
         await page.GotoAsync("/");
         await page.GetByTestId("nav-now").WaitForAsync();

@@ -39,7 +39,9 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         // The summons rings on the demo's page of phones, and a tap leads in, signed in.
         await using var phone = await hub.VisitAsync("summoned", phone: true);
         await phone.Page.GotoAsync(hub.Phones);
-        await phone.Page.GotoAsync(hub.Phones + await phone.Page.Locator("section a[href*='room']").First.GetAttributeAsync("href"));
+        await phone.Page.GotoAsync(
+            hub.Phones + await phone.Page.Locator("section a[href*='room']").First.GetAttributeAsync("href")
+        );
         await phone.MessageWith("第三条").WaitForAsync();
 
         await using var member = await hub.VisitAsync("not-operator", phone: true);
@@ -68,7 +70,14 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await desk.AnswerAsync();
         await Expect(desk.At("account-state")).ToContainTextAsync("已锁定");
 
-        await phone.Context.AddCookiesAsync([.. (await desk.Context.CookiesAsync()).Select(it => new Cookie { Name = it.Name, Value = it.Value, Url = hub.Origin })]);
+        await phone.Context.AddCookiesAsync([
+            .. (await desk.Context.CookiesAsync()).Select(it => new Cookie
+            {
+                Name = it.Name,
+                Value = it.Value,
+                Url = hub.Origin,
+            }),
+        ]);
         await phone.Page.GotoAsync("/admin");
         foreach (var visitor in new[] { desk, phone })
         {
@@ -102,7 +111,9 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.ShootAsync("bot-form");
         await phone.At("token-make").ClickAsync();
         var secret = await phone.At("secret").InnerTextAsync();
-        var route = new Uri((await phone.Page.Locator("dialog code").Last.InnerTextAsync()).Split(' ')[^1]).AbsolutePath;
+        var route = new Uri(
+            (await phone.Page.Locator("dialog code").Last.InnerTextAsync()).Split(' ')[^1]
+        ).AbsolutePath;
         await phone.ShootAsync("bot-secret");
         await phone.CheckAccessAsync("bot-secret");
         await phone.At("secret-close").ClickAsync();
@@ -115,17 +126,29 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await Expect(phone.MessageWith("明天甲班")).ToContainTextAsync("值班表（机器人）");
         await phone.ShootAsync("bot-chat");
 
-        async Task<int> PostAsync() => (await phone.Context.APIRequest.PostAsync(route, new()
-        {
-            Headers = new Dictionary<string, string> { ["Authorization"] = $"Bearer {secret}" },
-            DataObject = new { clientId = "1", text = "明天甲班" },
-        })).Status;
+        async Task<int> PostAsync() =>
+            (
+                await phone.Context.APIRequest.PostAsync(
+                    route,
+                    new()
+                    {
+                        Headers = new Dictionary<string, string> { ["Authorization"] = $"Bearer {secret}" },
+                        DataObject = new { clientId = "1", text = "明天甲班" },
+                    }
+                )
+            ).Status;
     }
 
     private async Task SignInFirstAsync(Visitor desk, string name)
     {
         await using var output = new StringWriter();
-        Assert.Equal(0, await OperatorCommand.Create().Parse(["add", name, "--data", hub.Data]).InvokeAsync(new InvocationConfiguration { Output = output }));
+        Assert.Equal(
+            0,
+            await OperatorCommand
+                .Create()
+                .Parse(["add", name, "--data", hub.Data])
+                .InvokeAsync(new InvocationConfiguration { Output = output })
+        );
         await desk.GoAsync("/admin");
         await desk.At("admin-first").ClickAsync();
         await desk.At("admin-user").FillAsync(name);

@@ -8,8 +8,13 @@ namespace Web.Tests.Browser;
 [Collection(RoomsHub.Name)]
 public sealed class OrderTests(DemoHub hub)
 {
-    /// <summary>A gathering with its secretary at the console and two members on phones, one of them reading English.</summary>
-    internal static async Task<(Visitor Secretary, Visitor Phone, Visitor English)> GatherAsync(DemoHub hub, string topic)
+    /// <summary>
+    /// A gathering with its secretary at the console and two members on phones, one of them reading English.
+    /// </summary>
+    internal static async Task<(Visitor Secretary, Visitor Phone, Visitor English)> GatherAsync(
+        DemoHub hub,
+        string topic
+    )
     {
         var secretary = await hub.VisitAsync("order-desk", phone: false);
         var phone = await hub.VisitAsync("order-phone", phone: true);
@@ -51,18 +56,21 @@ public sealed class OrderTests(DemoHub hub)
         await phone.At("poll-option").First.CheckAsync();
         await phone.At("poll-vote").ClickAsync();
         await phone.At("poll-voted").WaitForAsync();
-        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure")).ToHaveTextAsync("1");
+        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure"))
+            .ToHaveTextAsync("1");
         // What one has chosen is there after a reload, and can be changed.
         await phone.Page.ReloadAsync();
         await Expect(phone.At("poll-bar").First.Locator("svg")).ToBeVisibleAsync();
         await phone.At("poll-change").ClickAsync();
         await phone.At("poll-option").Nth(1).CheckAsync();
         await phone.At("poll-vote").ClickAsync();
-        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").Nth(1).Locator(".figure")).ToHaveTextAsync("1");
+        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").Nth(1).Locator(".figure"))
+            .ToHaveTextAsync("1");
         await phone.At("poll-change").ClickAsync();
         await phone.At("poll-option").First.CheckAsync();
         await phone.At("poll-vote").ClickAsync();
-        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure")).ToHaveTextAsync("1");
+        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure"))
+            .ToHaveTextAsync("1");
         // With the keyboard alone.
         await english.At("poll-option").Nth(1).FocusAsync();
         await english.Page.Keyboard.PressAsync("Space");
@@ -80,7 +88,8 @@ public sealed class OrderTests(DemoHub hub)
         await phone.At("poll-option").First.CheckAsync();
         await phone.At("poll-vote").ClickAsync();
         await Expect(secretary.At("poll-result").First.GetByTestId("poll-turnout")).ToContainTextAsync("已投 1");
-        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure")).ToHaveCountAsync(0);
+        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure"))
+            .ToHaveCountAsync(0);
         await secretary.ShootAsync("console-polls");
         await secretary.CheckAccessAsync("console-polls");
         await secretary.At("poll-close").First.ClickAsync();
@@ -88,12 +97,19 @@ public sealed class OrderTests(DemoHub hub)
         // One ballot: its choice is told to nobody.
         await phone.At("poll-untold").WaitForAsync();
         await secretary.At("poll-untold").WaitForAsync();
-        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure")).ToHaveCountAsync(0);
+        await Expect(secretary.At("poll-result").First.GetByTestId("poll-bar").First.Locator(".figure"))
+            .ToHaveCountAsync(0);
         await secretary.ShootAsync("console-polls-untold");
         foreach (var (export, starts) in new[] { ("poll-csv", "\uFEFF"), ("poll-xlsx", "PK") })
         {
-            var download = await secretary.Page.RunAndWaitForDownloadAsync(() => secretary.At(export).First.ClickAsync());
-            using var file = new StreamReader(await download.CreateReadStreamAsync(), new System.Text.UTF8Encoding(false), detectEncodingFromByteOrderMarks: false);
+            var download = await secretary.Page.RunAndWaitForDownloadAsync(() =>
+                secretary.At(export).First.ClickAsync()
+            );
+            using var file = new StreamReader(
+                await download.CreateReadStreamAsync(),
+                new System.Text.UTF8Encoding(false),
+                detectEncodingFromByteOrderMarks: false
+            );
             Assert.StartsWith(starts, await file.ReadToEndAsync(), StringComparison.Ordinal);
         }
     }
@@ -109,8 +125,10 @@ public sealed class OrderTests(DemoHub hub)
         await MakeAsync(secretary, "活动安排在哪天，请从下面两项里选一项", anonymous: true, "poll-open-now");
         await english.Page.EvaluateAsync("document.documentElement.classList.add('large-type')");
         await english.Page.SetViewportSizeAsync(360, 520);
-        await Expect(english.At("poll-vote")).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
-        await Expect(english.At("poll-secret")).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
+        await Expect(english.At("poll-vote"))
+            .ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
+        await Expect(english.At("poll-secret"))
+            .ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
 
         await phone.SayAsync("离题的话");
         await secretary.MessageWith("离题的话").GetByTestId("message-actions").PressAsync("Enter");
@@ -171,7 +189,11 @@ public sealed class OrderTests(DemoHub hub)
         await secretary.Page.GetByTestId("console-queue").ScrollIntoViewIfNeededAsync();
         await secretary.ShootAsync("console-queue");
         await secretary.CheckAccessAsync("console-order");
-        await secretary.At("console-question").Filter(new LocatorFilterOptions { HasText = "何时开班？" }).GetByTestId("question-merge").ClickAsync();
+        await secretary
+            .At("console-question")
+            .Filter(new LocatorFilterOptions { HasText = "何时开班？" })
+            .GetByTestId("question-merge")
+            .ClickAsync();
         await secretary.At("question-merge-into").First.ClickAsync();
         await Expect(phone.At("question")).ToHaveCountAsync(1);
         await secretary.At("question-answer").First.ClickAsync();
@@ -194,7 +216,10 @@ public sealed class OrderTests(DemoHub hub)
 
         await phone.SayAsync("与主题无关的话");
         // A finger that stays on the message.
-        await english.MessageWith("与主题无关的话").Locator(".bubble").DispatchEventAsync("pointerdown", new { pointerType = "touch" });
+        await english
+            .MessageWith("与主题无关的话")
+            .Locator(".bubble")
+            .DispatchEventAsync("pointerdown", new { pointerType = "touch" });
         await english.At("action-flag").ClickAsync();
         await english.CheckAccessAsync("flag");
         await english.ShootAsync("flag");
@@ -232,6 +257,8 @@ public sealed class OrderTests(DemoHub hub)
         await secretary.ShootAsync("poll-maker");
         await secretary.CheckAccessAsync("poll-maker");
         await secretary.At(finish).ClickAsync();
-        await secretary.At("poll-title").WaitForAsync(new LocatorWaitForOptions { State = WaitForSelectorState.Hidden });
+        await secretary
+            .At("poll-title")
+            .WaitForAsync(new LocatorWaitForOptions { State = WaitForSelectorState.Hidden });
     }
 }

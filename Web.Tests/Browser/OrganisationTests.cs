@@ -114,7 +114,13 @@ public sealed class OrganisationTests(DemoHub hub) : IClassFixture<DemoHub>
         await Pick(visitor, first);
         await visitor.At("form-submit").ClickAsync();
         await Expect(visitor.At("tree-name")).ToHaveTextAsync(first);
-        string[] told = [visitor.Says("并入", "merged in"), visitor.Says("移到", "Moved from"), visitor.Says("原名", "Renamed"), visitor.Says("成立", "Founded")];
+        string[] told =
+        [
+            visitor.Says("并入", "merged in"),
+            visitor.Says("移到", "Moved from"),
+            visitor.Says("原名", "Renamed"),
+            visitor.Says("成立", "Founded"),
+        ];
         for (var line = 0; line < told.Length; line++)
         {
             await Expect(visitor.At("node-history").Locator("li").Nth(line)).ToContainTextAsync(told[line]);

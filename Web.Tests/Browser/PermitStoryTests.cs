@@ -22,7 +22,12 @@ public sealed class PermitStoryTests(DemoHub hub)
         await phone.ReturnAsync(hub.SignIns[2]);
         await desk.ReturnAsync(hub.SignIns[0]);
         await desk.GoAsync("/org/agencies");
-        string[] links = [await LinkAsync(desk, "物业"), await LinkAsync(desk, "消防"), await LinkAsync(desk, "管理部门")];
+        string[] links =
+        [
+            await LinkAsync(desk, "物业"),
+            await LinkAsync(desk, "消防"),
+            await LinkAsync(desk, "管理部门"),
+        ];
         await desk.ShootAsync("agencies");
         await desk.GoAsync("/org/cases");
         await phone.GoAsync("/");
@@ -41,7 +46,9 @@ public sealed class PermitStoryTests(DemoHub hub)
         await phone.ShootAsync("request-form");
         await phone.At("request-send").ClickAsync();
 
-        await desk.Page.Locator("[data-testid=case-row][data-state=filed]", new() { HasText = "装修许可" }).ClickAsync();
+        await desk
+            .Page.Locator("[data-testid=case-row][data-state=filed]", new() { HasText = "装修许可" })
+            .ClickAsync();
         await Expect(desk.At("parts-send")).ToContainTextAsync("3");
         await desk.ShootAsync("request-send");
         await desk.At("parts-send").ClickAsync();
@@ -63,7 +70,8 @@ public sealed class PermitStoryTests(DemoHub hub)
                 await agency.At("part-send").ClickAsync();
             }
 
-            await Expect(phone.Page.Locator("[data-testid=case-part][data-outcome]")).ToHaveCountAsync(Array.IndexOf(links, link) + 1);
+            await Expect(phone.Page.Locator("[data-testid=case-part][data-outcome]"))
+                .ToHaveCountAsync(Array.IndexOf(links, link) + 1);
         }
 
         await agency.ShootAsync("agency-link");
@@ -75,12 +83,17 @@ public sealed class PermitStoryTests(DemoHub hub)
         await phone.At("step-solved").ClickAsync();
         await Expect(desk.At("case")).ToHaveAttributeAsync("data-state", "solved");
 
-        Assert.InRange(await phone.Page.EvaluateAsync<int>("taps") + await desk.Page.EvaluateAsync<int>("taps"), 10, 12);
+        Assert.InRange(
+            await phone.Page.EvaluateAsync<int>("taps") + await desk.Page.EvaluateAsync<int>("taps"),
+            10,
+            12
+        );
     }
 
     private static async Task<string> LinkAsync(Visitor desk, string name)
     {
-        var entry = desk.At("kept-agency").Filter(new() { Has = desk.Page.Locator("summary", new PageLocatorOptions { HasText = name }) });
+        var entry = desk.At("kept-agency")
+            .Filter(new() { Has = desk.Page.Locator("summary", new PageLocatorOptions { HasText = name }) });
         await entry.Locator("summary").ClickAsync();
         await entry.GetByTestId("contact-link").ClickAsync();
         await desk.At("link-make").ClickAsync();

@@ -6,7 +6,10 @@ namespace Web.Tests.Browser;
 /// <summary>Prints the minutes on a visitor's screen and reads the PDF back.</summary>
 internal static class PrintedMinutes
 {
-    /// <summary>Checks A4, page numbers, both signature lines and that no menu is printed. Returns the selectable text without spaces.</summary>
+    /// <summary>
+    /// Checks A4, page numbers, both signature lines and that no menu is printed. Returns the selectable text without
+    /// spaces.
+    /// </summary>
     public static async Task<string> ReadAsync(Visitor reader)
     {
         using var pdf = PdfDocument.Open(await reader.Page.PdfAsync(new PagePdfOptions { PreferCSSPageSize = true }));

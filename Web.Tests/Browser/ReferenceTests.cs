@@ -13,8 +13,13 @@ public sealed class ReferenceTests(DemoHub hub)
     {
         await using var developer = await hub.VisitAsync("developer", phone: false, "en-GB");
         await developer.ReturnAsync(hub.SignIns[1]);
-        await developer.Page.RunAndWaitForResponseAsync(() => developer.Page.GotoAsync("/api/reference#tag/members/POST/api/me/own/muted"), "**/openapi.json");
-        var attempt = developer.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("Test Request.*own.muted") }).First;
+        await developer.Page.RunAndWaitForResponseAsync(
+            () => developer.Page.GotoAsync("/api/reference#tag/members/POST/api/me/own/muted"),
+            "**/openapi.json"
+        );
+        var attempt = developer
+            .Page.GetByRole(AriaRole.Button, new() { NameRegex = new("Test Request.*own.muted") })
+            .First;
         await Expect(attempt).ToBeVisibleAsync();
         await Expect(developer.Page.GetByText("Who may call:").First).ToBeVisibleAsync();
         await developer.ShootAsync("reference");
@@ -22,7 +27,8 @@ public sealed class ReferenceTests(DemoHub hub)
         await attempt.ClickAsync();
         var answer = await developer.Page.RunAndWaitForResponseAsync(
             () => developer.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Send") }).First.ClickAsync(),
-            static response => response.Url.EndsWith("/api/me/own/muted", StringComparison.Ordinal));
+            static response => response.Url.EndsWith("/api/me/own/muted", StringComparison.Ordinal)
+        );
 
         // It came through as the hub's own client would, and only its empty place was refused.
         Assert.Equal(400, answer.Status);

@@ -36,7 +36,16 @@ public sealed class RichMessageTests(DemoHub hub)
             // A browser that cannot record H.264 with AAC offers the phone's camera instead.
             if (kind == "video" && await phone.At("record-camera").CountAsync() > 0)
             {
-                await phone.At("record-camera").SetInputFilesAsync(new FilePayload { Name = "camera.mp4", MimeType = "video/mp4", Buffer = SampleRecordings.Read("h264.mp4") });
+                await phone
+                    .At("record-camera")
+                    .SetInputFilesAsync(
+                        new FilePayload
+                        {
+                            Name = "camera.mp4",
+                            MimeType = "video/mp4",
+                            Buffer = SampleRecordings.Read("h264.mp4"),
+                        }
+                    );
             }
             else
             {
@@ -52,8 +61,10 @@ public sealed class RichMessageTests(DemoHub hub)
             var clip = secretary.At("room-message").Locator($"[data-testid=clip][data-kind={kind}]");
             await clip.WaitForAsync();
             // It is there in full: the player itself says how far it can play.
-            await clip.Locator(kind == "voice" ? "audio" : "video").EvaluateAsync(
-                "async it => { it.muted = true; await it.play(); if (it.readyState < 2) throw new Error('not playing'); it.pause() }");
+            await clip.Locator(kind == "voice" ? "audio" : "video")
+                .EvaluateAsync(
+                    "async it => { it.muted = true; await it.play(); if (it.readyState < 2) throw new Error('not playing'); it.pause() }"
+                );
         }
     }
 

@@ -16,12 +16,14 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await english.ReturnAsync(hub.SignIns[2]);
         await phone.GoAsync("/me");
         await phone.At("me-rights").ClickAsync();
-        await Expect(phone.Page.Locator("[data-right~=vote]")).ToContainTextAsync(phone.Says("正式组织关系", "formal membership"));
+        await Expect(phone.Page.Locator("[data-right~=vote]"))
+            .ToContainTextAsync(phone.Says("正式组织关系", "formal membership"));
         await Expect(phone.Page.Locator("[data-testid=me-allowed] [data-right=attend]")).ToHaveCountAsync(1);
         await phone.ShootAsync("rights");
         await phone.CheckAccessAsync("rights");
         await english.GoAsync("/me/rights");
-        await Expect(english.Page.Locator("[data-right~=vote]")).ToContainTextAsync(english.Says("正式组织关系", "formal membership"));
+        await Expect(english.Page.Locator("[data-right~=vote]"))
+            .ToContainTextAsync(english.Says("正式组织关系", "formal membership"));
 
         await phone.At("rights-privacy").ClickAsync();
         await phone.At("privacy-officers").CheckAsync();
@@ -59,7 +61,12 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await desk.At("appoint-confirm").ClickAsync();
         var line = desk.Page.Locator("[data-testid=office-line][data-role=instructor]");
         await line.WaitForAsync();
-        await Expect(member.Page.GetByText(member.Says("党建指导员", "Instructor"), new PageGetByTextOptions { Exact = false }).First).ToBeVisibleAsync();
+        await Expect(
+                member
+                    .Page.GetByText(member.Says("党建指导员", "Instructor"), new PageGetByTextOptions { Exact = false })
+                    .First
+            )
+            .ToBeVisibleAsync();
 
         await line.ClickAsync();
         await desk.CheckAccessAsync("office");

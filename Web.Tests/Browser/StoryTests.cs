@@ -13,7 +13,15 @@ namespace Web.Tests.Browser;
 public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     private const string Markup = "<img src=x onerror=\"document.title='broken'\"><b>粗</b>";
-    private static readonly string Picture = Path.Combine(DemoHub.Screenshots, "..", "..", "Web", "ClientApp", "public", "icons");
+    private static readonly string Picture = Path.Combine(
+        DemoHub.Screenshots,
+        "..",
+        "..",
+        "Web",
+        "ClientApp",
+        "public",
+        "icons"
+    );
 
     [Fact]
     public async Task A_flash_gathering_from_the_summons_to_the_signed_minutes()
@@ -83,7 +91,8 @@ public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await secretary.MessageWith("onerror").GetByTestId("message-actions").PressAsync("Enter");
         await secretary.At("action-hide").ClickAsync();
         await secretary.AnswerAsync("与主题无关");
-        await Expect(phone.At("room-message").Filter(new LocatorFilterOptions { HasText = "onerror" })).ToHaveCountAsync(0);
+        await Expect(phone.At("room-message").Filter(new LocatorFilterOptions { HasText = "onerror" }))
+            .ToHaveCountAsync(0);
         await secretary.At("console-decide").ClickAsync();
         await secretary.AnswerAsync("每周三 12:30 集中学习");
         await phone.At("room-more").ClickAsync();
@@ -111,7 +120,11 @@ public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
         foreach (var (export, starts) in new[] { ("export-csv", "\uFEFF"), ("export-xlsx", "PK") })
         {
             var download = await secretary.Page.RunAndWaitForDownloadAsync(() => secretary.At(export).ClickAsync());
-            using var file = new StreamReader(await download.CreateReadStreamAsync(), new System.Text.UTF8Encoding(false), detectEncodingFromByteOrderMarks: false);
+            using var file = new StreamReader(
+                await download.CreateReadStreamAsync(),
+                new System.Text.UTF8Encoding(false),
+                detectEncodingFromByteOrderMarks: false
+            );
             Assert.StartsWith(starts, await file.ReadToEndAsync(), StringComparison.Ordinal);
         }
     }

@@ -20,9 +20,19 @@ public sealed class StudyStoryTests(DemoHub hub)
         await phone.Page.SetViewportSizeAsync(375, 740);
         await desk.GoAsync("/org/study");
         await desk.At("study-new").WaitForAsync();
-        var node = await desk.Page.EvaluateAsync<string>("fetch('/api/me').then(it => it.json()).then(it => it.offices.find(one => one.node.startsWith('b-')).node)");
+        var node = await desk.Page.EvaluateAsync<string>(
+            "fetch('/api/me').then(it => it.json()).then(it => it.offices.find(one => one.node.startsWith('b-')).node)"
+        );
         await desk.GoAsync($"/org{Item}?node={node}");
-        await desk.At("work-import").SetInputFilesAsync(new FilePayload { Name = "办法.docx", MimeType = "application/zip", Buffer = WordFiles.Notice() });
+        await desk.At("work-import")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "办法.docx",
+                    MimeType = "application/zip",
+                    Buffer = WordFiles.Notice(),
+                }
+            );
         await Expect(desk.At("work-dropped")).ToContainTextAsync(desk.Says("作者信息", "Author details"));
         await desk.At("work-submit").ClickAsync();
         await desk.At("work-return").WaitForAsync();
@@ -31,10 +41,27 @@ public sealed class StudyStoryTests(DemoHub hub)
         await phone.At("work-withdraw").WaitForAsync();
 
         // This reader is an officer. Their list of flags loads last, and must be there before the network goes.
-        await phone.Page.RunAndWaitForResponseAsync(() => phone.GoAsync(Item), static response => response.Url.Contains($"{Item[6..]}/flags", StringComparison.Ordinal));
+        await phone.Page.RunAndWaitForResponseAsync(
+            () => phone.GoAsync(Item),
+            static response => response.Url.Contains($"{Item[6..]}/flags", StringComparison.Ordinal)
+        );
         await phone.At("study-together").WaitForAsync();
-        await Expect(phone.Page.Locator(".prose :is(h2, p, th, td)")).ToHaveTextAsync(
-            ["一、怎么算", "（一）工资", "1. 税后", "2. 固定部分", "（二）奖金", "1. 不计入", "每月基数", "比例", "3000 元以下", "0.5%", "二、怎么交", "按月交纳[1]", "[1] 中组发〔2008〕3号"]);
+        await Expect(phone.Page.Locator(".prose :is(h2, p, th, td)"))
+            .ToHaveTextAsync([
+                "一、怎么算",
+                "（一）工资",
+                "1. 税后",
+                "2. 固定部分",
+                "（二）奖金",
+                "1. 不计入",
+                "每月基数",
+                "比例",
+                "3000 元以下",
+                "0.5%",
+                "二、怎么交",
+                "按月交纳[1]",
+                "[1] 中组发〔2008〕3号",
+            ]);
         await Expect(phone.Page.GetByAltText("站点合影")).ToHaveJSPropertyAsync("naturalWidth", 400);
         await phone.ShootAsync("imported");
 

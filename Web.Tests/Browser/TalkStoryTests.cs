@@ -85,5 +85,6 @@ public sealed class TalkStoryTests(DemoHub hub)
         await Expect(phone.At("reflection-appeal")).ToBeVisibleAsync();
     }
 
-    private static string Day(int days) => DateTime.UtcNow.AddDays(days).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private static string Day(int days) =>
+        DateTime.UtcNow.AddDays(days).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

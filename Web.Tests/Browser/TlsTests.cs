@@ -33,13 +33,28 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
     public async Task The_nginx_sample_logs_nothing_of_a_reporter_not_even_an_error()
     {
         using var reporter = From("127.0.0.7");
-        foreach (var path in new[] { "/box", "/box/", "/BOX/none.js", "/sw.js", "/api/box/open", "/api/sealed/key", "/org/sealed" })
+        foreach (
+            var path in new[]
+            {
+                "/box",
+                "/box/",
+                "/BOX/none.js",
+                "/sw.js",
+                "/api/box/open",
+                "/api/sealed/key",
+                "/org/sealed",
+            }
+        )
         {
             (await reporter.GetAsync(path)).Dispose();
         }
 
         // Too large for nginx, which says so in its error log.
-        using var large = new HttpRequestMessage(HttpMethod.Post, "/api/box/picture") { Content = new StreamContent(Stream.Null), Headers = { ExpectContinue = true } };
+        using var large = new HttpRequestMessage(HttpMethod.Post, "/api/box/picture")
+        {
+            Content = new StreamContent(Stream.Null),
+            Headers = { ExpectContinue = true },
+        };
         large.Content.Headers.ContentLength = 300_000_000;
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, (await reporter.SendAsync(large)).StatusCode);
 
@@ -55,28 +70,36 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/declarations/status")
         {
-            Content = HubCaller.Json("""{"receipt":""}"""), Headers = { { "X-Forwarded-For", claimed }, { OwnOrigin.Header, "1" } },
+            Content = HubCaller.Json("""{"receipt":""}"""),
+            Headers = { { "X-Forwarded-For", claimed }, { OwnOrigin.Header, "1" } },
         };
         using var answer = await client.SendAsync(request);
         return answer.StatusCode;
     }
 
     /// <summary>A client at another address of this machine than the proxy's.</summary>
-    private HttpClient From(string address) => new(new SocketsHttpHandler
-    {
-        UseProxy = false,
-        SslOptions = { RemoteCertificateValidationCallback = static (_, certificate, _, _) => certificate?.Subject == "CN=hub" },
-        ConnectCallback = async (context, cancellation) =>
+    private HttpClient From(string address) =>
+        new(
+            new SocketsHttpHandler
+            {
+                UseProxy = false,
+                SslOptions =
+                {
+                    RemoteCertificateValidationCallback = static (_, certificate, _, _) =>
+                        certificate?.Subject == "CN=hub",
+                },
+                ConnectCallback = async (context, cancellation) =>
+                {
+                    var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+                    socket.Bind(new IPEndPoint(IPAddress.Parse(address), 0));
+                    await socket.ConnectAsync(context.DnsEndPoint, cancellation);
+                    return new NetworkStream(socket, ownsSocket: true);
+                },
+            }
+        )
         {
-            var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-            socket.Bind(new IPEndPoint(IPAddress.Parse(address), 0));
-            await socket.ConnectAsync(context.DnsEndPoint, cancellation);
-            return new NetworkStream(socket, ownsSocket: true);
-        },
-    })
-    {
-        BaseAddress = new Uri(hub.Origin),
-    };
+            BaseAddress = new Uri(hub.Origin),
+        };
 }
 
 /// <summary>The same where the hub holds the certificate itself.</summary>
@@ -116,10 +139,8 @@ public class TlsHub : DemoHub
 
     private protected string Key => Files["hub.key"];
 
-    protected override IReadOnlyDictionary<string, string> Settings => new Dictionary<string, string>
-    {
-        ["HUB__Tls__Certificate"] = Certificate, ["HUB__Tls__Key"] = Key,
-    };
+    protected override IReadOnlyDictionary<string, string> Settings =>
+        new Dictionary<string, string> { ["HUB__Tls__Certificate"] = Certificate, ["HUB__Tls__Key"] = Key };
 
     public override Task InitializeAsync()
     {
@@ -134,7 +155,9 @@ public class TlsHub : DemoHub
     }
 }
 
-/// <summary>A hub behind a real nginx that runs the site of <c>deploy/nginx.conf</c>, with addresses and files of the test's.</summary>
+/// <summary>
+/// A hub behind a real nginx that runs the site of <c>deploy/nginx.conf</c>, with addresses and files of the test's.
+/// </summary>
 public sealed class ProxiedHub : TlsHub
 {
     private const string Main = """
@@ -152,20 +175,23 @@ public sealed class ProxiedHub : TlsHub
 
     internal string Logged => File.ReadAllText(Files["access.log"]) + File.ReadAllText(Files["error.log"]);
 
-    protected override IReadOnlyDictionary<string, string> Settings => new Dictionary<string, string>
-    {
-        ["HUB__Url"] = $"https://{_open}", ["HUB__Proxies"] = "127.0.0.1",
-    };
+    protected override IReadOnlyDictionary<string, string> Settings =>
+        new Dictionary<string, string> { ["HUB__Url"] = $"https://{_open}", ["HUB__Proxies"] = "127.0.0.1" };
 
     public override async Task InitializeAsync()
     {
         await base.InitializeAsync();
         var site = await File.ReadAllTextAsync(Path.Combine(Screenshots, "..", "..", "deploy", "nginx.conf"));
-        foreach (var (shipped, here) in new[]
-        {
-            ("listen 443 ssl", $"listen {_open} ssl"), ("listen 80;", $"listen 127.0.0.1:{FreePort.Find()};"),
-            ("/etc/ssl/hub/fullchain.pem", Certificate), ("/etc/ssl/hub/privkey.pem", Key), ("http://127.0.0.1:5080", Origin),
-        })
+        foreach (
+            var (shipped, here) in new[]
+            {
+                ("listen 443 ssl", $"listen {_open} ssl"),
+                ("listen 80;", $"listen 127.0.0.1:{FreePort.Find()};"),
+                ("/etc/ssl/hub/fullchain.pem", Certificate),
+                ("/etc/ssl/hub/privkey.pem", Key),
+                ("http://127.0.0.1:5080", Origin),
+            }
+        )
         {
             Assert.Contains(shipped, site, StringComparison.Ordinal);
             site = site.Replace(shipped, here, StringComparison.Ordinal);
@@ -186,8 +212,12 @@ public sealed class ProxiedHub : TlsHub
 
     private async Task NginxAsync(params string[] told)
     {
-        using var nginx = Process.Start(new ProcessStartInfo(
-            File.Exists("/usr/sbin/nginx") ? "/usr/sbin/nginx" : "nginx", ["-p", Files.Path, "-e", "error.log", "-c", "nginx.conf", .. told]))!;
+        using var nginx = Process.Start(
+            new ProcessStartInfo(
+                File.Exists("/usr/sbin/nginx") ? "/usr/sbin/nginx" : "nginx",
+                ["-p", Files.Path, "-e", "error.log", "-c", "nginx.conf", .. told]
+            )
+        )!;
         await nginx.WaitForExitAsync();
         Assert.True(nginx.ExitCode == 0, File.ReadAllText(Files["error.log"]));
     }

@@ -10,8 +10,16 @@ namespace Web.Tests.Browser;
 [Trait("Category", "Browser")]
 public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
 {
-    private static readonly string Picture =
-        Path.Combine(DemoHub.Screenshots, "..", "..", "Web", "ClientApp", "public", "icons", "hub-192.png");
+    private static readonly string Picture = Path.Combine(
+        DemoHub.Screenshots,
+        "..",
+        "..",
+        "Web",
+        "ClientApp",
+        "public",
+        "icons",
+        "hub-192.png"
+    );
 
     [Fact]
     [Trait("Database", "Both")]
@@ -75,11 +83,15 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
         await member.ReturnAsync(hub.SignIns[2]);
         await root.ReturnAsync(hub.SignIns[6]);
         await member.GoAsync("/");
-        var me = await member.Page.EvaluateAsync<string[]>("fetch('/api/me').then(it => it.json()).then(it => [it.node, it.name])");
+        var me = await member.Page.EvaluateAsync<string[]>(
+            "fetch('/api/me').then(it => it.json()).then(it => [it.node, it.name])"
+        );
 
         await root.GoAsync($"/org/pocket?node={me[0]}");
         await root.At("pocket-of-pocket").CheckAsync(new LocatorCheckOptions { Force = true });
-        var line = root.At("pocket-person").Filter(new LocatorFilterOptions { HasText = "以后再说" }).Filter(new LocatorFilterOptions { HasText = me[1] });
+        var line = root.At("pocket-person")
+            .Filter(new LocatorFilterOptions { HasText = "以后再说" })
+            .Filter(new LocatorFilterOptions { HasText = me[1] });
         await line.GetByTestId("pocket-invite").ClickAsync();
         await member.At("now-invitation").GetByRole(AriaRole.Link).ClickAsync();
         await member.At("invitation").WaitForAsync();
@@ -119,8 +131,12 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
 
         await root.GoAsync("/org/pocket");
         await root.At("pocket-neverStarted").WaitForAsync();
-        var visits = int.Parse(await root.At("pocket-visits").InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
-        await Expect(root.Page.Locator("label", new PageLocatorOptions { Has = root.At("pocket-of-pocket") })).ToContainTextAsync("2,441");
+        var visits = int.Parse(
+            await root.At("pocket-visits").InnerTextAsync(),
+            System.Globalization.CultureInfo.InvariantCulture
+        );
+        await Expect(root.Page.Locator("label", new PageLocatorOptions { Has = root.At("pocket-of-pocket") }))
+            .ToContainTextAsync("2,441");
         await root.At("pocket-of-pocket").CheckAsync(new LocatorCheckOptions { Force = true });
         await root.At("pocket-more").ClickAsync();
         await Expect(root.At("pocket-person")).ToHaveCountAsync(100);
@@ -139,7 +155,8 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
         await root.CheckAccessAsync("unit");
         await root.At("unit-confirm").ClickAsync();
         // With the refusal as the other match, a failure names its rule.
-        await Expect(root.At("transfer-state").Or(root.At("refusal")).First).ToHaveAttributeAsync("data-state", "targetCommitteeReceived");
+        await Expect(root.At("transfer-state").Or(root.At("refusal")).First)
+            .ToHaveAttributeAsync("data-state", "targetCommitteeReceived");
         await root.ShootAsync("unit-case");
         await root.CheckAccessAsync("unit-case");
     }

@@ -13,13 +13,15 @@ public sealed class TrialTests(DemoHub hub)
     {
         await using var chair = await hub.VisitAsync("chair", phone: false);
         await using var phone = await hub.VisitAsync("member", phone: true, "en-GB");
-        await chair.Context.AddInitScriptAsync("""
+        await chair.Context.AddInitScriptAsync(
+            """
             delete Navigator.prototype.clipboard
             document.addEventListener('copy', () => {
               const it = document.activeElement
               window.copied = it.value.slice(it.selectionStart, it.selectionEnd)
             })
-            """);
+            """
+        );
         await chair.ReturnAsync(hub.SignIns[4]);
         await phone.ReturnAsync(hub.SignIns[1]);
         await phone.GoAsync("/");
@@ -50,7 +52,11 @@ public sealed class TrialTests(DemoHub hub)
         // In the demo everybody has a phone that rings.
         await chair.At("console-reached").WaitForAsync();
         await chair.At("console-copy-link").ClickAsync();
-        Assert.EndsWith($"{hub.Origin}/room/{id}", await chair.Page.EvaluateAsync<string>("window.copied"), StringComparison.Ordinal);
+        Assert.EndsWith(
+            $"{hub.Origin}/room/{id}",
+            await chair.Page.EvaluateAsync<string>("window.copied"),
+            StringComparison.Ordinal
+        );
         await LookAsync(chair, "trial-console", fills: true);
         await chair.At("console-close").ClickAsync();
         await chair.AnswerAsync();

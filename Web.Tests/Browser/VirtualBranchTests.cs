@@ -56,13 +56,18 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
         await member.ShootAsync("group");
         await member.CheckAccessAsync("group");
         await member.GoAsync("/groups/find");
-        await Expect(member.At("register-line").Filter(new LocatorFilterOptions { HasText = "Morning readers" })).ToHaveCountAsync(1);
+        await Expect(member.At("register-line").Filter(new LocatorFilterOptions { HasText = "Morning readers" }))
+            .ToHaveCountAsync(1);
     }
 
     [Theory]
     [InlineData("virtual-rules", 2, true)]
     [InlineData("virtual-pledge", 2, false)]
-    public async Task An_officer_of_the_root_publishes_a_text_after_seeing_who_signs_it_anew(string document, int version, bool phone)
+    public async Task An_officer_of_the_root_publishes_a_text_after_seeing_who_signs_it_anew(
+        string document,
+        int version,
+        bool phone
+    )
     {
         await using var root = await hub.VisitAsync($"texts-{(phone ? 360 : 1440)}", phone, phone ? "zh-CN" : "en-GB");
         await root.ReturnAsync(hub.SignIns[6]);
@@ -121,7 +126,11 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         await joiner.Page.GotoAsync("/register");
         await joiner.At("register-search").FillAsync("远行者");
-        await joiner.At("register-line").Filter(new LocatorFilterOptions { HasText = Name }).GetByRole(AriaRole.Link).ClickAsync();
+        await joiner
+            .At("register-line")
+            .Filter(new LocatorFilterOptions { HasText = Name })
+            .GetByRole(AriaRole.Link)
+            .ClickAsync();
         await joiner.At("virtual-join").ClickAsync();
         await joiner.At("sign-virtual-rules").CheckAsync();
         await joiner.ShootAsync("virtual-join");

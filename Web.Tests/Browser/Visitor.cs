@@ -6,7 +6,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>One person at one device. Whatever the page complains of (errors, the content policy) is kept and fails the test.</summary>
+/// <summary>
+/// One person at one device. Whatever the page complains of (errors, the content policy) is kept and fails the test.
+/// </summary>
 internal sealed partial class Visitor : IAsyncDisposable
 {
     private readonly List<string> _complaints = [];
@@ -27,11 +29,15 @@ internal sealed partial class Visitor : IAsyncDisposable
         };
     }
 
-    /// <summary>Whether the screens are judged by axe: on PostgreSQL they are the same, and were judged where SQLite is under them.</summary>
+    /// <summary>
+    /// Whether the screens are judged by axe: on PostgreSQL they are the same, and were judged where SQLite is under
+    /// them.
+    /// </summary>
     public bool Judged { get; set; } = !TestDatabase.OnPostgres;
 
     public IBrowserContext Context { get; }
     public IPage Page { get; }
+
     /// <summary>What the register calls this person, once they have come back.</summary>
     public string Name { get; private set; } = "";
 
@@ -58,40 +64,59 @@ internal sealed partial class Visitor : IAsyncDisposable
         await Assertions.Expect(Page).Not.ToHaveURLAsync(SignInPage());
     }
 
-    /// <summary>Somebody who signed in before: the browser brings the session along, and no screen is open yet.</summary>
+    /// <summary>
+    /// Somebody who signed in before: the browser brings the session along, and no screen is open yet.
+    /// </summary>
     public async Task ReturnAsync((string Number, string Password) person)
     {
-        var answer = await Context.APIRequest.PostAsync("/api/sign-in", new APIRequestContextOptions
-        {
-            DataObject = new { number = person.Number, password = person.Password, device = _name, phone = false },
-            Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
-        });
+        var answer = await Context.APIRequest.PostAsync(
+            "/api/sign-in",
+            new APIRequestContextOptions
+            {
+                DataObject = new
+                {
+                    number = person.Number,
+                    password = person.Password,
+                    device = _name,
+                    phone = false,
+                },
+                Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
+            }
+        );
         Assert.True(answer.Ok, await answer.TextAsync());
         Name = (await answer.JsonAsync())!.Value.GetProperty("name").GetString()!;
     }
 
-    /// <summary>Opens another screen the way a link does, without reloading the app. If that screen is already open, the page is reloaded.</summary>
-    public Task GoAsync(string path) => !Page.Url.StartsWith("http", StringComparison.Ordinal) || new Uri(Page.Url).PathAndQuery == path
-        ? Page.GotoAsync(path)
-        : Page.EvaluateAsync(
-            """
-            async ([path, patience]) => {
-              // An app that is still starting hears of no other address: until then there is nothing, or grey shapes alone.
-              const starting = () => !document.querySelector('main > *') || document.querySelector('main > .page > [role=status]:only-child')
-              while (starting()) await new Promise(requestAnimationFrame)
-              // The first screen after signing in may have come while this was on its way.
-              if (location.pathname + location.search === path) return
-              const main = document.querySelector('main')
-              const was = main.firstElementChild
-              history.pushState(history.state, '', path)
-              dispatchEvent(new PopStateEvent('popstate', { state: history.state }))
-              for (const until = Date.now() + patience; Date.now() < until; await new Promise(requestAnimationFrame))
-                if (main.firstElementChild && main.firstElementChild !== was) return
-              throw new Error(`${path} did not open`)
-            }
-            """, new object[] { path, (int)Chromium.Patience });
+    /// <summary>
+    /// Opens another screen the way a link does, without reloading the app. If that screen is already open, the page is
+    /// reloaded.
+    /// </summary>
+    public Task GoAsync(string path) =>
+        !Page.Url.StartsWith("http", StringComparison.Ordinal) || new Uri(Page.Url).PathAndQuery == path
+            ? Page.GotoAsync(path)
+            : Page.EvaluateAsync(
+                """
+                async ([path, patience]) => {
+                  // An app that is still starting hears of no other address: until then there is nothing, or grey shapes alone.
+                  const starting = () => !document.querySelector('main > *') || document.querySelector('main > .page > [role=status]:only-child')
+                  while (starting()) await new Promise(requestAnimationFrame)
+                  // The first screen after signing in may have come while this was on its way.
+                  if (location.pathname + location.search === path) return
+                  const main = document.querySelector('main')
+                  const was = main.firstElementChild
+                  history.pushState(history.state, '', path)
+                  dispatchEvent(new PopStateEvent('popstate', { state: history.state }))
+                  for (const until = Date.now() + patience; Date.now() < until; await new Promise(requestAnimationFrame))
+                    if (main.firstElementChild && main.firstElementChild !== was) return
+                  throw new Error(`${path} did not open`)
+                }
+                """,
+                new object[] { path, (int)Chromium.Patience }
+            );
 
-    /// <summary>Sends the form that calls a gathering. In the demo it calls so many people that the page asks once more.</summary>
+    /// <summary>
+    /// Sends the form that calls a gathering. In the demo it calls so many people that the page asks once more.
+    /// </summary>
     public async Task SummonAsync()
     {
         await At("summon-submit").ClickAsync();
@@ -115,7 +140,9 @@ internal sealed partial class Visitor : IAsyncDisposable
         await At("consultation-message").Filter(new LocatorFilterOptions { HasText = text }).WaitForAsync();
     }
 
-    /// <summary>Waits until the recording that runs has something: whoever looks now and then may miss one second, not all.</summary>
+    /// <summary>
+    /// Waits until the recording that runs has something: whoever looks now and then may miss one second, not all.
+    /// </summary>
     public Task RecordAsync() => Assertions.Expect(At("record-time")).ToHaveAttributeAsync("data-seconds", Begun());
 
     public ILocator MessageWith(string text) => At("room-message").Filter(new LocatorFilterOptions { HasText = text });
@@ -132,12 +159,16 @@ internal sealed partial class Visitor : IAsyncDisposable
         await At("ask-confirm").WaitForAsync(new LocatorWaitForOptions { State = WaitForSelectorState.Hidden });
     }
 
-    /// <summary>Checks that nothing runs over the edge of the screen, and takes a picture of it where somebody wants to look.</summary>
+    /// <summary>
+    /// Checks that nothing runs over the edge of the screen, and takes a picture of it where somebody wants to look.
+    /// </summary>
     public async Task ShootAsync(string screen)
     {
         await PictureAsync(screen);
 
-        var over = await Page.EvaluateAsync<int>("document.documentElement.scrollWidth - document.documentElement.clientWidth");
+        var over = await Page.EvaluateAsync<int>(
+            "document.documentElement.scrollWidth - document.documentElement.clientWidth"
+        );
         Assert.True(over <= 0, $"{screen} of {_name} is {over} px too wide.");
     }
 
@@ -153,7 +184,8 @@ internal sealed partial class Visitor : IAsyncDisposable
 
         // What fades in or out is judged when it stands.
         await Page.EvaluateAsync(
-            "() => Promise.all(document.getAnimations().filter(it => Number.isFinite(it.effect.getComputedTiming().endTime)).map(it => it.finished.catch(() => {})))");
+            "() => Promise.all(document.getAnimations().filter(it => Number.isFinite(it.effect.getComputedTiming().endTime)).map(it => it.finished.catch(() => {})))"
+        );
         if (!await Page.EvaluateAsync<bool>("'axe' in window"))
         {
             await Page.EvaluateAsync(await Axe.ScriptAsync());
@@ -174,8 +206,18 @@ internal sealed partial class Visitor : IAsyncDisposable
     /// <summary>HUB_SCREENSHOTS=1 takes them: hundreds, which cost the browser more than all that it shows.</summary>
     public static readonly bool Pictured = Environment.GetEnvironmentVariable("HUB_SCREENSHOTS") is { Length: > 0 };
 
-    private Task PictureAsync(string screen) => !Pictured ? Task.CompletedTask : Page.ScreenshotAsync(
-        new PageScreenshotOptions { Path = Path.Combine(DemoHub.Screenshots, $"{screen}-{_name}{(TestDatabase.OnPostgres ? "-postgres" : "")}.png") });
+    private Task PictureAsync(string screen) =>
+        !Pictured
+            ? Task.CompletedTask
+            : Page.ScreenshotAsync(
+                new PageScreenshotOptions
+                {
+                    Path = Path.Combine(
+                        DemoHub.Screenshots,
+                        $"{screen}-{_name}{(TestDatabase.OnPostgres ? "-postgres" : "")}.png"
+                    ),
+                }
+            );
 
     [GeneratedRegex("^[1-9]")]
     private static partial Regex Begun();

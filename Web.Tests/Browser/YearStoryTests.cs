@@ -22,7 +22,10 @@ public sealed class YearStoryTests(DemoHub hub)
         await phone.At("life-contact").ClickAsync();
         var line = desk.At("unseen-line").Filter(new() { HasText = desk.Says("请你联系", "to be contacted") });
         await line.WaitForAsync();
-        Assert.Empty((string[])[.. await Look.EverywhereAsync(desk, "unseen"), .. await Look.EverywhereAsync(phone, "life-unseen")]);
+        Assert.Empty(
+            (string[])
+                [.. await Look.EverywhereAsync(desk, "unseen"), .. await Look.EverywhereAsync(phone, "life-unseen")]
+        );
         await line.GetByTestId("unseen-answer").ClickAsync();
         await desk.At("unseen-save").ClickAsync();
         await Expect(phone.At("life-answer")).ToContainTextAsync(phone.Says("联系过你", "contacted you"));

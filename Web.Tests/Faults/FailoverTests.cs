@@ -32,7 +32,9 @@ public sealed class FailoverTests
         for (var i = 0; i < Clients; i++)
         {
             await PostAsync(dying, $"c-{i}");
-            var joined = (await relay.Join(Someone.Connection(new FakeOutlet($"a-{i}"), hub.Clock), You(hub), null, null))!;
+            var joined = (
+                await relay.Join(Someone.Connection(new FakeOutlet($"a-{i}"), hub.Clock), You(hub), null, null)
+            )!;
             positions.Add(joined.Head);
         }
 
@@ -43,23 +45,52 @@ public sealed class FailoverTests
         }
 
         var (head, before) = (hub.Database[Gathering].Log.Count, ((Reads)(object)store).Count);
-        var back = await Task.WhenAll(positions.Select(async (last, i) =>
-        {
-            var there = (await other.Open(Gathering))!;
-            return (Last: last, Joined: (await there.Join(Someone.Connection(new FakeOutlet($"b-{i}"), hub.Clock), You(hub), hub.Database[Gathering].Row.Epoch, last))!);
-        }));
+        var back = await Task.WhenAll(
+            positions.Select(
+                async (last, i) =>
+                {
+                    var there = (await other.Open(Gathering))!;
+                    return (
+                        Last: last,
+                        Joined: (
+                            await there.Join(
+                                Someone.Connection(new FakeOutlet($"b-{i}"), hub.Clock),
+                                You(hub),
+                                hub.Database[Gathering].Row.Epoch,
+                                last
+                            )
+                        )!
+                    );
+                }
+            )
+        );
 
         Assert.InRange(((Reads)(object)store).Count - before, 1, ReadsMost);
         Assert.All(back, came =>
         {
             Assert.True(came.Joined.Recovered);
             using var entries = JsonDocument.Parse(came.Joined.Entries!);
-            Assert.Equal(Enumerable.Range((int)came.Last + 1, head - (int)came.Last), entries.RootElement.EnumerateArray().Select(static e => e.GetProperty("s").GetInt32()));
+            Assert.Equal(
+                Enumerable.Range((int)came.Last + 1, head - (int)came.Last),
+                entries.RootElement.EnumerateArray().Select(static e => e.GetProperty("s").GetInt32())
+            );
         });
     }
 
     private static RelayDirectory Node(string name, ModelHub hub, IGatheringStore store, LiveMeter meter) =>
-        new(new RelayServices(name, new LiveGrains(hub.Grains), store, hub.Clock, meter, new Pace(hub.Clock), new LiveOptions(), NullLogger<GatheringRelay>.Instance), NullLogger<CommandGate>.Instance);
+        new(
+            new RelayServices(
+                name,
+                new LiveGrains(hub.Grains),
+                store,
+                hub.Clock,
+                meter,
+                new Pace(hub.Clock),
+                new LiveOptions(),
+                NullLogger<GatheringRelay>.Instance
+            ),
+            NullLogger<CommandGate>.Instance
+        );
 
     private static EntranceView You(ModelHub hub) => new(false, true, true, hub.Clock.GetUtcNow());
 

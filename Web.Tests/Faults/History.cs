@@ -55,7 +55,12 @@ internal sealed class History
             }
         }
 
-        if (log.Where(static e => e.ClientId is not null).GroupBy(static e => (e.Author, e.ClientId)).FirstOrDefault(static g => g.Count() > 1) is { } twice)
+        if (
+            log.Where(static e => e.ClientId is not null)
+                .GroupBy(static e => (e.Author, e.ClientId))
+                .FirstOrDefault(static g => g.Count() > 1) is
+            { } twice
+        )
         {
             return $"{twice.Key} is there {twice.Count()} times";
         }
@@ -85,11 +90,17 @@ internal sealed class History
     // Real time: what was answered before another was first asked for stands before it.
     private string? Order(IReadOnlyList<Entry> log)
     {
-        var firstAsked = _tries.GroupBy(static t => (t.Member, t.ClientId)).ToDictionary(static g => g.Key, static g => g.Min(static t => t.Asked));
+        var firstAsked = _tries
+            .GroupBy(static t => (t.Member, t.ClientId))
+            .ToDictionary(static g => g.Key, static g => g.Min(static t => t.Asked));
         foreach (var done in _tries.Where(static t => t.Rule is null && t.Answered < int.MaxValue))
         {
-            var overtaken = log.Take((int)done.Seq - 1).FirstOrDefault(e => e.ClientId is not null
-                && firstAsked.TryGetValue((e.Author!, e.ClientId), out var asked) && asked > done.Answered);
+            var overtaken = log.Take((int)done.Seq - 1)
+                .FirstOrDefault(e =>
+                    e.ClientId is not null
+                    && firstAsked.TryGetValue((e.Author!, e.ClientId), out var asked)
+                    && asked > done.Answered
+                );
             if (overtaken is not null)
             {
                 return $"{overtaken.ClientId} was asked for after {done.ClientId} was answered, and stands before it";

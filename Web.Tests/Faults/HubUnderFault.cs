@@ -1,6 +1,8 @@
 namespace Web.Tests.Faults;
 
-/// <summary>A hub in a process of its own with many members and an open gathering, for faults that a process has to meet.</summary>
+/// <summary>
+/// A hub in a process of its own with many members and an open gathering, for faults that a process has to meet.
+/// </summary>
 internal sealed class HubUnderFault : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-fault-").FullName;
@@ -18,8 +20,10 @@ internal sealed class HubUnderFault : IAsyncDisposable
         var hub = new HubUnderFault { Tokens = [] };
         hub.Tokens = await Provision.FillAsync(hub._folder, members);
         hub._process = await ServerProcess.StartAsync(
-            Repository.Hub, ["run", "--port", "0", "--data", hub._folder],
-            new Dictionary<string, string> { ["Room__MemberRate"] = "0", ["Room__RoomRate"] = "0" });
+            Repository.Hub,
+            ["run", "--port", "0", "--data", hub._folder],
+            new Dictionary<string, string> { ["Room__MemberRate"] = "0", ["Room__RoomRate"] = "0" }
+        );
         hub.Gathering = await Summons.OpenAsync(hub.Url, hub.Tokens[0], hub.Patience);
         return hub;
     }
@@ -27,7 +31,9 @@ internal sealed class HubUnderFault : IAsyncDisposable
     /// <summary>Members who live in the room and post every second or so.</summary>
     public (Survivor[] Members, Task Living) Settle(string url)
     {
-        var home = new Habitat(url, Gathering, Acknowledged, static () => TimeSpan.FromMilliseconds(Random.Shared.Next(300, 1_500)));
+        var home = new Habitat(url, Gathering, Acknowledged, static () =>
+            TimeSpan.FromMilliseconds(Random.Shared.Next(300, 1_500))
+        );
         var members = Tokens.Select((token, i) => new Survivor(home, token, i)).ToArray();
         return (members, Task.WhenAll(members.Select(m => m.LiveAsync(Patience))));
     }
@@ -43,7 +49,9 @@ internal sealed class HubUnderFault : IAsyncDisposable
         {
             await member.FollowToAsync(last, Patience);
             Assert.Equal(1, member.Snapshots);
-            Assert.All(Acknowledged.Texts, ack => Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing"));
+            Assert.All(Acknowledged.Texts, ack =>
+                Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing")
+            );
         }
     }
 

@@ -7,14 +7,28 @@ using Storage.Journal;
 
 namespace Web.Tests.Faults;
 
-/// <summary>The hub's real grains over a database in memory, on a clock that stands still until a world moves it.</summary>
+/// <summary>
+/// The hub's real grains over a database in memory, on a clock that stands still until a world moves it.
+/// </summary>
 internal sealed class ModelHub : IAsyncDisposable
 {
     public const int Members = 4;
     private TestSilo? _silo;
 
-    private ModelHub() => Database.Members.AddRange(Enumerable.Range(1, Members).Select(static n =>
-        new RosterLine($"m-{n}", $"名{n}", "一支部", Category.Full, Relation.Registered, Expected: true, Eligible: true)));
+    private ModelHub() =>
+        Database.Members.AddRange(
+            Enumerable
+                .Range(1, Members)
+                .Select(static n => new RosterLine(
+                    $"m-{n}",
+                    $"名{n}",
+                    "一支部",
+                    Category.Full,
+                    Relation.Registered,
+                    Expected: true,
+                    Eligible: true
+                ))
+        );
 
     public FakeClock Clock { get; } = new();
     public MemoryHub Database { get; } = new();
@@ -25,10 +39,14 @@ internal sealed class ModelHub : IAsyncDisposable
     public static async Task<ModelHub> StartAsync()
     {
         var hub = new ModelHub();
-        hub._silo = await TestSilo.StartAsync(hub.Clock, services => services
-            .AddSingleton<IGatheringStore>(hub.Database).AddSingleton<ILedgerStore>(hub.Database).AddSingleton<IJournal>(hub.Database)
-            .AddSingleton<HubCalendar>()
-            .AddSingleton(Options.Create(new RoomOptions { MemberRate = 0, RoomRate = 0 })));
+        hub._silo = await TestSilo.StartAsync(hub.Clock, services =>
+            services
+                .AddSingleton<IGatheringStore>(hub.Database)
+                .AddSingleton<ILedgerStore>(hub.Database)
+                .AddSingleton<IJournal>(hub.Database)
+                .AddSingleton<HubCalendar>()
+                .AddSingleton(Options.Create(new RoomOptions { MemberRate = 0, RoomRate = 0 }))
+        );
         return hub;
     }
 
@@ -40,8 +58,22 @@ internal sealed class ModelHub : IAsyncDisposable
     {
         var now = Clock.GetUtcNow();
         var charter = new GatheringCharter(
-            id, "b-1", "/b-1/", "一支部", true, GatheringType.Flash, "主题", false, Secretary.Member, Secretary.Name, now, now);
-        Assert.Null((await Grains.GetGrain<IGatheringGrain>(id).Summon(Secretary, charter, TimeSpan.FromMinutes(60))).Refusal);
+            id,
+            "b-1",
+            "/b-1/",
+            "一支部",
+            true,
+            GatheringType.Flash,
+            "主题",
+            false,
+            Secretary.Member,
+            Secretary.Name,
+            now,
+            now
+        );
+        Assert.Null(
+            (await Grains.GetGrain<IGatheringGrain>(id).Summon(Secretary, charter, TimeSpan.FromMinutes(60))).Refusal
+        );
         return id;
     }
 

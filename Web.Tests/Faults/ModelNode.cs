@@ -24,7 +24,12 @@ internal sealed class ModelNode : IRelayObserver
         _listener = hub.Grains.Listen<IRelayObserver>(this);
         Room = new RelayRoom(gathering, hub.Clock);
         Fan = new RelayFan(gathering, Room, hub.Clock, meter, new Pace(hub.Clock));
-        Gate = new CommandGate(gathering, name, hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit, NullLogger.Instance);
+        Gate = new CommandGate(
+            gathering,
+            name,
+            hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit,
+            NullLogger.Instance
+        );
     }
 
     public string Name { get; }
@@ -56,7 +61,9 @@ internal sealed class ModelNode : IRelayObserver
         return Task.CompletedTask;
     }
 
-    /// <summary>Waits until what the grain has published so far is here: a frame of no gathering comes behind it.</summary>
+    /// <summary>
+    /// Waits until what the grain has published so far is here: a frame of no gathering comes behind it.
+    /// </summary>
     public Task SettleAsync()
     {
         _settled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -107,7 +114,11 @@ internal sealed class ModelNode : IRelayObserver
     /// <summary>Seats a client; the ring is made to reach back to its position, as the relay does.</summary>
     public async Task SeatAsync(ModelClient client)
     {
-        while (client.Log.Position is { } last && Room.Knows(client.Log.Epoch, last) && Room.Missing(last) is > 0 and < RelayRoom.ReachMost)
+        while (
+            client.Log.Position is { } last
+            && Room.Knows(client.Log.Epoch, last)
+            && Room.Missing(last) is > 0 and < RelayRoom.ReachMost
+        )
         {
             var (after, count) = Room.PageBefore(last);
             Room.TakeBefore(await _hub.Database.Entries(_gathering, after, count, default));
@@ -125,7 +136,12 @@ internal sealed class ModelNode : IRelayObserver
             while (_underway.Count > 0 && random.Next(5) != 0)
             {
                 var at = random.Next(4) == 0 ? random.Next(_underway.Count) : 0;
-                var copies = random.Next(6) switch { 0 => 0, 1 => 2, _ => 1 };
+                var copies = random.Next(6) switch
+                {
+                    0 => 0,
+                    1 => 2,
+                    _ => 1,
+                };
                 through.AddRange(Enumerable.Repeat(_underway[at], copies));
                 if (copies < 2 || random.Next(2) == 0)
                 {

@@ -46,7 +46,9 @@ internal sealed class OpenConnections : IDisposable
         lock (_awaited)
         {
             _open += by;
-            _awaited.FindAll(awaited => _open <= awaited.Count).ForEach(static awaited => awaited.Reached.TrySetResult());
+            _awaited
+                .FindAll(awaited => _open <= awaited.Count)
+                .ForEach(static awaited => awaited.Reached.TrySetResult());
         }
     }
 }

@@ -10,7 +10,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Faults;
 
-/// <summary>Connections that are reset at any moment: whatever breaks with one of them reaches neither another nor the process.</summary>
+/// <summary>
+/// Connections that are reset at any moment: whatever breaks with one of them reaches neither another nor the process.
+/// </summary>
 public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
 {
     private const int Pinged = 200;
@@ -59,7 +61,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         using var open = new OpenConnections(server);
         var sockets = server.Services.GetRequiredService<LiveSockets>();
         using var patience = new CancellationTokenSource(Patience);
-        for (var done = 0; done < Pinged;)
+        for (var done = 0; done < Pinged; )
         {
             var idle = await OpenAsync(HubConnections.ConnectionsMost * Members, patience.Token);
             // A second goes by with each; in one of them they are pinged, and while that goes on they break.
@@ -118,28 +120,42 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
                 await bystander.Hub.Ask("Decide", gathering, $"d-{i}", "大家继续说");
             }
         });
-        await Task.WhenAll(Enumerable.Range(0, 16).Select(worker => Task.Run(async () =>
-        {
-            var random = new Random(worker);
-            while (Interlocked.Decrement(ref left) >= 0)
-            {
-                using var client = new SilentClient();
-                using var moment = new CancellationTokenSource(TimeSpan.FromMicroseconds(random.Next(15_000)));
-                await using var reset = moment.Token.Register(client.Reset);
-                try
-                {
-                    await client.EnterAsync(server.Origin, tokens[random.Next(tokens.Length)], gathering, patience.Token);
-                    while (true)
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 16)
+                .Select(worker =>
+                    Task.Run(async () =>
                     {
-                        await client.HearAsync(patience.Token);
-                    }
-                }
-                catch (Exception fault) when (fault is IOException or SocketException or ObjectDisposedException)
-                {
-                    // Its moment has come.
-                }
-            }
-        })));
+                        var random = new Random(worker);
+                        while (Interlocked.Decrement(ref left) >= 0)
+                        {
+                            using var client = new SilentClient();
+                            using var moment = new CancellationTokenSource(
+                                TimeSpan.FromMicroseconds(random.Next(15_000))
+                            );
+                            await using var reset = moment.Token.Register(client.Reset);
+                            try
+                            {
+                                await client.EnterAsync(
+                                    server.Origin,
+                                    tokens[random.Next(tokens.Length)],
+                                    gathering,
+                                    patience.Token
+                                );
+                                while (true)
+                                {
+                                    await client.HearAsync(patience.Token);
+                                }
+                            }
+                            catch (Exception fault)
+                                when (fault is IOException or SocketException or ObjectDisposedException)
+                            {
+                                // Its moment has come.
+                            }
+                        }
+                    })
+                )
+        );
         Volatile.Write(ref over, true);
         await beating;
         await talking;
@@ -151,8 +167,12 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     private async Task HarmlessAsync(RoomClient bystander, string gathering, OpenConnections open)
     {
         Assert.True((await bystander.Hub.Ask("Extend", gathering, 1)).GetProperty("ok").GetBoolean());
-        Assert.False(server.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested);
-        Assert.False(server.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().ExecuteTask!.IsCompleted);
+        Assert.False(
+            server.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested
+        );
+        Assert.False(
+            server.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().ExecuteTask!.IsCompleted
+        );
         await open.FallTo(1).WaitAsync(Patience);
         Assert.Single(server.Services.GetRequiredService<HubConnections>().All);
         Assert.Equal(1, server.Services.GetRequiredService<LiveSockets>().Count);
@@ -172,11 +192,14 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         return clients;
     }
 
-    private async Task<string[]> TokensAsync() => await Task.WhenAll(new[] { Tenant.Member, Tenant.NonRegistered, Tenant.Spare }.Select(async person =>
-    {
-        using var caller = await server.SignInAsync(person);
-        return caller.Token!;
-    }));
+    private async Task<string[]> TokensAsync() =>
+        await Task.WhenAll(
+            new[] { Tenant.Member, Tenant.NonRegistered, Tenant.Spare }.Select(async person =>
+            {
+                using var caller = await server.SignInAsync(person);
+                return caller.Token!;
+            })
+        );
 
     private static async Task<(Socket Client, Socket Accepted)> ConnectAsync()
     {
@@ -190,6 +213,14 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     private static SocketConnection Over(Socket accepted, ConnectionContext context)
     {
         var stream = new SocketStream(Stream.Null, new NetworkStream(accepted));
-        return new SocketConnection("c-1", context, WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true }), stream) { Caller = ("m-1", "s-1") };
+        return new SocketConnection(
+            "c-1",
+            context,
+            WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true }),
+            stream
+        )
+        {
+            Caller = ("m-1", "s-1"),
+        };
     }
 }

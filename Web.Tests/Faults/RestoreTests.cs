@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Demo.Simulate;
 using Grains.Admin;
 using Grains.Core;
 using Grains.Dues;
@@ -10,7 +11,6 @@ using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Silo.Commands;
-using Demo.Simulate;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
@@ -32,7 +32,9 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         using var before = await hub.SignInAsync(Tenant.Member);
         Assert.NotEqual(0, await source.First<long>($"select count(*) from inbox where next_at is not null"));
 
-        var backup = Task.Run(() => BackupCommand.BackupAsync(folder["hub.backup"], hub.Storage, null, TextWriter.Null, default));
+        var backup = Task.Run(() =>
+            BackupCommand.BackupAsync(folder["hub.backup"], hub.Storage, null, TextWriter.Null, default)
+        );
         for (var nth = 0; !backup.IsCompleted; nth++)
         {
             await hub.SubmitAsync(gathering, new SetSlowMode(officer, 5 * (1 + (nth % 2))));
@@ -44,8 +46,18 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         {
             Restore = async data =>
             {
-                var target = new StorageOptions { Data = data, Postgres = TestDatabase.OnPostgres ? null : await server.CreateDatabaseAsync() };
-                await BackupCommand.RestoreAsync(folder["hub.backup"], target, Path.Combine(hub.Storage.Data, BackupKey.FileName), TextWriter.Null, default);
+                var target = new StorageOptions
+                {
+                    Data = data,
+                    Postgres = TestDatabase.OnPostgres ? null : await server.CreateDatabaseAsync(),
+                };
+                await BackupCommand.RestoreAsync(
+                    folder["hub.backup"],
+                    target,
+                    Path.Combine(hub.Storage.Data, BackupKey.FileName),
+                    TextWriter.Null,
+                    default
+                );
                 return target.Postgres;
             },
         };
@@ -53,8 +65,12 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         try
         {
             var database = copy.Services.GetRequiredService<HubDatabase>();
-            Sql room = $"select epoch, head - (select count(*) from message where gathering = g.id), (select count(*) from member) from gathering g where id = {gathering}";
-            var (was, now) = (await source.First<(string Epoch, long Gap, long Members)>(room), await database.First<(string Epoch, long Gap, long Members)>(room));
+            Sql room =
+                $"select epoch, head - (select count(*) from message where gathering = g.id), (select count(*) from member) from gathering g where id = {gathering}";
+            var (was, now) = (
+                await source.First<(string Epoch, long Gap, long Members)>(room),
+                await database.First<(string Epoch, long Gap, long Members)>(room)
+            );
             Assert.Equal((0, was.Members), (now.Gap, now.Members));
             Assert.NotEqual(was.Epoch, now.Epoch);
             Assert.Null((await copy.Services.GetRequiredService<AuditVerifier>().RunAsync()).Break);
@@ -72,8 +88,10 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
 
     private static async Task NothingLeavesUntilConfirmedAsync(HubServer copy)
     {
-        T Get<T>() where T : notnull => copy.Services.GetRequiredService<T>();
-        T Set<T>() where T : class => Get<IOptions<T>>().Value;
+        T Get<T>()
+            where T : notnull => copy.Services.GetRequiredService<T>();
+        T Set<T>()
+            where T : class => Get<IOptions<T>>().Value;
         var (database, phones) = (Get<HubDatabase>(), new Simulator(copy.Clock));
         await using var provider = await Simulator.StartAsync(phones, 0, default);
         (Set<WeComOptions>().Base, Set<WeComOptions>().Secret) = (new Uri(provider.Urls.First()), "a-secret");
@@ -81,18 +99,32 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         using var door = new TcpListener(IPAddress.Loopback, 0);
         door.Start();
         var outside = new Uri($"http://{door.LocalEndpoint}");
-        (Set<DingTalkOptions>().Base, Set<FeishuOptions>().Base, Set<PaymentOptions>().Simulator, Set<PlatformOptions>().Gateway) = (outside, outside, outside, outside);
+        (
+            Set<DingTalkOptions>().Base,
+            Set<FeishuOptions>().Base,
+            Set<PaymentOptions>().Simulator,
+            Set<PlatformOptions>().Gateway
+        ) = (outside, outside, outside, outside);
         (Set<SmsOptions>().Gateway, Set<SmsOptions>().Secret) = (outside, Convert.ToBase64String(new byte[24]));
-        (Set<MailOptions>().Host, Set<MailOptions>().Port, Set<OutsideOptions>().Trusted) = ("127.0.0.1", outside.Port, "127.0.0.1");
+        (Set<MailOptions>().Host, Set<MailOptions>().Port, Set<OutsideOptions>().Trusted) = (
+            "127.0.0.1",
+            outside.Port,
+            "127.0.0.1"
+        );
         Set<AuditOptions>().Syslog = new Uri($"tls://{door.LocalEndpoint}");
         await Get<Webhooks>().Add("hub", outside.AbsoluteUri);
-        await database.Execute($"insert into webhook_call select 'call', id, 'gathering.opened', 'g', 0, 0, 0 from webhook");
+        await database.Execute(
+            $"insert into webhook_call select 'call', id, 'gathering.opened', 'g', 0, 0, 0 from webhook"
+        );
         await copy.OpenAsync();
 
         await Get<Dispatcher>().Round(copy.GrainFactory);
         foreach (var channel in copy.Services.GetServices<IChannel>())
         {
-            Assert.Equal(RestoreHold.Why, (await channel.Send([Tenant.Member.Id], new MessageCard("", "/", DateTimeOffset.MaxValue))).Why);
+            Assert.Equal(
+                RestoreHold.Why,
+                (await channel.Send([Tenant.Member.Id], new MessageCard("", "/", DateTimeOffset.MaxValue))).Why
+            );
         }
 
         await Get<Sms>().Send("id", "13800000000", "code", new { });

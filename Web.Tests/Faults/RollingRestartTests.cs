@@ -22,7 +22,9 @@ public sealed class RollingRestartTests(HubServer hub) : IClassFixture<HubServer
         var gathering = await Summons.OpenAsync(hub.Origin, tokens[0], patience.Token);
         var acknowledged = new Acknowledged();
         // Within the rates that a member and a room may post at.
-        var home = new Habitat(nodes[0].Origin, gathering, acknowledged, static () => TimeSpan.FromMilliseconds(Random.Shared.Next(1_000, 2_000)));
+        var home = new Habitat(nodes[0].Origin, gathering, acknowledged, static () =>
+            TimeSpan.FromMilliseconds(Random.Shared.Next(1_000, 2_000))
+        );
         var members = tokens.Select((token, i) => new Survivor(home, token, i)).ToArray();
         for (var i = 0; i < Members; i++)
         {
@@ -33,10 +35,10 @@ public sealed class RollingRestartTests(HubServer hub) : IClassFixture<HubServer
         await Task.WhenAll(members.Select(static m => m.Inside)).WaitAsync(patience.Token);
         var (least, told) = (Members, 0);
         Array.ForEach(members, m => m.Hear(counts =>
-        {
-            Interlocked.Increment(ref told);
-            Lower(ref least, counts);
-        }));
+            {
+                Interlocked.Increment(ref told);
+                Lower(ref least, counts);
+            }));
         for (var turn = 0; turn < 2; turn++)
         {
             var (leaving, staying) = (nodes[turn % 2], nodes[(turn + 1) % 2]);
@@ -58,7 +60,9 @@ public sealed class RollingRestartTests(HubServer hub) : IClassFixture<HubServer
         {
             await member.FollowToAsync(last, patience.Token);
             Assert.Equal(1, member.Snapshots);
-            Assert.All(acknowledged.Texts, ack => Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing"));
+            Assert.All(acknowledged.Texts, ack =>
+                Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing")
+            );
         }
 
         Assert.Equal(0, acknowledged.Doubled);

@@ -38,5 +38,6 @@ public sealed class StormTests
         await hub.ReckonAsync(members, living);
     }
 
-    private static Task InsideAsync(Survivor[] members, CancellationToken patience) => Task.WhenAll(members.Select(static m => m.Inside)).WaitAsync(patience);
+    private static Task InsideAsync(Survivor[] members, CancellationToken patience) =>
+        Task.WhenAll(members.Select(static m => m.Inside)).WaitAsync(patience);
 }

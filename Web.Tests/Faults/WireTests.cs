@@ -96,7 +96,10 @@ public sealed class WireTests : IAsyncLifetime
         {
             Assert.InRange(clock.Elapsed, TimeSpan.Zero, Patience * 3);
             free = live.IsBusy ? free : clock.Elapsed;
-            var answers = await _server.SubmitAsync(gathering, [.. Enumerable.Range(0, Batch).Select(n => new Decide(officer, $"d-{i}-{n}", text))]);
+            var answers = await _server.SubmitAsync(
+                gathering,
+                [.. Enumerable.Range(0, Batch).Select(n => new Decide(officer, $"d-{i}-{n}", text))]
+            );
             await reader.FollowToAsync(answers[^1].Seq);
         }
 

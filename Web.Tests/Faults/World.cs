@@ -10,9 +10,20 @@ namespace Web.Tests.Faults;
 internal sealed class World(int seed, ModelHub hub)
 {
     private const int Steps = 30;
+
     /// <summary>Refusals that misfortune or an officer may bring; any other is a fault of the hub.</summary>
     private static readonly string[] Excused =
-        ["hub.unavailable", "hub.uncertain", "hub.busy", "hub.overtaken", "gathering.not-inside", "post.muted", "post.slow-mode", "post.target", "post.depth"];
+    [
+        "hub.unavailable",
+        "hub.uncertain",
+        "hub.busy",
+        "hub.overtaken",
+        "gathering.not-inside",
+        "post.muted",
+        "post.slow-mode",
+        "post.target",
+        "post.depth",
+    ];
 
     private readonly Random _random = new(seed);
     private readonly History _history = new();
@@ -54,16 +65,36 @@ internal sealed class World(int seed, ModelHub hub)
     {
         switch (_random.Next(16))
         {
-            case 0: hub.Database.FailNext(_gathering, Commit.Unknown, written: true); break;
-            case 1: hub.Database.FailNext(_gathering, Commit.Unknown, written: false); break;
-            case 2: hub.Database.FailNext(_gathering, Commit.Unavailable, written: false); break;
-            case 3: await hub.Database.Take(_gathering, default); break;
-            case 4: await KillNodeAsync(meter); break;
-            case 5: await PassAsync(TimeSpan.FromMilliseconds(_random.Next(2_500))); break;
-            case 6: await OfficerAsync(); break;
-            case 7: await ComeAsync(); break;
-            case 8 or 9: Stall(); break;
-            default: await Task.WhenAll(Enumerable.Range(0, 1 + _random.Next(3)).Select(_ => PostAsync())); break;
+            case 0:
+                hub.Database.FailNext(_gathering, Commit.Unknown, written: true);
+                break;
+            case 1:
+                hub.Database.FailNext(_gathering, Commit.Unknown, written: false);
+                break;
+            case 2:
+                hub.Database.FailNext(_gathering, Commit.Unavailable, written: false);
+                break;
+            case 3:
+                await hub.Database.Take(_gathering, default);
+                break;
+            case 4:
+                await KillNodeAsync(meter);
+                break;
+            case 5:
+                await PassAsync(TimeSpan.FromMilliseconds(_random.Next(2_500)));
+                break;
+            case 6:
+                await OfficerAsync();
+                break;
+            case 7:
+                await ComeAsync();
+                break;
+            case 8 or 9:
+                Stall();
+                break;
+            default:
+                await Task.WhenAll(Enumerable.Range(0, 1 + _random.Next(3)).Select(_ => PostAsync()));
+                break;
         }
     }
 
@@ -71,7 +102,9 @@ internal sealed class World(int seed, ModelHub hub)
     private async Task PostAsync()
     {
         var again = _sent.Count > 0 && _random.Next(3) == 0;
-        var (member, id) = again ? _sent[_random.Next(2) == 0 ? ^1 : _random.Next(_sent.Count)] : ($"m-{_random.Next(1, ModelHub.Members + 1)}", $"c-{++_ids}");
+        var (member, id) = again
+            ? _sent[_random.Next(2) == 0 ? ^1 : _random.Next(_sent.Count)]
+            : ($"m-{_random.Next(1, ModelHub.Members + 1)}", $"c-{++_ids}");
         if (!again)
         {
             _sent.Add((member, id));
@@ -204,26 +237,52 @@ internal sealed class World(int seed, ModelHub hub)
     {
         var stored = hub.Database[_gathering];
         Assert.True(_history.Check(stored.Log) is null, $"seed {seed}: {_history.Check(stored.Log)}");
-        var state = RoomState.Before(stored.Row.Terms with { State = GatheringState.Planned, SlowSeconds = 0 }).Apply(stored.Log);
+        var state = RoomState
+            .Before(stored.Row.Terms with { State = GatheringState.Planned, SlowSeconds = 0 })
+            .Apply(stored.Log);
         var fresh = new RoomModel();
-        fresh.Replace(ModelClient.Parse(SharedSnapshot.Of(stored.Row.Charter, stored.Row.Terms, state, new Counts(0, 0, 0, 0, 0, 0))));
-        var hidden = stored.Log.Where(static e => e.Kind == EntryKind.Hidden).Select(static e => e.Target!.Value).ToHashSet();
+        fresh.Replace(
+            ModelClient.Parse(
+                SharedSnapshot.Of(stored.Row.Charter, stored.Row.Terms, state, new Counts(0, 0, 0, 0, 0, 0))
+            )
+        );
+        var hidden = stored
+            .Log.Where(static e => e.Kind == EntryKind.Hidden)
+            .Select(static e => e.Target!.Value)
+            .ToHashSet();
         foreach (var client in _nodes.SelectMany(static n => n.Clients))
         {
             client.Read();
             Assert.True(client.Log.Last == stored.Log.Count, $"seed {seed}: {client.Log.Last} of {stored.Log.Count}");
-            Assert.True(client.Log is { Gaps: 0, Repeated: 0 }, $"seed {seed}: {client.Log.Gaps} gaps, {client.Log.Repeated} repeated");
-            Assert.True(client.Model.ToString() == fresh.ToString(), $"seed {seed}: {client.Model} where {fresh} was expected");
+            Assert.True(
+                client.Log is { Gaps: 0, Repeated: 0 },
+                $"seed {seed}: {client.Log.Gaps} gaps, {client.Log.Repeated} repeated"
+            );
+            Assert.True(
+                client.Model.ToString() == fresh.ToString(),
+                $"seed {seed}: {client.Model} where {fresh} was expected"
+            );
             foreach (var (seq, kind, text) in client.Seen)
             {
                 var entry = stored.Log[(int)seq - 1];
-                Assert.True(string.Equals(kind, entry.Kind.ToString(), StringComparison.OrdinalIgnoreCase), $"seed {seed}: {seq} was seen as {kind}");
-                var told = entry.Kind is EntryKind.Message or EntryKind.Decision or EntryKind.Hidden ? entry.Text : null;
-                Assert.True(text == told || (text is null && hidden.Contains(seq)), $"seed {seed}: {seq}, a {kind}, was seen as '{text}' and is '{told}'");
+                Assert.True(
+                    string.Equals(kind, entry.Kind.ToString(), StringComparison.OrdinalIgnoreCase),
+                    $"seed {seed}: {seq} was seen as {kind}"
+                );
+                var told = entry.Kind is EntryKind.Message or EntryKind.Decision or EntryKind.Hidden
+                    ? entry.Text
+                    : null;
+                Assert.True(
+                    text == told || (text is null && hidden.Contains(seq)),
+                    $"seed {seed}: {seq}, a {kind}, was seen as '{text}' and is '{told}'"
+                );
             }
         }
     }
 
     private void Expect(RoomAnswer answer) =>
-        Assert.True(answer.Refusal is null || Excused.Contains(answer.Refusal.Rule), $"seed {seed}: {answer.Refusal?.Rule}");
+        Assert.True(
+            answer.Refusal is null || Excused.Contains(answer.Refusal.Rule),
+            $"seed {seed}: {answer.Refusal?.Rule}"
+        );
 }

@@ -14,7 +14,10 @@ public sealed class BrokenServiceTests
     public async Task A_hub_that_a_broken_service_ended_says_so_by_its_exit_code(bool breaks, int code)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
-        builder.Services.AddHostedService(services => new Service(services.GetRequiredService<IHostApplicationLifetime>(), breaks));
+        builder.Services.AddHostedService(services => new Service(
+            services.GetRequiredService<IHostApplicationLifetime>(),
+            breaks
+        ));
         using var host = builder.Build();
         await host.StartAsync();
         await host.WaitForShutdownAsync();

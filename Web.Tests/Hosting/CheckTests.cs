@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
+using Demo.Simulate;
 using Grains.Core;
 using Microsoft.Extensions.Logging;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Hosting;
-using Demo.Simulate;
 using Storage;
 using Web.Tests.Support;
 
@@ -20,20 +20,42 @@ public sealed class CheckTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    internal static RunSettings Usual(string data) => new(IPAddress.Loopback, 0, data, null, Demo: false, Roles.Both, LogLevel.Warning, ClusterSettings.None);
+    internal static RunSettings Usual(string data) =>
+        new(IPAddress.Loopback, 0, data, null, Demo: false, Roles.Both, LogLevel.Warning, ClusterSettings.None);
 
     [Fact]
     public async Task Check_signs_in_at_each_provider_messages_nobody_and_leaves_nothing_behind()
     {
-        var phones = new Simulator(TimeProvider.System) { Faults = new ProviderFaults(Stranger: true, Only: Way.WeCom) };
+        var phones = new Simulator(TimeProvider.System)
+        {
+            Faults = new ProviderFaults(Stranger: true, Only: Way.WeCom),
+        };
         await using var providers = await Simulator.StartAsync(phones, 0, default);
         var url = providers.Urls.First();
         var (_, lines) = await CheckAsync(
-            Usual(_folder["data"]), $"WeCom:Base={url}", "WeCom:Corp=a", "WeCom:Agent=1", $"WeCom:Secret={Hush}", $"DingTalk:Base={url}", "DingTalk:Key=a", "DingTalk:Agent=1",
-            $"DingTalk:Secret={Hush}", $"Feishu:Base={url}", "Feishu:App=a", $"Feishu:Secret={Hush}", "Mail:Host=127.0.0.1", $"Mail:Port={phones.Mail.Port}", "Mail:Tls=false",
-            "Mail:From=hub@example.cn", $"Sms:Gateway={url}{SmsPlayed.Path}", $"Sms:Secret={SmsPlayed.Secret}");
+            Usual(_folder["data"]),
+            $"WeCom:Base={url}",
+            "WeCom:Corp=a",
+            "WeCom:Agent=1",
+            $"WeCom:Secret={Hush}",
+            $"DingTalk:Base={url}",
+            "DingTalk:Key=a",
+            "DingTalk:Agent=1",
+            $"DingTalk:Secret={Hush}",
+            $"Feishu:Base={url}",
+            "Feishu:App=a",
+            $"Feishu:Secret={Hush}",
+            "Mail:Host=127.0.0.1",
+            $"Mail:Port={phones.Mail.Port}",
+            "Mail:Tls=false",
+            "Mail:From=hub@example.cn",
+            $"Sms:Gateway={url}{SmsPlayed.Path}",
+            $"Sms:Secret={SmsPlayed.Secret}"
+        );
 
-        Assert.All(["port", "certificate", "database", "DingTalk", "Feishu", "Mail", "Sms"], subject => Assert.Matches($@"(?m)^ok +{subject} ", lines));
+        Assert.All(["port", "certificate", "database", "DingTalk", "Feishu", "Mail", "Sms"], subject =>
+            Assert.Matches($@"(?m)^ok +{subject} ", lines)
+        );
         Assert.Matches(@"FAIL +WeCom .* add [\d.]+ to 企业可信IP", lines);
         Assert.DoesNotContain(Hush, lines, StringComparison.Ordinal);
         Assert.Empty(phones.Rung);
@@ -43,7 +65,10 @@ public sealed class CheckTests : IDisposable
     [Theory]
     [InlineData("demo", "ok")]
     [InlineData(Simulator.WrongSecret, "FAIL")]
-    public async Task Check_finds_a_wrong_secret_at_the_messengers_the_oidc_server_and_the_directory(string secret, string verdict)
+    public async Task Check_finds_a_wrong_secret_at_the_messengers_the_oidc_server_and_the_directory(
+        string secret,
+        string verdict
+    )
     {
         var company = new Simulator(TimeProvider.System);
         await using var providers = await Simulator.StartAsync(company, 0, default);
@@ -51,12 +76,32 @@ public sealed class CheckTests : IDisposable
         company.Staff["zhang"] = new Employee("1001");
 
         var (_, lines) = await CheckAsync(
-            Usual(_folder["data"]), $"WeCom:Base={url}", "WeCom:Corp=a", "WeCom:Agent=1", $"WeCom:Secret={secret}", $"DingTalk:Base={url}", "DingTalk:Key=a", "DingTalk:Agent=1",
-            $"DingTalk:Secret={secret}", $"Feishu:Base={url}", "Feishu:App=a", $"Feishu:Secret={secret}", $"Oidc:Issuer={url}{OidcPlayed.Path}", "Oidc:Inside=true",
-            $"Oidc:Client={OidcPlayed.Client}", $"Oidc:Secret={secret}", $"Directory:Url={company.Directory.Url}", "Directory:Tls=false", $"Directory:User={DirectoryPlayed.User}",
-            $"Directory:Password={secret}", $"Directory:Base={DirectoryPlayed.Base}");
+            Usual(_folder["data"]),
+            $"WeCom:Base={url}",
+            "WeCom:Corp=a",
+            "WeCom:Agent=1",
+            $"WeCom:Secret={secret}",
+            $"DingTalk:Base={url}",
+            "DingTalk:Key=a",
+            "DingTalk:Agent=1",
+            $"DingTalk:Secret={secret}",
+            $"Feishu:Base={url}",
+            "Feishu:App=a",
+            $"Feishu:Secret={secret}",
+            $"Oidc:Issuer={url}{OidcPlayed.Path}",
+            "Oidc:Inside=true",
+            $"Oidc:Client={OidcPlayed.Client}",
+            $"Oidc:Secret={secret}",
+            $"Directory:Url={company.Directory.Url}",
+            "Directory:Tls=false",
+            $"Directory:User={DirectoryPlayed.User}",
+            $"Directory:Password={secret}",
+            $"Directory:Base={DirectoryPlayed.Base}"
+        );
 
-        Assert.All(["WeCom", "DingTalk", "Feishu", "Oidc", "Directory"], subject => Assert.Matches($"(?m)^{verdict} +{subject} .*(lets the hub in|refuses)", lines));
+        Assert.All(["WeCom", "DingTalk", "Feishu", "Oidc", "Directory"], subject =>
+            Assert.Matches($"(?m)^{verdict} +{subject} .*(lets the hub in|refuses)", lines)
+        );
     }
 
     [Fact]
@@ -67,13 +112,23 @@ public sealed class CheckTests : IDisposable
         var (code, lines) = await CheckAsync(
             Usual("/proc/hub") with
             {
-                Port = ((IPEndPoint)taken.LocalEndpoint).Port, Database = $"Host=127.0.0.1;Port=1;Username=x;Password={Hush}", Certificate = _folder["none.pem"], Url = new Uri("http://hub.example.cn"),
+                Port = ((IPEndPoint)taken.LocalEndpoint).Port,
+                Database = $"Host=127.0.0.1;Port=1;Username=x;Password={Hush}",
+                Certificate = _folder["none.pem"],
+                Url = new Uri("http://hub.example.cn"),
             },
-            $"WeCom:Secret={Hush}", $"Platforms:Gateway=http://127.0.0.1:1/{Hush}", $"Platforms:Secret={Hush}", "Audit:Syslog=tls://127.0.0.1:1",
-            $"Directory:File={_folder["none.csv"]}");
+            $"WeCom:Secret={Hush}",
+            $"Platforms:Gateway=http://127.0.0.1:1/{Hush}",
+            $"Platforms:Secret={Hush}",
+            "Audit:Syslog=tls://127.0.0.1:1",
+            $"Directory:File={_folder["none.csv"]}"
+        );
 
         Assert.Equal(ExitCode.CheckFailed, code);
-        Assert.All(["folder", "port", "address", "certificate", "database", "WeCom", "Platforms", "Audit", "Directory"], subject => Assert.Matches($@"(?m)^FAIL +{subject} .+\n +→ \w", lines));
+        Assert.All(
+            ["folder", "port", "address", "certificate", "database", "WeCom", "Platforms", "Audit", "Directory"],
+            subject => Assert.Matches($@"(?m)^FAIL +{subject} .+\n +→ \w", lines)
+        );
         Assert.DoesNotContain(Hush, lines, StringComparison.Ordinal);
     }
 
@@ -82,11 +137,20 @@ public sealed class CheckTests : IDisposable
     [InlineData("hub.example.cn", 29, "Warn")]
     [InlineData("hub.example.cn", -1, "Fail")]
     [InlineData("other.example.cn", 31, "Fail")]
-    public void A_certificate_has_to_be_for_the_hubs_address_and_have_30_days_left(string host, int days, string verdict)
+    public void A_certificate_has_to_be_for_the_hubs_address_and_have_30_days_left(
+        string host,
+        int days,
+        string verdict
+    )
     {
         var clock = new FakeClock();
         TestCertificates.Write(_folder["hub.pem"], _folder["hub.key"], host, clock.GetUtcNow().AddDays(days));
-        var settings = Usual(_folder.Path) with { Certificate = _folder["hub.pem"], Key = _folder["hub.key"], Url = new Uri("https://hub.example.cn") };
+        var settings = Usual(_folder.Path) with
+        {
+            Certificate = _folder["hub.pem"],
+            Key = _folder["hub.key"],
+            Url = new Uri("https://hub.example.cn"),
+        };
         Assert.Equal(verdict, $"{MachineCheck.Certificate(settings, clock).Verdict}");
     }
 
@@ -98,7 +162,10 @@ public sealed class CheckTests : IDisposable
     public void The_clock_is_held_against_other_servers_and_against_the_audit(int auditAhead, int ahead, string verdict)
     {
         var now = new FakeClock().GetUtcNow();
-        Assert.Equal(verdict, $"{CheckCommand.Clock(now, now.AddSeconds(auditAhead), [("the database", TimeSpan.FromSeconds(ahead))]).Verdict}");
+        Assert.Equal(
+            verdict,
+            $"{CheckCommand.Clock(now, now.AddSeconds(auditAhead), [("the database", TimeSpan.FromSeconds(ahead))]).Verdict}"
+        );
     }
 
     [Fact]
@@ -127,6 +194,9 @@ public sealed class CheckTests : IDisposable
         }
 
         using var output = new StringWriter();
-        return (await Finding.ReportAsync(CheckCommand.FindAsync(settings, TimeProvider.System, default), output), output.ToString());
+        return (
+            await Finding.ReportAsync(CheckCommand.FindAsync(settings, TimeProvider.System, default), output),
+            output.ToString()
+        );
     }
 }

@@ -19,7 +19,8 @@ public sealed class ClockTimerTests
                 return turn.Task;
             },
             time,
-            NullLogger<ClockTimer>.Instance);
+            NullLogger<ClockTimer>.Instance
+        );
         await poker.StartAsync(CancellationToken.None);
         await time.Armed(1);
 

@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
+using Demo.Seed;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Demo.Seed;
 using Storage;
 using Web.Tests.Support;
 
@@ -23,7 +23,9 @@ public sealed class DemoTests : IDisposable
         var registered = members.Count(static member => member.Relation == Relation.Registered);
         Assert.Equal((10_730, 2_309, 8_421), (members.Count, registered, members.Count - registered));
         Assert.Equal(154, plan.Nodes.Count(node => node.Kind == NodeKind.Branch));
-        Assert.All(Enum.GetValues<Relation>(), relation => Assert.Contains(plan.Members, member => member.Relation == relation));
+        Assert.All(Enum.GetValues<Relation>(), relation =>
+            Assert.Contains(plan.Members, member => member.Relation == relation)
+        );
     }
 
     [Fact]
@@ -31,9 +33,13 @@ public sealed class DemoTests : IDisposable
     {
         var plan = DemoTenant.Plan();
         var headquarters = plan.Nodes.Single(node => node.Name == DemoTree.Headquarters);
-        var below = plan.Nodes.Where(node => node.Path.StartsWith(headquarters.Path, StringComparison.Ordinal)).ToDictionary(node => node.Id);
+        var below = plan
+            .Nodes.Where(node => node.Path.StartsWith(headquarters.Path, StringComparison.Ordinal))
+            .ToDictionary(node => node.Id);
         Assert.True(plan.Members.Count(member => below.ContainsKey(member.Node)) >= 2_000);
-        Assert.All(below.Values.Where(node => node.Kind == NodeKind.Branch), node => Assert.Equal(NodeKind.GeneralBranch, below[node.Parent!].Kind));
+        Assert.All(below.Values.Where(node => node.Kind == NodeKind.Branch), node =>
+            Assert.Equal(NodeKind.GeneralBranch, below[node.Parent!].Kind)
+        );
     }
 
     [Fact]
@@ -43,13 +49,19 @@ public sealed class DemoTests : IDisposable
         var people = plan.Members.ToDictionary(member => member.Id);
         var secretaries = plan.Offices.Where(office => office.Role == Role.Secretary).ToList();
         Assert.Equal(plan.Nodes.Select(node => node.Id).Order(), secretaries.Select(office => office.Node).Order());
-        Assert.All(secretaries, office => Assert.Equal((Category.Full, Relation.Registered), (people[office.Member].Category, people[office.Member].Relation)));
+        Assert.All(secretaries, office =>
+            Assert.Equal(
+                (Category.Full, Relation.Registered),
+                (people[office.Member].Category, people[office.Member].Relation)
+            )
+        );
     }
 
     [Fact]
     public void The_people_are_the_same_each_time()
     {
-        static IEnumerable<(string, string)> People() => DemoTenant.Plan().Members.Select(member => (member.Number, member.Name));
+        static IEnumerable<(string, string)> People() =>
+            DemoTenant.Plan().Members.Select(member => (member.Number, member.Name));
         Assert.Equal(People(), People());
     }
 
@@ -62,16 +74,27 @@ public sealed class DemoTests : IDisposable
         // Typed on a phone without changing the keyboard.
         Assert.All(made, static signIn => Assert.Matches("^[a-z]{12}$", signIn.Password));
         Assert.Equal(made, await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None));
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_folder["demo-sign-ins.txt"]));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            File.GetUnixFileMode(_folder["demo-sign-ins.txt"])
+        );
         var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync();
         Assert.Equal(DemoTenant.Plan().Members.Count, book.Numbers.Count);
         Assert.Subset(book.Numbers.ToHashSet(), made.Select(signIn => signIn.Number).ToHashSet());
 
         // People have come and changed their branch in each of the last twelve months, and most were there before.
-        var months = await database.Query<(long Month, long Came)>($"""
-            select (since - (select min(since) from membership)) / {30L * 86_400_000} as month, count(*) as came from membership where kind = 'Home' group by 1 order by 1
-            """);
-        Assert.True(months.Count >= 12 && months[0].Came > 10_000 && months.Skip(1).All(static month => month.Came is > 5 and < 200), string.Join(", ", months));
+        var months = await database.Query<(long Month, long Came)>(
+            $"""
+            select (since - (select min(since) from membership)) / {30L
+                * 86_400_000} as month, count(*) as came from membership where kind = 'Home' group by 1 order by 1
+            """
+        );
+        Assert.True(
+            months.Count >= 12
+                && months[0].Came > 10_000
+                && months.Skip(1).All(static month => month.Came is > 5 and < 200),
+            string.Join(", ", months)
+        );
     }
 
     [Fact]
@@ -82,14 +105,19 @@ public sealed class DemoTests : IDisposable
         var now = TimeProvider.System.Now();
         var running = await new DemoMeetings(database, signIns).EnsureAsync(now);
         Assert.Equal(running, await new DemoMeetings(database, signIns).EnsureAsync(now.AddMinutes(5)));
-        Assert.Equal(["Open", "Planned", "Planned", "Signed", "Signed", "Signed"], await database.Query<string>($"select state from gathering where epoch <> 'demo' order by state"));
+        Assert.Equal(
+            ["Open", "Planned", "Planned", "Signed", "Signed", "Signed"],
+            await database.Query<string>($"select state from gathering where epoch <> 'demo' order by state")
+        );
 
         var store = new GatheringStore(database);
         var log = await store.Entries(running, 0, 200, default);
         Assert.Equal(9, log.Count(static entry => entry.Kind == EntryKind.Message));
         Assert.All(log, entry => Assert.InRange(entry.At, now.AddMinutes(-18), now));
         var inside = (await store.Marks(running, default)).Select(static mark => mark.Member).ToHashSet();
-        var own = await database.Query<string>($"select id from member where number in {signIns.Where(static s => s.Role != DemoTenant.BranchSecretary).Select(static s => s.Number)}");
+        var own = await database.Query<string>(
+            $"select id from member where number in {signIns.Where(static s => s.Role != DemoTenant.BranchSecretary).Select(static s => s.Number)}"
+        );
         Assert.True(inside.Count > 40 && !inside.Overlaps(own));
     }
 }

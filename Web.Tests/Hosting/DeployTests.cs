@@ -4,7 +4,9 @@ using Silo.Commands;
 
 namespace Web.Tests.Hosting;
 
-/// <summary>The container, its cluster and the proxies' samples ask for nothing that the program does not know.</summary>
+/// <summary>
+/// The container, its cluster and the proxies' samples ask for nothing that the program does not know.
+/// </summary>
 public sealed partial class DeployTests
 {
     [Theory]
@@ -15,15 +17,23 @@ public sealed partial class DeployTests
     [InlineData("Silo/Container.targets", 2)]
     public void What_is_shipped_asks_for_options_that_there_are(string file, int least)
     {
-        var known = RunCommand.Create(new()).Options.Select(static option => Plain(option.Name)).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var asked = Asked().Matches(File.ReadAllText(Path.Combine(Root(), file))).Select(static match => Plain(match.Groups[1].Value)).Distinct().ToList();
+        var known = RunCommand
+            .Create(new())
+            .Options.Select(static option => Plain(option.Name))
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var asked = Asked()
+            .Matches(File.ReadAllText(Path.Combine(Root(), file)))
+            .Select(static match => Plain(match.Groups[1].Value))
+            .Distinct()
+            .ToList();
         Assert.True(asked.Count >= least, "The file was not read.");
         Assert.All(asked, option => Assert.Contains(option, known));
     }
 
     private static string Plain(string name) => name.Replace("-", "", StringComparison.Ordinal);
 
-    private static string Root([CallerFilePath] string self = "") => Path.Combine(Path.GetDirectoryName(self)!, "..", "..");
+    private static string Root([CallerFilePath] string self = "") =>
+        Path.Combine(Path.GetDirectoryName(self)!, "..", "..");
 
     // As an option of a command, or as a setting.
     [GeneratedRegex(@"(?:(?<!generic hub)[\[ ]--|HUB__)([A-Za-z][A-Za-z-]*)")]

@@ -20,7 +20,16 @@ public sealed class ForeignUserTests : IDisposable
     {
         // Where the checkout stands, another user may not even look.
         _program = Directory.CreateDirectory(_folder["program"]).FullName;
-        Tell("cp", ["-r", .. Directory.GetFileSystemEntries(AppContext.BaseDirectory).Where(static it => Path.GetFileName(it) != ".playwright"), _program]);
+        Tell(
+            "cp",
+            [
+                "-r",
+                .. Directory
+                    .GetFileSystemEntries(AppContext.BaseDirectory)
+                    .Where(static it => Path.GetFileName(it) != ".playwright"),
+                _program,
+            ]
+        );
         Tell("chmod", "-R", "a=rX", _program);
         Tell("chmod", "a+rx", _folder.Path);
         Directory.CreateDirectory(_folder["data"]);
@@ -65,10 +74,18 @@ public sealed class ForeignUserTests : IDisposable
         Assert.Equal(expected, code);
     }
 
-    private HubProcess Start() => HubProcess.Start(
-        [.. Environment.IsPrivilegedProcess ? new[] { "setpriv", "--reuid", Nobody, "--clear-groups", "--regid", "nogroup" } : [], "dotnet", Path.Combine(_program, "Silo.dll")],
-        new Dictionary<string, string> { ["HOME"] = "/nonexistent" },
-        ["run", "--port", "0", "--data", _folder["data"]]);
+    private HubProcess Start() =>
+        HubProcess.Start(
+            [
+                .. Environment.IsPrivilegedProcess
+                    ? new[] { "setpriv", "--reuid", Nobody, "--clear-groups", "--regid", "nogroup" }
+                    : [],
+                "dotnet",
+                Path.Combine(_program, "Silo.dll"),
+            ],
+            new Dictionary<string, string> { ["HOME"] = "/nonexistent" },
+            ["run", "--port", "0", "--data", _folder["data"]]
+        );
 
     private static void Own(string path)
     {

@@ -13,7 +13,8 @@ namespace Web.Tests.Hosting;
 [UnsupportedOSPlatform("windows")]
 public abstract class ImportSuite : IAsyncLifetime, IDisposable
 {
-    private const string Roster = "组织路径,姓名,类别,手机,入党日期,职务\n"
+    private const string Roster =
+        "组织路径,姓名,类别,手机,入党日期,职务\n"
         + "示例党委/第一党支部,王小明,正式党员,13800000001,2016年7月1日,书记\n"
         + "示例党委/第一党支部,李小红,预备党员,13800000002,2026-01-01,\n";
 
@@ -39,7 +40,10 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     public async Task A_good_roster_is_written_with_a_code_for_everyone()
     {
         var codes = _folder["codes.csv"];
-        Assert.Equal(ExitCode.Done, await ImportAsync(CodePagesEncodingProvider.Instance.GetEncoding(54936)!.GetBytes(Roster), codes: codes));
+        Assert.Equal(
+            ExitCode.Done,
+            await ImportAsync(CodePagesEncodingProvider.Instance.GetEncoding(54936)!.GetBytes(Roster), codes: codes)
+        );
         var book = await BookAsync();
         Assert.Equal((2, 2, 1), (book.Numbers.Count, book.Nodes.Count, book.Secretaries.Count));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(codes));
@@ -52,7 +56,10 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     [Fact]
     public async Task One_bad_line_changes_nothing()
     {
-        Assert.Equal(ExitCode.RosterProblems, await ImportAsync(Utf8(Roster + "示例党委/第二党支部,赵六,正式党员,1,2016-13-01,\n")));
+        Assert.Equal(
+            ExitCode.RosterProblems,
+            await ImportAsync(Utf8(Roster + "示例党委/第二党支部,赵六,正式党员,1,2016-13-01,\n"))
+        );
         Assert.Empty((await BookAsync()).Nodes);
         Assert.Contains("line 4: the phone number is malformed", _error.ToString(), StringComparison.Ordinal);
         Assert.Contains("line 4: the day of joining is no valid date", _error.ToString(), StringComparison.Ordinal);
@@ -64,17 +71,37 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     public async Task A_corrected_roster_updates_the_same_people_and_prints_the_differences()
     {
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(Roster)));
-        var corrected = "党员名册\n姓名,性别,支部,联系方式,类别,职务,部门\n王小明,男,第一党支部,13800000009,,书记,\n李小红,女,第二党支部,13800000002,正式党员,书记,财务部\n";
+        var corrected =
+            "党员名册\n姓名,性别,支部,联系方式,类别,职务,部门\n王小明,男,第一党支部,13800000009,,书记,\n李小红,女,第二党支部,13800000002,正式党员,书记,财务部\n";
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(corrected)));
 
         var book = await BookAsync();
         Assert.Equal(
-            [("李小红", "13800000002", "Full", "第二党支部", "财务部", 1), ("王小明", "13800000009", "Full", "第一党支部", null, 1)],
-            book.People.OrderBy(static it => it.Phone).Select(it => (
-                it.Actor.Name, it.Phone!, $"{it.Actor.Category}", book.Nodes.Single(node => node.Id == it.Actor.Node).Name, it.Department, it.Actor.Offices.Length)));
+            [
+                ("李小红", "13800000002", "Full", "第二党支部", "财务部", 1),
+                ("王小明", "13800000009", "Full", "第一党支部", null, 1),
+            ],
+            book.People.OrderBy(static it => it.Phone)
+                .Select(it =>
+                    (
+                        it.Actor.Name,
+                        it.Phone!,
+                        $"{it.Actor.Category}",
+                        book.Nodes.Single(node => node.Id == it.Actor.Node).Name,
+                        it.Department,
+                        it.Actor.Offices.Length
+                    )
+                )
+        );
         Assert.All(
-            ["columns not read: 性别", "line 1 passed over (title) 党员名册", "王小明：手机号 13800000001 → 13800000009", "李小红：第二党支部书记"],
-            it => Assert.Contains(it, _error.ToString(), StringComparison.Ordinal));
+            [
+                "columns not read: 性别",
+                "line 1 passed over (title) 党员名册",
+                "王小明：手机号 13800000001 → 13800000009",
+                "李小红：第二党支部书记",
+            ],
+            it => Assert.Contains(it, _error.ToString(), StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -101,7 +128,9 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     public async Task Codes_that_cannot_be_written_stop_the_import()
     {
         await File.WriteAllTextAsync(_folder["kept.csv"], "kept");
-        var fault = await Assert.ThrowsAsync<CommandException>(() => ImportAsync(Utf8(Roster), codes: _folder["kept.csv"]));
+        var fault = await Assert.ThrowsAsync<CommandException>(() =>
+            ImportAsync(Utf8(Roster), codes: _folder["kept.csv"])
+        );
         Assert.Equal(ExitCode.FileFault, fault.ExitCode);
         Assert.Empty((await BookAsync()).Nodes);
         Assert.Equal("kept", await File.ReadAllTextAsync(_folder["kept.csv"]));
@@ -115,8 +144,13 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
         using var second = InitialCodes.CreateIn(_folder.Path, now);
         using var third = InitialCodes.CreateIn(_folder.Path, now);
         Assert.Equal(
-            ["initial-codes-20260701-093015.csv", "initial-codes-20260701-093015-2.csv", "initial-codes-20260701-093015-3.csv"],
-            new[] { first, second, third }.Select(static codes => Path.GetFileName(codes.Path)));
+            [
+                "initial-codes-20260701-093015.csv",
+                "initial-codes-20260701-093015-2.csv",
+                "initial-codes-20260701-093015-3.csv",
+            ],
+            new[] { first, second, third }.Select(static codes => Path.GetFileName(codes.Path))
+        );
         second.Keep();
         second.Dispose();
         Assert.True(File.Exists(second.Path));
@@ -127,8 +161,11 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     {
         var file = _folder["roster.csv"];
         await File.WriteAllBytesAsync(file, roster);
-        return await new RosterImport(new ImportRequest(file, _folder["data"], Connection, dryRun, codes, 110108, false), _output, _error)
-            .RunAsync(CancellationToken.None);
+        return await new RosterImport(
+            new ImportRequest(file, _folder["data"], Connection, dryRun, codes, 110108, false),
+            _output,
+            _error
+        ).RunAsync(CancellationToken.None);
     }
 
     private async Task<RosterBook> BookAsync()
@@ -146,7 +183,8 @@ public sealed class SqliteImportTests : ImportSuite;
 [UnsupportedOSPlatform("windows")]
 public sealed class PostgresImportTests : ImportSuite
 {
-    public override async Task InitializeAsync() => Connection = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync();
+    public override async Task InitializeAsync() =>
+        Connection = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync();
 
     public override async Task DisposeAsync()
     {

@@ -22,11 +22,16 @@ public sealed class PortTests : IDisposable
     // The kernel lists sockets by inode, and a process's handles name theirs.
     private static IEnumerable<int> PortsOf(int process)
     {
-        var held = new DirectoryInfo($"/proc/{process}/fd").EnumerateFileSystemInfos().Select(static handle => handle.LinkTarget).ToHashSet();
+        var held = new DirectoryInfo($"/proc/{process}/fd")
+            .EnumerateFileSystemInfos()
+            .Select(static handle => handle.LinkTarget)
+            .ToHashSet();
         return new[] { "tcp", "tcp6" }
             .SelectMany(family => File.ReadLines($"/proc/{process}/net/{family}").Skip(1))
             .Select(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .Where(fields => fields[3] == Listening && held.Contains($"socket:[{fields[9]}]"))
-            .Select(static fields => int.Parse(fields[1].Split(':')[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+            .Select(static fields =>
+                int.Parse(fields[1].Split(':')[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture)
+            );
     }
 }

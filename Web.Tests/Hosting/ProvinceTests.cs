@@ -5,7 +5,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Hosting;
 
-/// <summary>The province in small: imported by the hub's own command, changed by its own routes, looked at from the root.</summary>
+/// <summary>
+/// The province in small: imported by the hub's own command, changed by its own routes, looked at from the root.
+/// </summary>
 [Trait("Category", "Slow")]
 public sealed class ProvinceTests
 {
@@ -14,7 +16,9 @@ public sealed class ProvinceTests
     {
         var figures = await ProvinceRun.RunAsync(
             new ProvinceAsked(Nodes: 200, Members: 1_200, Seconds: 2, Rate: 25, Virtual: 20, Database: null),
-            Repository.Hub, CancellationToken.None);
+            Repository.Hub,
+            CancellationToken.None
+        );
 
         Assert.Equal((200, 1_200), (figures.Nodes, figures.Members));
         Assert.InRange(figures.Corrections, 20, 30);
@@ -30,7 +34,9 @@ public sealed class ProvinceScriptTests(HubServer hub)
     [Fact]
     public async Task No_officer_is_picked_to_visit_the_virtual_branch_because_its_founder_would_close_it_by_leaving()
     {
-        var script = new ProvinceScript(hub.Services.GetRequiredService<HubDatabase>(), static (_, _) => throw new NotSupportedException());
+        var script = new ProvinceScript(hub.Services.GetRequiredService<HubDatabase>(), static (_, _) =>
+            throw new NotSupportedException()
+        );
 
         var visitors = await script.LastAsync(int.MaxValue, CancellationToken.None);
 

@@ -25,8 +25,13 @@ public sealed class RetentionClockTests
         var now = time.GetUtcNow() + RetentionClock.Period;
         await FillAsync(
             database,
-            Fact(now.AddDays(-31), "roster.look"), Fact(now.AddDays(-30), "roster.look"), Fact(now.AddDays(-31), "roster.export"),
-            Fact(now.AddDays(-366), "roster.export"), Fact(now.AddDays(-4_000), "transfer.accept"), Fact(now.AddDays(-31), "rosters.look"));
+            Fact(now.AddDays(-31), "roster.look"),
+            Fact(now.AddDays(-30), "roster.look"),
+            Fact(now.AddDays(-31), "roster.export"),
+            Fact(now.AddDays(-366), "roster.export"),
+            Fact(now.AddDays(-4_000), "transfer.accept"),
+            Fact(now.AddDays(-31), "rosters.look")
+        );
         var retention = new AuditRetention(database, time);
         await retention.SetAsync("m-0", "roster", 30);
         await retention.SetAsync("m-0", "roster.export", 365);
@@ -39,8 +44,18 @@ public sealed class RetentionClockTests
         Assert.Contains("2 entries", await log.NextAsync(), StringComparison.Ordinal);
         // A look exactly thirty days old, exports of a month, other kinds and what only begins alike stay.
         Assert.Equal(
-            ["audit.policy", "audit.policy", "audit.retain", "audit.retain", "roster.export", "roster.look", "rosters.look", "transfer.accept"],
-            await KeptAsync(database));
+            [
+                "audit.policy",
+                "audit.policy",
+                "audit.retain",
+                "audit.retain",
+                "roster.export",
+                "roster.look",
+                "rosters.look",
+                "transfer.accept",
+            ],
+            await KeptAsync(database)
+        );
         await VerifiesAsync(database, removed: 2);
 
         time.Advance(TimeSpan.FromDays(1));
@@ -86,23 +101,47 @@ public sealed class RetentionClockTests
         var (job, now) = (Job(services), time.GetUtcNow());
         await Provision.FillAsync(services, 1);
         await RunAsync(database, "delete from session");
-        await database.Execute($"""
+        await database.Execute(
+            $"""
             insert into session (id, member, device, opened_at, expires_at, seen_at)
             with recursive many (nth) as (select 0 union all select nth + 1 from many where nth < 1200)
-            select 's' || nth, 'm-bench0', '', 0, case when nth = 0 then {now.AddDays(-29)} else {now.AddDays(-31)} end, 0 from many
-            """);
-        await database.Execute(GatheringStore.Insert(
-            new GatheringCharter("g-1", Provision.Node, "/", "", false, GatheringType.Flash, "", false, "m-bench0", "", now.AddMinutes(9), now),
-            new GatheringTerms(GatheringState.Planned, null, now.AddHours(1), null, 0), "e"));
+            select 's' || nth, 'm-bench0', '', 0, case when nth = 0 then {now.AddDays(-29)} else {now.AddDays(
+                -31
+            )} end, 0 from many
+            """
+        );
+        await database.Execute(
+            GatheringStore.Insert(
+                new GatheringCharter(
+                    "g-1",
+                    Provision.Node,
+                    "/",
+                    "",
+                    false,
+                    GatheringType.Flash,
+                    "",
+                    false,
+                    "m-bench0",
+                    "",
+                    now.AddMinutes(9),
+                    now
+                ),
+                new GatheringTerms(GatheringState.Planned, null, now.AddHours(1), null, 0),
+                "e"
+            )
+        );
 
         var kinds = (await job.Read()).Kinds.ToDictionary(static it => it.Kind);
         Assert.Equal(
             ["Sessions 30 Days", "RoomMedia 1 Years", "Attendance 1 Years", "RoomText 3 Years", "Vouchers 30 Years"],
-            kinds.Values.Take(5).Select(static it => $"{it.Kind} {it.Kept.Count} {it.Kept.Unit}"));
+            kinds.Values.Take(5).Select(static it => $"{it.Kind} {it.Kept.Count} {it.Kept.Unit}")
+        );
         Assert.Equal(1_200, kinds[DataKind.Sessions].Due);
         Assert.Null(await job.RunIfDue());
         await database.Execute($"update gathering set state = 'Open', head = 1");
-        await database.Execute($"insert into message (gathering, seq, kind, at, body) values ('g-1', 1, 'Message', {now}, '')");
+        await database.Execute(
+            $"insert into message (gathering, seq, kind, at, body) values ('g-1', 1, 'Message', {now}, '')"
+        );
         time.Advance(TimeSpan.FromMinutes(9));
         Assert.Null(await job.RunIfDue());
         time.Advance(TimeSpan.FromMinutes(1));
@@ -110,8 +149,16 @@ public sealed class RetentionClockTests
         Assert.Null(await job.RunIfDue());
 
         var by = new Operator("o-1", "ops", [Duty.System]);
-        Assert.NotNull(await services.GetRequiredService<RetentionPolicies>().Set(by, new SetRetention(DataKind.Attendance, 364, "太短")));
-        Assert.Null(await services.GetRequiredService<RetentionPolicies>().Set(by, new SetRetention(DataKind.Sessions, 7, "信息安全制度")));
+        Assert.NotNull(
+            await services
+                .GetRequiredService<RetentionPolicies>()
+                .Set(by, new SetRetention(DataKind.Attendance, 364, "太短"))
+        );
+        Assert.Null(
+            await services
+                .GetRequiredService<RetentionPolicies>()
+                .Set(by, new SetRetention(DataKind.Sessions, 7, "信息安全制度"))
+        );
         Assert.Equal(1, (await job.Read()).Kinds[0].Due);
     }
 
@@ -133,7 +180,8 @@ public sealed class RetentionClockTests
 
     private static AuditFact Fact(DateTimeOffset at, string action) => new(at, "m-1", action, "g-1", "all");
 
-    private static Task<HubDatabase> OpenAsync(TemporaryFolder folder) => HubDatabase.OpenAsync(new StorageOptions { Data = folder.Path });
+    private static Task<HubDatabase> OpenAsync(TemporaryFolder folder) =>
+        HubDatabase.OpenAsync(new StorageOptions { Data = folder.Path });
 
     private static async Task FillAsync(HubDatabase database, params AuditFact[] facts)
     {
@@ -142,7 +190,15 @@ public sealed class RetentionClockTests
     }
 
     private static async Task<string[]> KeptAsync(HubDatabase database) =>
-        [.. (await database.QueryAsync<string>("select action from audit where salt <> '' order by action", null, CancellationToken.None))];
+        [
+            .. (
+                await database.QueryAsync<string>(
+                    "select action from audit where salt <> '' order by action",
+                    null,
+                    CancellationToken.None
+                )
+            ),
+        ];
 
     private static async Task VerifiesAsync(HubDatabase database, long removed)
     {
@@ -169,11 +225,17 @@ public sealed class RetentionClockTests
             return await _lines.Reader.ReadAsync(patience.Token);
         }
 
-        public IDisposable? BeginScope<TState>(TState state) where TState : notnull => null;
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            _lines.Writer.TryWrite(formatter(state, exception));
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        ) => _lines.Writer.TryWrite(formatter(state, exception));
     }
 }

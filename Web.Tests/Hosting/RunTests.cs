@@ -53,7 +53,8 @@ public sealed class RunTests : IDisposable
     [InlineData(ExitCode.BadOption, "import", "roster.csv", "--region", "12")]
     public async Task A_fault_is_one_line_and_an_exit_code(int code, params string[] arguments)
     {
-        string[] all = arguments.Length == 0 || arguments.Contains("--data") ? arguments : [.. arguments, "--data", _folder.Path];
+        string[] all =
+            arguments.Length == 0 || arguments.Contains("--data") ? arguments : [.. arguments, "--data", _folder.Path];
         var (ended, errors) = await HubProcess.RunAsync(all);
         Assert.StartsWith("hub: ", Assert.Single(errors), StringComparison.Ordinal);
         Assert.Equal(code, ended);
@@ -65,7 +66,10 @@ public sealed class RunTests : IDisposable
     [InlineData("audit", "verify", "--help")]
     public async Task Help_does_not_show_the_databases_password(params string[] asked)
     {
-        await using var hub = HubProcess.Start(new Dictionary<string, string> { ["HUB_DATABASE"] = "Host=db;Password=secret" }, asked);
+        await using var hub = HubProcess.Start(
+            new Dictionary<string, string> { ["HUB_DATABASE"] = "Host=db;Password=secret" },
+            asked
+        );
         var help = await hub.ReadAllAsync();
         Assert.Contains("--database", help, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", help, StringComparison.Ordinal);
@@ -91,7 +95,12 @@ public sealed class RunTests : IDisposable
     [Fact]
     public async Task What_the_command_line_does_not_say_is_taken_from_the_settings()
     {
-        var settings = new Dictionary<string, string> { ["HUB__Data"] = _folder["data"], ["HUB__Port"] = "0", ["HUB__Listen"] = "nowhere" };
+        var settings = new Dictionary<string, string>
+        {
+            ["HUB__Data"] = _folder["data"],
+            ["HUB__Port"] = "0",
+            ["HUB__Listen"] = "nowhere",
+        };
         await using var hub = HubProcess.Start(settings, "run", "--listen", "127.0.0.1");
         Assert.StartsWith(Ready, await hub.ReadLineAsync(), StringComparison.Ordinal);
         Assert.True(File.Exists(_folder["data/hub.db"]));

@@ -27,39 +27,95 @@ public sealed class SettingRuleTests : IDisposable
     [InlineData("", "", "4", "5", "4", SettingSource.File)]
     [InlineData("", "", "", "5", "5", SettingSource.Console)]
     [InlineData("", "", "", "", "1", SettingSource.Default)]
-    public void The_first_source_that_has_a_value_wins(string typed, string variable, string file, string console, string value, SettingSource source)
+    public void The_first_source_that_has_a_value_wins(
+        string typed,
+        string variable,
+        string file,
+        string console,
+        string value,
+        SettingSource source
+    )
     {
         File.WriteAllText(_folder["hub.json"], $$"""{ "Room": { "MemberRate": "{{file}}" } }""");
         Read($"run --{Rate}={typed}", $"HUB__Room__MemberRate={variable}");
-        var won = _server.Resolve(SettingKeys.Sections, new Dictionary<string, string> { [Rate] = console }).Single(static it => it.Key == Rate).Value;
+        var won = _server
+            .Resolve(SettingKeys.Sections, new Dictionary<string, string> { [Rate] = console })
+            .Single(static it => it.Key == Rate)
+            .Value;
         Assert.Equal((value, source), (won.Text, won.Source));
     }
 
     [Fact]
     public void Options_of_commands_follow_the_same_rule_but_the_simulator_keeps_its_port()
     {
-        File.WriteAllText(_folder["other.json"], """{ "Port": 3, "Data": "file", "Listen": "0.0.0.0", "Proxies": ["10.0.0.1", "10.1.0.0/16"] /* remark */ }""");
+        File.WriteAllText(
+            _folder["other.json"],
+            """{ "Port": 3, "Data": "file", "Listen": "0.0.0.0", "Proxies": ["10.0.0.1", "10.1.0.0/16"] /* remark */ }"""
+        );
         var parsed = Read($"run --port 1 --config {_folder["other.json"]}", "HUB__Port=2", "HUB__DATA=variable");
-        Assert.Equal((1, "variable", "0.0.0.0"), (parsed.GetValue<int>("--port"), parsed.GetValue<string>("--data"), parsed.GetValue<string>("--listen")));
+        Assert.Equal(
+            (1, "variable", "0.0.0.0"),
+            (parsed.GetValue<int>("--port"), parsed.GetValue<string>("--data"), parsed.GetValue<string>("--listen"))
+        );
         Assert.Equal(2, parsed.GetValue<System.Net.IPNetwork[]>("--proxies")!.Length);
         Assert.Equal(5090, Read("simulate", "HUB__Port=2").GetValue<int>("--port"));
     }
 
     [Theory]
-    [InlineData("run", "HUB__Room__MemberRat=2", "there is no setting HUB__Room__MemberRat; the nearest is Room:MemberRate (HUB__Room__MemberRate)")]
-    [InlineData("run", "HUB__MemberRate=2", "there is no setting HUB__MemberRate; the nearest is Room:MemberRate (HUB__Room__MemberRate)")]
-    [InlineData("run", "WeCom__Secrte=hush", "there is no setting WeCom__Secrte; the nearest is WeCom:Secret (HUB__WeCom__Secret)")]
-    [InlineData("run", "HUB__WeCom__Secrte__FILE=/hush", "there is no setting HUB__WeCom__Secrte__FILE; the nearest is WeCom:Secret (HUB__WeCom__Secret)")]
+    [InlineData(
+        "run",
+        "HUB__Room__MemberRat=2",
+        "there is no setting HUB__Room__MemberRat; the nearest is Room:MemberRate (HUB__Room__MemberRate)"
+    )]
+    [InlineData(
+        "run",
+        "HUB__MemberRate=2",
+        "there is no setting HUB__MemberRate; the nearest is Room:MemberRate (HUB__Room__MemberRate)"
+    )]
+    [InlineData(
+        "run",
+        "WeCom__Secrte=hush",
+        "there is no setting WeCom__Secrte; the nearest is WeCom:Secret (HUB__WeCom__Secret)"
+    )]
+    [InlineData(
+        "run",
+        "HUB__WeCom__Secrte__FILE=/hush",
+        "there is no setting HUB__WeCom__Secrte__FILE; the nearest is WeCom:Secret (HUB__WeCom__Secret)"
+    )]
     [InlineData("audit verify", "HUB__Ulr=hush", "there is no setting HUB__Ulr; the nearest is Url (HUB__Url)")]
     [InlineData("run --Mail:Pasword hush", "A=b", "there is no setting Mail:Pasword; the nearest is Mail:Password")]
     [InlineData("run --databse=hush", "A=b", "there is no option --databse; the nearest is --database")]
-    [InlineData("run", "HUB__Room__MemberRate=fast", "Room:MemberRate (HUB__Room__MemberRate) takes a number from 0 up")]
+    [InlineData(
+        "run",
+        "HUB__Room__MemberRate=fast",
+        "Room:MemberRate (HUB__Room__MemberRate) takes a number from 0 up"
+    )]
     [InlineData("run", "HUB__Room__MemberRate=NaN", "Room:MemberRate (HUB__Room__MemberRate) takes a number from 0 up")]
-    [InlineData("run", "HUB__Room__AttendedShare=60", "Room:AttendedShare (HUB__Room__AttendedShare) takes a number from 0 to 1")]
-    [InlineData("run", "HUB__Live__ActorTrust=48:00:00", "Live:ActorTrust (HUB__Live__ActorTrust) takes a length of time such as 00:05:00 or 7.00:00:00")]
-    [InlineData("run", "HUB__Live__ActorTrust=60", "Live:ActorTrust (HUB__Live__ActorTrust) takes a length of time such as 00:05:00 or 7.00:00:00")]
-    [InlineData("run", "HUB__Sms__Gateway=/sms", "Sms:Gateway (HUB__Sms__Gateway) takes a whole address such as https://example.cn")]
-    public void An_unknown_key_or_a_wrong_value_ends_with_code_2_and_says_what_would_do(string typed, string variable, string line)
+    [InlineData(
+        "run",
+        "HUB__Room__AttendedShare=60",
+        "Room:AttendedShare (HUB__Room__AttendedShare) takes a number from 0 to 1"
+    )]
+    [InlineData(
+        "run",
+        "HUB__Live__ActorTrust=48:00:00",
+        "Live:ActorTrust (HUB__Live__ActorTrust) takes a length of time such as 00:05:00 or 7.00:00:00"
+    )]
+    [InlineData(
+        "run",
+        "HUB__Live__ActorTrust=60",
+        "Live:ActorTrust (HUB__Live__ActorTrust) takes a length of time such as 00:05:00 or 7.00:00:00"
+    )]
+    [InlineData(
+        "run",
+        "HUB__Sms__Gateway=/sms",
+        "Sms:Gateway (HUB__Sms__Gateway) takes a whole address such as https://example.cn"
+    )]
+    public void An_unknown_key_or_a_wrong_value_ends_with_code_2_and_says_what_would_do(
+        string typed,
+        string variable,
+        string line
+    )
     {
         var fault = Assert.Throws<CommandException>(() => Read(typed, variable));
         Assert.Equal((2, line), (fault.ExitCode, fault.Message));
@@ -80,7 +136,15 @@ public sealed class SettingRuleTests : IDisposable
     [Fact]
     public void What_Kubernetes_and_others_put_into_the_environment_is_not_ours()
     {
-        var parsed = Read("run", "HUB_PORT=tcp://10.96.0.7:80", "HUB_PORT_80_TCP_ADDR=10.96.0.7", "HUB_SERVICE_HOST=10.96.0.7", "HUB_SCREENSHOTS=1", "Other__Thing=1", "PORT=1");
+        var parsed = Read(
+            "run",
+            "HUB_PORT=tcp://10.96.0.7:80",
+            "HUB_PORT_80_TCP_ADDR=10.96.0.7",
+            "HUB_SERVICE_HOST=10.96.0.7",
+            "HUB_SCREENSHOTS=1",
+            "Other__Thing=1",
+            "PORT=1"
+        );
         Assert.Equal((5080, 0), (parsed.GetValue<int>("--port"), _server.Given.Count));
     }
 
@@ -88,30 +152,80 @@ public sealed class SettingRuleTests : IDisposable
     public void A_variable_that_ends_in_FILE_reads_its_value_from_a_file()
     {
         File.WriteAllText(_folder["secret"], "hush\n");
-        Read("run", $"HUB__WeCom__Secret__FILE={_folder["secret"]}", $"HUB__Database__FILE={_folder["secret"]}", "HUB__Counties__FILE=counties.csv");
-        Assert.Equal(("hush", "hush", "counties.csv"), (_server.Given["WeCom:Secret"].Text, _server.Given["Database"].Text, _server.Given["Counties:File"].Text));
-        Assert.Equal(ExitCode.FileFault, Assert.Throws<CommandException>(() => Read("run", "HUB__Sms__Secret__FILE=/nowhere")).ExitCode);
-        Assert.Equal(ExitCode.BadOption, Assert.Throws<CommandException>(() => Read("run", $"HUB__Sms__Secret__FILE={_folder["secret"]}", "HUB__Sms__Secret=a")).ExitCode);
+        Read(
+            "run",
+            $"HUB__WeCom__Secret__FILE={_folder["secret"]}",
+            $"HUB__Database__FILE={_folder["secret"]}",
+            "HUB__Counties__FILE=counties.csv"
+        );
+        Assert.Equal(
+            ("hush", "hush", "counties.csv"),
+            (_server.Given["WeCom:Secret"].Text, _server.Given["Database"].Text, _server.Given["Counties:File"].Text)
+        );
+        Assert.Equal(
+            ExitCode.FileFault,
+            Assert.Throws<CommandException>(() => Read("run", "HUB__Sms__Secret__FILE=/nowhere")).ExitCode
+        );
+        Assert.Equal(
+            ExitCode.BadOption,
+            Assert
+                .Throws<CommandException>(() =>
+                    Read("run", $"HUB__Sms__Secret__FILE={_folder["secret"]}", "HUB__Sms__Secret=a")
+                )
+                .ExitCode
+        );
     }
 
     [Fact]
     public void The_spellings_of_earlier_versions_still_hold()
     {
-        File.WriteAllText(_folder["appsettings.json"], """{ "Hub": { "ClusterId": "old" }, "Room": { "RoomRate": 7 }, "AllowedHosts": "*" }""");
-        var parsed = Read("run --certificate a.pem", "HUB__Key=a.key", "HUB_DATABASE=Host=db", "Room__MemberRate=0", "Room__MemberBurst=4", "HUB__Room__MemberBurst=5");
+        File.WriteAllText(
+            _folder["appsettings.json"],
+            """{ "Hub": { "ClusterId": "old" }, "Room": { "RoomRate": 7 }, "AllowedHosts": "*" }"""
+        );
+        var parsed = Read(
+            "run --certificate a.pem",
+            "HUB__Key=a.key",
+            "HUB_DATABASE=Host=db",
+            "Room__MemberRate=0",
+            "Room__MemberBurst=4",
+            "HUB__Room__MemberBurst=5"
+        );
         Assert.Equal(
-            ["ClusterId=old", "Database=Host=db", "Room:MemberBurst=5", "Room:MemberRate=0", "Room:RoomRate=7", "Tls:Certificate=a.pem", "Tls:Key=a.key"],
-            _server.Given.Select(static it => $"{it.Key}={it.Value.Text}").Order(StringComparer.Ordinal));
+            [
+                "ClusterId=old",
+                "Database=Host=db",
+                "Room:MemberBurst=5",
+                "Room:MemberRate=0",
+                "Room:RoomRate=7",
+                "Tls:Certificate=a.pem",
+                "Tls:Key=a.key",
+            ],
+            _server.Given.Select(static it => $"{it.Key}={it.Value.Text}").Order(StringComparer.Ordinal)
+        );
         Assert.Equal("a.key", parsed.GetValue<string>("--tls-key"));
     }
 
     [Fact]
     public void A_list_comes_whole_from_one_source_and_merchants_go_by_number()
     {
-        File.WriteAllText(_folder["hub.json"], """{ "Transfer": { "Holidays": ["2026-10-01", "2026-10-02"] }, "Payments": { "Merchants": [{ "Id": "a" }] } }""");
-        Read("run", "HUB__Transfer__Holidays__0=2027-01-01", "HUB__Transfer__WorkedWeekends=2026-10-10, 2026-9-20", "HUB__Payments__Merchants__0__Channel=alipay");
-        var settings = new ConfigurationBuilder().AddInMemoryCollection(SettingLayers.Values(_server, SettingHistory.Empty.Values())).Build();
-        var (days, merchant) = (settings.GetSection("Transfer").Get<TransferOptions>()!, Assert.Single(settings.GetSection("Payments").Get<PaymentOptions>()!.Merchants));
+        File.WriteAllText(
+            _folder["hub.json"],
+            """{ "Transfer": { "Holidays": ["2026-10-01", "2026-10-02"] }, "Payments": { "Merchants": [{ "Id": "a" }] } }"""
+        );
+        Read(
+            "run",
+            "HUB__Transfer__Holidays__0=2027-01-01",
+            "HUB__Transfer__WorkedWeekends=2026-10-10, 2026-9-20",
+            "HUB__Payments__Merchants__0__Channel=alipay"
+        );
+        var settings = new ConfigurationBuilder()
+            .AddInMemoryCollection(SettingLayers.Values(_server, SettingHistory.Empty.Values()))
+            .Build();
+        var (days, merchant) = (
+            settings.GetSection("Transfer").Get<TransferOptions>()!,
+            Assert.Single(settings.GetSection("Payments").Get<PaymentOptions>()!.Merchants)
+        );
         Assert.Equal([new DateOnly(2027, 1, 1)], days.Holidays);
         Assert.Equal([new DateOnly(2026, 10, 10), new DateOnly(2026, 9, 20)], days.WorkedWeekends);
         Assert.Equal(("a", PayChannel.Alipay), (merchant.Id, merchant.Channel));
@@ -121,27 +235,53 @@ public sealed class SettingRuleTests : IDisposable
     public async Task Config_shows_each_value_with_its_source_and_secrets_as_dots()
     {
         File.Copy(Path.Combine(Repository.Root(), "deploy", "hub.json"), _folder["hub.json"]);
-        Read("config --metrics-token hush", "HUB__Room__MemberRate=2", "HUB_DATABASE=hush", $"HUB__Mail__Password={"hush"}", "HUB__Payments__Merchants__0__PrivateKey=hush",
-            $"HUB__Sms__Gateway=https://{"hub:hush"}@sms.example.cn/?key=hush");
+        Read(
+            "config --metrics-token hush",
+            "HUB__Room__MemberRate=2",
+            "HUB_DATABASE=hush",
+            $"HUB__Mail__Password={"hush"}",
+            "HUB__Payments__Merchants__0__PrivateKey=hush",
+            $"HUB__Sms__Gateway=https://{"hub:hush"}@sms.example.cn/?key=hush"
+        );
         using var output = new StringWriter();
-        await ConfigCommand.ShowAsync(CheckTests.Usual(_folder["data"]) with { Server = _server, Output = output }, default);
-        Assert.Subset(Regex.Replace(output.ToString(), " +", " ").Split('\n').ToHashSet(), new HashSet<string>
-        {
-            "Port 5080 default", "MetricsToken ••• command line --metrics-token", "Room:MemberRate 2 environment HUB__Room__MemberRate", "Room:RoomRate 50 default",
-            $"Url https://hub.example.cn file {_folder["hub.json"]}", "Payments:Merchants:0:PrivateKey ••• environment HUB__Payments__Merchants__0__PrivateKey",
-        });
+        await ConfigCommand.ShowAsync(
+            CheckTests.Usual(_folder["data"]) with
+            {
+                Server = _server,
+                Output = output,
+            },
+            default
+        );
+        Assert.Subset(
+            Regex.Replace(output.ToString(), " +", " ").Split('\n').ToHashSet(),
+            new HashSet<string>
+            {
+                "Port 5080 default",
+                "MetricsToken ••• command line --metrics-token",
+                "Room:MemberRate 2 environment HUB__Room__MemberRate",
+                "Room:RoomRate 50 default",
+                $"Url https://hub.example.cn file {_folder["hub.json"]}",
+                "Payments:Merchants:0:PrivateKey ••• environment HUB__Payments__Merchants__0__PrivateKey",
+            }
+        );
         Assert.DoesNotContain("hush", output.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Every_options_class_is_a_section_so_that_its_keys_are_known() => Assert.Equal(
-        ["Section.cs"],
-        from project in (string[])["Grains", "Web", "Demo", "Silo"]
-        from folder in Directory.GetDirectories(Path.Combine(Repository.Root(), project)).Append(null)
-        where Path.GetFileName(folder) is not ("bin" or "obj" or "ClientApp")
-        from file in Directory.GetFiles(folder ?? Path.Combine(Repository.Root(), project), "*.cs", folder is null ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories)
-        where File.ReadAllText(file).Contains(".BindConfiguration(", StringComparison.Ordinal)
-        select Path.GetFileName(file));
+    public void Every_options_class_is_a_section_so_that_its_keys_are_known() =>
+        Assert.Equal(
+            ["Section.cs"],
+            from project in (string[])["Grains", "Web", "Demo", "Silo"]
+            from folder in Directory.GetDirectories(Path.Combine(Repository.Root(), project)).Append(null)
+            where Path.GetFileName(folder) is not ("bin" or "obj" or "ClientApp")
+            from file in Directory.GetFiles(
+                folder ?? Path.Combine(Repository.Root(), project),
+                "*.cs",
+                folder is null ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories
+            )
+            where File.ReadAllText(file).Contains(".BindConfiguration(", StringComparison.Ordinal)
+            select Path.GetFileName(file)
+        );
 
     [Fact]
     public void A_renewed_certificate_is_taken_without_a_restart_but_only_together_with_its_key()
@@ -166,8 +306,12 @@ public sealed class SettingRuleTests : IDisposable
     private ParseResult Read(string typed, params string[] variables)
     {
         _server.Options.Clear();
-        var parsed = new SettingReader(CommandLine.Root(_server), _server, variables.Select(static it => it.Split('=', 2)).ToDictionary(static it => it[0], static it => it[1]), _folder.Path)
-            .Parse(typed.Split(' '));
+        var parsed = new SettingReader(
+            CommandLine.Root(_server),
+            _server,
+            variables.Select(static it => it.Split('=', 2)).ToDictionary(static it => it[0], static it => it[1]),
+            _folder.Path
+        ).Parse(typed.Split(' '));
         Assert.Empty(parsed.Errors);
         return parsed;
     }

@@ -7,7 +7,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Live;
 
-/// <summary>What a node takes on: handshakes a second, connections of one address, sockets that ask for nothing.</summary>
+/// <summary>
+/// What a node takes on: handshakes a second, connections of one address, sockets that ask for nothing.
+/// </summary>
 public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
 {
     [Fact]
@@ -33,7 +35,10 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
 
         for (var address = 0; address < 10; address++)
         {
-            Assert.Equal(SocketAdmission.StrangersMost, Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}")));
+            Assert.Equal(
+                SocketAdmission.StrangersMost,
+                Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}"))
+            );
         }
 
         Assert.Equal(most, Members(admission, most * 2));
@@ -119,5 +124,6 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     }
 
     // How many of so many are taken on.
-    private static int Members(SocketAdmission admission, int come) => Enumerable.Range(0, come).Count(_ => admission.TryKnock("a") && admission.TryTake("a"));
+    private static int Members(SocketAdmission admission, int come) =>
+        Enumerable.Range(0, come).Count(_ => admission.TryKnock("a") && admission.TryTake("a"));
 }

@@ -1,6 +1,9 @@
 namespace Web.Tests.Live;
 
-/// <summary>R1: the process is killed in the middle of a burst. What was acknowledged is there, and every client comes back by itself.</summary>
+/// <summary>
+/// R1: the process is killed in the middle of a burst. What was acknowledged is there, and every client comes back by
+/// itself.
+/// </summary>
 [Trait("Category", "Slow")]
 public sealed class CrashTests
 {
@@ -21,7 +24,9 @@ public sealed class CrashTests
         {
             var port = new Uri(hub.Url).Port;
             var gathering = await Summons.OpenAsync(hub.Url, tokens[0], patience.Token);
-            var home = new Habitat(hub.Url, gathering, acknowledged, static () => TimeSpan.FromMilliseconds(Random.Shared.Next(50, 400)));
+            var home = new Habitat(hub.Url, gathering, acknowledged, static () =>
+                TimeSpan.FromMilliseconds(Random.Shared.Next(50, 400))
+            );
             var members = tokens.Select((token, i) => new Survivor(home, token, i)).ToArray();
             var living = Task.WhenAll(members.Select(m => m.LiveAsync(patience.Token)));
             for (var round = 0; round < Rounds; round++)
@@ -45,7 +50,9 @@ public sealed class CrashTests
             {
                 await member.FollowToAsync(last, patience.Token);
                 Assert.Equal(1, member.Snapshots);
-                Assert.All(acknowledged.Texts, ack => Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing"));
+                Assert.All(acknowledged.Texts, ack =>
+                    Assert.True(member.Holds(ack.Key, ack.Value), $"{ack.Key} is missing")
+                );
             }
         }
         finally

@@ -4,7 +4,9 @@ using Web.Live;
 
 namespace Web.Tests.Live;
 
-/// <summary>Rooms over the cap: at most so many messages a second live, all of the log by page, and nothing else left out.</summary>
+/// <summary>
+/// Rooms over the cap: at most so many messages a second live, all of the log by page, and nothing else left out.
+/// </summary>
 public sealed class DisplayCapTests : IDisposable
 {
     private readonly FakeClock _clock = new();
@@ -84,7 +86,10 @@ public sealed class DisplayCapTests : IDisposable
         });
         Turn(TimeSpan.FromMilliseconds(250));
 
-        Assert.Equal(["hidden", "decision", "muted", "reactions", "closed"], reader.Seen.Where(static s => s.Kind != "message").Select(static s => s.Kind));
+        Assert.Equal(
+            ["hidden", "decision", "muted", "reactions", "closed"],
+            reader.Seen.Where(static s => s.Kind != "message").Select(static s => s.Kind)
+        );
         Assert.Equal(_room.Head, reader.Log.Last);
     }
 
@@ -94,7 +99,17 @@ public sealed class DisplayCapTests : IDisposable
         var (author, other) = (Enter("7"), Enter("1"));
         Say(30);
 
-        Publish(() => _gathering.Add(EntryKind.Message, static e => e with { Author = "m-7", AuthorName = "孙七", ClientId = "mine", Text = "我的话" }));
+        Publish(() =>
+            _gathering.Add(EntryKind.Message, static e =>
+                e with
+                {
+                    Author = "m-7",
+                    AuthorName = "孙七",
+                    ClientId = "mine",
+                    Text = "我的话",
+                }
+            )
+        );
         Say(5);
         Turn(TimeSpan.FromMilliseconds(250));
 
@@ -141,13 +156,14 @@ public sealed class DisplayCapTests : IDisposable
         return client;
     }
 
-    private void Say(int messages) => Publish(() =>
-    {
-        for (var i = 0; i < messages; i++)
+    private void Say(int messages) =>
+        Publish(() =>
         {
-            _gathering.Say($"{i}");
-        }
-    });
+            for (var i = 0; i < messages; i++)
+            {
+                _gathering.Say($"{i}");
+            }
+        });
 
     private void Publish(Action add)
     {

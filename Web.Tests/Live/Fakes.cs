@@ -18,13 +18,16 @@ public sealed class FakeOutlet(string id) : Outlet
 
     public override string Id => id;
     public bool Aborted { get; private set; }
+
     /// <summary>False: takes bytes and forgets them, at no cost.</summary>
     public bool Keeps { get; init; } = true;
     public List<JsonElement> Written { get; } = [];
+
     /// <summary>As they go over the wire.</summary>
     public long Bytes { get; private set; }
 
-    public IEnumerable<JsonElement> Frames => Written.Where(static w => w.GetProperty("target").GetString() == "frame").Select(Argument);
+    public IEnumerable<JsonElement> Frames =>
+        Written.Where(static w => w.GetProperty("target").GetString() == "frame").Select(Argument);
 
     public static JsonElement Argument(JsonElement message) => message.GetProperty("arguments")[0];
 
@@ -52,12 +55,13 @@ public sealed class FakeOutlet(string id) : Outlet
         stuck?.SetResult();
     }
 
-    public async Task<JsonElement> NextAsync() => await _written.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20));
+    public async Task<JsonElement> NextAsync() =>
+        await _written.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20));
 
-    public static string Text(ReadyMessage message) =>
-        Encoding.UTF8.GetString(message.Payload.Span);
+    public static string Text(ReadyMessage message) => Encoding.UTF8.GetString(message.Payload.Span);
 
-    public static JsonElement Parse(ReadyMessage message) => JsonDocument.Parse(Text(message).TrimEnd('\u001e')).RootElement;
+    public static JsonElement Parse(ReadyMessage message) =>
+        JsonDocument.Parse(Text(message).TrimEnd('\u001e')).RootElement;
 }
 
 /// <summary>A gathering without a grain: a log, and what a grain and a store tell of it.</summary>
@@ -89,7 +93,16 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
         return Log[^1];
     }
 
-    public Entry Say(string text) => Add(EntryKind.Message, e => e with { Author = "m-2", AuthorName = "李二", ClientId = $"c-{e.Seq}", Text = text });
+    public Entry Say(string text) =>
+        Add(EntryKind.Message, e =>
+            e with
+            {
+                Author = "m-2",
+                AuthorName = "李二",
+                ClientId = $"c-{e.Seq}",
+                Text = text,
+            }
+        );
 
     public RoomState State(long head) => RoomState.Before(Terms(_openedAt)).Apply([.. Log.Take((int)head)]);
 
@@ -97,7 +110,16 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     /// <summary>A frame with the entries of a range, as published when the last of them was the head.</summary>
     public RoomFrame Frame(long after, long last) =>
-        new(Id, Epoch, last, [.. Log.Skip((int)after).Take((int)(last - after))], Counts, [], time.GetUtcNow(), Incarnation);
+        new(
+            Id,
+            Epoch,
+            last,
+            [.. Log.Skip((int)after).Take((int)(last - after))],
+            Counts,
+            [],
+            time.GetUtcNow(),
+            Incarnation
+        );
 
     public RoomFrame Beat() => Frame(Log.Count, Log.Count);
 
@@ -115,8 +137,13 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
             Commands.AddRange(commands);
         }
 
-        return OnSubmit?.Invoke(commands) ?? Task.FromResult(Array.ConvertAll(commands, _ =>
-            new RoomAnswer(null, Entrance: new EntranceView(false, true, true, time.GetUtcNow()))));
+        return OnSubmit?.Invoke(commands)
+            ?? Task.FromResult(
+                Array.ConvertAll(commands, _ => new RoomAnswer(
+                    null,
+                    Entrance: new EntranceView(false, true, true, time.GetUtcNow())
+                ))
+            );
     }
 
     public Task<IReadOnlyList<Entry>> Entries(string gathering, long after, int count, CancellationToken cancellation)
@@ -127,55 +154,116 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task Unsubscribe(string node) => Task.CompletedTask;
 
-    public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) => throw new NotSupportedException();
-    public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
-    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null) => throw new NotSupportedException();
-    public Task<VoteAnswer> Conduct(Actor by, VoteOrder order) => throw new NotSupportedException();
-    public Task<MeetingVotes?> Votes(Actor by) => throw new NotSupportedException();
-    public Task<VoteNames?> VoteNames(Actor by, string vote) => throw new NotSupportedException();
-    public Task<ChairDesk?> ChairDesk(Actor by) => throw new NotSupportedException();
-    public Task Tick() => throw new NotSupportedException();
-    public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<PollRows> Polls(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<FlagRows> Flags(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) => Task.FromResult<IReadOnlyList<long>>([]);
+    public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) =>
+        throw new NotSupportedException();
 
-    public Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) => throw new NotSupportedException();
-    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) => throw new NotSupportedException();
+    public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
+
+    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null) =>
+        throw new NotSupportedException();
+
+    public Task<VoteAnswer> Conduct(Actor by, VoteOrder order) => throw new NotSupportedException();
+
+    public Task<MeetingVotes?> Votes(Actor by) => throw new NotSupportedException();
+
+    public Task<VoteNames?> VoteNames(Actor by, string vote) => throw new NotSupportedException();
+
+    public Task<ChairDesk?> ChairDesk(Actor by) => throw new NotSupportedException();
+
+    public Task Tick() => throw new NotSupportedException();
+
+    public Task<bool> Create(
+        GatheringCharter charter,
+        GatheringTerms terms,
+        string epoch,
+        CancellationToken cancellation
+    ) => throw new NotSupportedException();
+
+    public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<RosterLine>> Newcomers(
+        string gathering,
+        string[] members,
+        CancellationToken cancellation
+    ) => throw new NotSupportedException();
+
+    public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<PollRows> Polls(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
+
+    public Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<FlagRows> Flags(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
+
+    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+        Task.FromResult<IReadOnlyList<long>>([]);
+
+    public Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+        throw new NotSupportedException();
+
+    public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
+        throw new NotSupportedException();
 }
 
 /// <summary>Grains that are one fake gathering.</summary>
 public sealed class FakeGrains(FakeGathering gathering) : ILiveGrains
 {
     public IRoomGrain Room(string id) => gathering;
+
     public IReflectionsGrain Reflections(string item) => throw new NotSupportedException();
+
     public IMemberGrain? Everybody { get; init; }
+
     public IMemberGrain Member(string id) => Everybody ?? throw new NotSupportedException();
+
     public IBranchGrain Branch(string node) => throw new NotSupportedException();
+
     public IGatewayDirectoryGrain Directory => throw new NotSupportedException();
     public IOperationsGrain Operations => throw new NotSupportedException();
-    public T Observe<T>(IGrainObserver observer) where T : IGrainObserver => (T)observer;
-    public void StopObserving<T>(IGrainObserver reference) where T : IGrainObserver
-    {
-    }
+
+    public T Observe<T>(IGrainObserver observer)
+        where T : IGrainObserver => (T)observer;
+
+    public void StopObserving<T>(IGrainObserver reference)
+        where T : IGrainObserver { }
 
     public RelayServices Services(TimeProvider time, LiveMeter meter) =>
-        new("w-test", this, gathering, time, meter, new Pace(time), new LiveOptions(), NullLogger<GatheringRelay>.Instance);
+        new(
+            "w-test",
+            this,
+            gathering,
+            time,
+            meter,
+            new Pace(time),
+            new LiveOptions(),
+            NullLogger<GatheringRelay>.Instance
+        );
 }
 
 /// <summary>People of the tests.</summary>
 public static class Someone
 {
-    public static Actor Actor(string member = "m-9") => new(member, "赵九", Category.Full, Relation.Registered, "b-1", "/b-1/", []);
+    public static Actor Actor(string member = "m-9") =>
+        new(member, "赵九", Category.Full, Relation.Registered, "b-1", "/b-1/", []);
 
-    public static LiveConnection Connection(Outlet outlet, TimeProvider time, string? member = null) => new(outlet, "s-1", Actor(member ?? "m-" + outlet.Id), time);
+    public static LiveConnection Connection(Outlet outlet, TimeProvider time, string? member = null) =>
+        new(outlet, "s-1", Actor(member ?? "m-" + outlet.Id), time);
 }

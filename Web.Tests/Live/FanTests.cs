@@ -180,7 +180,13 @@ public sealed class FanTests : IDisposable
         Publish("neu");
         Turn();
 
-        Assert.Equal("e2", FakeOutlet.Argument(outlet.Written.Last(static w => w.GetProperty("target").GetString() == "resync")).GetProperty("e").GetString());
+        Assert.Equal(
+            "e2",
+            FakeOutlet
+                .Argument(outlet.Written.Last(static w => w.GetProperty("target").GetString() == "resync"))
+                .GetProperty("e")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -214,7 +220,11 @@ public sealed class FanTests : IDisposable
         _gathering.Add(EntryKind.Hidden, e => e with { Author = "m-1", Target = message.Seq, Text = "weil" });
         _room.Take(_gathering.Frame(_room.Head, _gathering.Log.Count));
 
-        Assert.DoesNotContain("geheim", System.Text.Encoding.UTF8.GetString(_room.Snapshot().Snapshot.Open), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "geheim",
+            System.Text.Encoding.UTF8.GetString(_room.Snapshot().Snapshot.Open),
+            StringComparison.Ordinal
+        );
         Assert.Equal(2, _room.SnapshotsEncoded);
     }
 
@@ -239,9 +249,7 @@ public sealed class FanTests : IDisposable
                 room.Take(_gathering.Frame(after, _gathering.Log.Count));
                 _clock.Advance(TimeSpan.FromMilliseconds(600));
                 var before = GC.GetAllocatedBytesForCurrentThread();
-                while (fan.Round() == 0)
-                {
-                }
+                while (fan.Round() == 0) { }
 
                 least = Math.Min(least, GC.GetAllocatedBytesForCurrentThread() - before);
             }
@@ -258,7 +266,10 @@ public sealed class FanTests : IDisposable
         Measure(10);
         var (few, many) = (Measure(10), Measure(2_010));
 
-        Assert.True(many - few <= 0, $"{(many - few) / 2_000.0} bytes per frame and connection ({few} for 10, {many} for 2,010)");
+        Assert.True(
+            many - few <= 0,
+            $"{(many - few) / 2_000.0} bytes per frame and connection ({few} for 10, {many} for 2,010)"
+        );
     }
 
     [Fact]
@@ -301,7 +312,8 @@ public sealed class FanTests : IDisposable
         _room.Take(_gathering.Beat());
     }
 
-    private static int LastInside(FakeOutlet outlet) => outlet.Frames.Last(static it => it.TryGetProperty("n", out _)).GetProperty("n")[3].GetInt32();
+    private static int LastInside(FakeOutlet outlet) =>
+        outlet.Frames.Last(static it => it.TryGetProperty("n", out _)).GetProperty("n")[3].GetInt32();
 
     private void Turn()
     {
@@ -326,12 +338,18 @@ public sealed class FanTests : IDisposable
     private void Seat(RelayFan fan, RelayRoom room, Outlet outlet)
     {
         var (snapshot, generation) = room.Snapshot();
-        fan.Add(new RelaySeat(Someone.Connection(outlet, _clock), FakeGathering.Id, officer: false)
-        {
-            Cursor = snapshot.State.Head, Generation = generation, Ready = true,
-        });
+        fan.Add(
+            new RelaySeat(Someone.Connection(outlet, _clock), FakeGathering.Id, officer: false)
+            {
+                Cursor = snapshot.State.Head,
+                Generation = generation,
+                Ready = true,
+            }
+        );
     }
 
     private static long[] Seqs(JsonElement frame) =>
-        frame.TryGetProperty("m", out var entries) ? [.. entries.EnumerateArray().Select(static e => e.GetProperty("s").GetInt64())] : [];
+        frame.TryGetProperty("m", out var entries)
+            ? [.. entries.EnumerateArray().Select(static e => e.GetProperty("s").GetInt64())]
+            : [];
 }

@@ -13,7 +13,9 @@ namespace Web.Tests.Live;
 /// </summary>
 public sealed class GarbageTests : IDisposable
 {
-    private const int Few = 10, Many = 2_010, Rounds = 10;
+    private const int Few = 10,
+        Many = 2_010,
+        Rounds = 10;
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
     private readonly MetricBoard _board;
     private readonly LiveMeter _meter;
@@ -69,7 +71,10 @@ public sealed class GarbageTests : IDisposable
     {
         measure(Few);
         var (few, many) = (measure(Few), measure(Many));
-        Assert.True(many - few <= 0, $"{(many - few) / (double)(Many - Few)} bytes per frame and connection ({few} for {Few}, {many} for {Many})");
+        Assert.True(
+            many - few <= 0,
+            $"{(many - few) / (double)(Many - Few)} bytes per frame and connection ({few} for {Few}, {many} for {Many})"
+        );
     }
 
     // What the cheapest of many equal rounds allocates.
@@ -87,7 +92,14 @@ public sealed class GarbageTests : IDisposable
         var outlets = Enumerable.Range(0, members).Select(static i => new StickyOutlet($"{i}")).ToArray();
         foreach (var outlet in outlets)
         {
-            fan.Add(new RelaySeat(Someone.Connection(outlet, clock), FakeGathering.Id, officer: false) { Cursor = room.Head, Generation = room.Generation, Ready = true });
+            fan.Add(
+                new RelaySeat(Someone.Connection(outlet, clock), FakeGathering.Id, officer: false)
+                {
+                    Cursor = room.Head,
+                    Generation = room.Generation,
+                    Ready = true,
+                }
+            );
         }
 
         var least = long.MaxValue;
@@ -113,9 +125,7 @@ public sealed class GarbageTests : IDisposable
 
     private static void Run(RelayFan fan)
     {
-        while (fan.Round() == 0)
-        {
-        }
+        while (fan.Round() == 0) { }
     }
 
     private static void Say(FakeGathering gathering, RelayRoom room, FakeClock clock)
@@ -163,7 +173,11 @@ public sealed class GarbageTests : IDisposable
 
         public ValueTaskSourceStatus GetStatus(short token) => _source.GetStatus(token);
 
-        public void OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
-            _source.OnCompleted(continuation, state, token, flags);
+        public void OnCompleted(
+            Action<object?> continuation,
+            object? state,
+            short token,
+            ValueTaskSourceOnCompletedFlags flags
+        ) => _source.OnCompleted(continuation, state, token, flags);
     }
 }

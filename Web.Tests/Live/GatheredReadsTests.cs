@@ -10,6 +10,7 @@ namespace Web.Tests.Live;
 public sealed class GatheredReadsTests
 {
     private const int Storm = 5_000;
+
     /// <summary>5,000 in batches of at most 500, and the first who comes alone.</summary>
     private const int ReadsMost = 12;
 
@@ -37,7 +38,12 @@ public sealed class GatheredReadsTests
 
         Assert.True(answer.IsCompleted);
         Assert.Equal("A", await answer);
-        Assert.Equal([["a"]], asked);
+        Assert.Equal(
+            [
+                ["a"],
+            ],
+            asked
+        );
     }
 
     [Fact]
@@ -53,16 +59,24 @@ public sealed class GatheredReadsTests
 
         Assert.Equal("A", await first);
         Assert.Equal("B C B A -", string.Join(' ', (await Task.WhenAll(rest)).Select(static r => r ?? "-")));
-        Assert.Equal([["a"], ["b", "c", "a", ""]], asked);
+        Assert.Equal(
+            [
+                ["a"],
+                ["b", "c", "a", ""],
+            ],
+            asked
+        );
     }
 
     [Fact]
     public async Task A_read_that_fails_fails_for_those_who_waited_for_it_and_the_next_is_made_anew()
     {
         var fails = true;
-        var reads = new GatheredReads<string>(keys => fails
-            ? Task.FromException<IReadOnlyDictionary<string, string>>(new IOException("away"))
-            : Task.FromResult<IReadOnlyDictionary<string, string>>(keys.ToDictionary(static k => k)));
+        var reads = new GatheredReads<string>(keys =>
+            fails
+                ? Task.FromException<IReadOnlyDictionary<string, string>>(new IOException("away"))
+                : Task.FromResult<IReadOnlyDictionary<string, string>>(keys.ToDictionary(static k => k))
+        );
 
         await Assert.ThrowsAsync<IOException>(() => reads.OfAsync("a"));
         fails = false;
@@ -86,12 +100,13 @@ public sealed class GatheredReadsTests
         Assert.Equal("B", await patient);
     }
 
-    private static GatheredReads<string> Reads(ConcurrentQueue<string[]> asked, Task? gate = null) => new(async keys =>
-    {
-        asked.Enqueue([.. keys]);
-        await (gate ?? Task.CompletedTask);
-        return keys.Where(static k => k.Length > 0).ToDictionary(static k => k, static k => k.ToUpperInvariant());
-    });
+    private static GatheredReads<string> Reads(ConcurrentQueue<string[]> asked, Task? gate = null) =>
+        new(async keys =>
+        {
+            asked.Enqueue([.. keys]);
+            await (gate ?? Task.CompletedTask);
+            return keys.Where(static k => k.Length > 0).ToDictionary(static k => k, static k => k.ToUpperInvariant());
+        });
 
     private sealed class CountingStore : IOrganisationStore
     {
@@ -99,15 +114,21 @@ public sealed class GatheredReadsTests
 
         public int Reads => Volatile.Read(ref _reads);
 
-        public Task<IReadOnlyDictionary<string, Actor>> Actors(IReadOnlyCollection<string> members, CancellationToken cancellation)
+        public Task<IReadOnlyDictionary<string, Actor>> Actors(
+            IReadOnlyCollection<string> members,
+            CancellationToken cancellation
+        )
         {
             Interlocked.Increment(ref _reads);
-            return Task.FromResult<IReadOnlyDictionary<string, Actor>>(members.ToDictionary(static m => m, Someone.Actor));
+            return Task.FromResult<IReadOnlyDictionary<string, Actor>>(
+                members.ToDictionary(static m => m, Someone.Actor)
+            );
         }
 
         public Task<Actor?> Actor(string member, CancellationToken cancellation) => throw new NotSupportedException();
 
-        public Task<Standing?> Standing(string member, CancellationToken cancellation) => throw new NotSupportedException();
+        public Task<Standing?> Standing(string member, CancellationToken cancellation) =>
+            throw new NotSupportedException();
 
         public Task<NodeRow?> Node(string node, CancellationToken cancellation) => throw new NotSupportedException();
     }

@@ -107,7 +107,14 @@ public sealed class HubTests(HubServer server) : IClassFixture<HubServer>
 
         var seq = (await officer.Hub.Ask("Mute", gathering, Tenant.Member.Id, "离题")).GetProperty("seq").GetInt64();
 
-        foreach (var (client, person, told) in new[] { (officer, Tenant.Officer, true), (muted, Tenant.Member, true), (other, Tenant.Spare, false) })
+        foreach (
+            var (client, person, told) in new[]
+            {
+                (officer, Tenant.Officer, true),
+                (muted, Tenant.Member, true),
+                (other, Tenant.Spare, false),
+            }
+        )
         {
             await client.FollowToAsync(seq);
             var live = client.Entries.Single(entry => entry.GetProperty("s").GetInt64() == seq);
@@ -115,15 +122,28 @@ public sealed class HubTests(HubServer server) : IClassFixture<HubServer>
             var page = (await caller.GetAsync($"/api/gatherings/{gathering}/log")).Json.GetProperty("entries");
             var replayed = (await client.Hub.Ask("Replay", gathering, before, 300)).GetProperty("entries");
             var resumed = (await client.Hub.Ask("Join", gathering, client.Log.Epoch, before)).GetProperty("entries");
-            foreach (var entry in new[] { live, page.EnumerateArray().Last(), replayed.EnumerateArray().Last(), resumed.EnumerateArray().Last() })
+            foreach (
+                var entry in new[]
+                {
+                    live,
+                    page.EnumerateArray().Last(),
+                    replayed.EnumerateArray().Last(),
+                    resumed.EnumerateArray().Last(),
+                }
+            )
             {
                 Assert.Equal(told ? "muted" : "reactions", entry.GetProperty("k").GetString());
-                Assert.Equal(told ? ["s", "k", "at", "by", "name", "who"] : ["s", "k", "at"], entry.EnumerateObject().Select(static field => field.Name));
+                Assert.Equal(
+                    told ? ["s", "k", "at", "by", "name", "who"] : ["s", "k", "at"],
+                    entry.EnumerateObject().Select(static field => field.Name)
+                );
             }
         }
 
         // The queue is everybody's: the hand goes down without a word of why.
-        Assert.Contains(other.Entries, static entry => entry.GetProperty("k").GetString() == "handLowered" && !entry.TryGetProperty("by", out _));
+        Assert.Contains(other.Entries, static entry =>
+            entry.GetProperty("k").GetString() == "handLowered" && !entry.TryGetProperty("by", out _)
+        );
     }
 
     [Fact]
@@ -134,10 +154,14 @@ public sealed class HubTests(HubServer server) : IClassFixture<HubServer>
 
         var refused = new[]
         {
-            await member.Hub.Ask("Hide", gathering, 1, "x"), await member.Hub.Ask("Mute", gathering, Tenant.Spare.Id, "x"),
-            await member.Hub.Ask("SlowMode", gathering, 10), await member.Hub.Ask("Extend", gathering, 5),
-            await member.Hub.Ask("Decide", gathering, "d-1", "x"), await member.Hub.Ask("Close", gathering),
-            await member.Hub.Ask("SummonAgain", gathering), await member.Hub.Ask("WatchRoster", gathering, true),
+            await member.Hub.Ask("Hide", gathering, 1, "x"),
+            await member.Hub.Ask("Mute", gathering, Tenant.Spare.Id, "x"),
+            await member.Hub.Ask("SlowMode", gathering, 10),
+            await member.Hub.Ask("Extend", gathering, 5),
+            await member.Hub.Ask("Decide", gathering, "d-1", "x"),
+            await member.Hub.Ask("Close", gathering),
+            await member.Hub.Ask("SummonAgain", gathering),
+            await member.Hub.Ask("WatchRoster", gathering, true),
         };
 
         Assert.All(refused, static answer => Assert.False(answer.GetProperty("ok").GetBoolean()));

@@ -22,6 +22,7 @@ internal sealed class ModelClient
     public FakeOutlet Outlet { get; }
     public RoomModel Model { get; } = new();
     public RoomLog Log { get; }
+
     /// <summary>Every entry applied one by one, with what it showed: what came inside a snapshot is not here.</summary>
     public List<(long Seq, string Kind, string? Text)> Seen { get; } = [];
 
@@ -29,16 +30,32 @@ internal sealed class ModelClient
     {
         Read();
         _seat = new RelaySeat(_connection, _gathering, officer: true) { Ready = true };
-        if (Log.Position is { } last && room.Knows(Log.Epoch, last) && room.Replay(last, RelayRoom.ResumeMost, whole: true, _seat.Reader) is { } page)
+        if (
+            Log.Position is { } last
+            && room.Knows(Log.Epoch, last)
+            && room.Replay(last, RelayRoom.ResumeMost, whole: true, _seat.Reader) is { } page
+        )
         {
             (_seat.Cursor, _seat.Generation) = (page.Last, page.Generation);
-            Log.Joined(JsonDocument.Parse($$"""{"recovered":true,"epoch":"{{room.Epoch}}","entries":{{System.Text.Encoding.UTF8.GetString(page.Entries)}}}""").RootElement);
+            Log.Joined(
+                JsonDocument
+                    .Parse(
+                        $$"""{"recovered":true,"epoch":"{{room.Epoch}}","entries":{{System.Text.Encoding.UTF8.GetString(page.Entries)}}}"""
+                    )
+                    .RootElement
+            );
         }
         else
         {
             var (snapshot, generation) = room.Snapshot();
             (_seat.Cursor, _seat.Generation) = (snapshot.State.Head, generation);
-            Log.Joined(JsonDocument.Parse($$"""{"recovered":false,"epoch":"{{room.Epoch}}","snapshot":{{Parse(snapshot).GetRawText()}}}""").RootElement);
+            Log.Joined(
+                JsonDocument
+                    .Parse(
+                        $$"""{"recovered":false,"epoch":"{{room.Epoch}}","snapshot":{{Parse(snapshot).GetRawText()}}}"""
+                    )
+                    .RootElement
+            );
         }
 
         fan.Add(_seat);
@@ -80,10 +97,18 @@ internal sealed class ModelClient
 
     private void Apply(JsonElement entry)
     {
-        Seen.Add((entry.GetProperty("s").GetInt64(), entry.GetProperty("k").GetString()!, entry.TryGetProperty("text", out var text) ? text.GetString() : null));
+        Seen.Add(
+            (
+                entry.GetProperty("s").GetInt64(),
+                entry.GetProperty("k").GetString()!,
+                entry.TryGetProperty("text", out var text) ? text.GetString() : null
+            )
+        );
         Model.Apply(entry);
     }
 
-    public static JsonElement Parse(SharedSnapshot snapshot) => JsonDocument.Parse(
-        HubJson.Encode(snapshot, static (writer, s) => s.WriteTo(writer, "m-x", officer: true))).RootElement;
+    public static JsonElement Parse(SharedSnapshot snapshot) =>
+        JsonDocument
+            .Parse(HubJson.Encode(snapshot, static (writer, s) => s.WriteTo(writer, "m-x", officer: true)))
+            .RootElement;
 }

@@ -22,7 +22,8 @@ public sealed class ModelTests
 
     [Fact]
     [Trait("Category", "Slow")]
-    public void R15_R21_snapshot_and_tail_equal_a_fresh_snapshot_in_ten_thousand_worlds() => Run(300 + Rounds.Seed, Rounds.Count(10_000));
+    public void R15_R21_snapshot_and_tail_equal_a_fresh_snapshot_in_ten_thousand_worlds() =>
+        Run(300 + Rounds.Seed, Rounds.Count(10_000));
 
     private static void Run(int first, int count)
     {
@@ -70,18 +71,42 @@ public sealed class ModelTests
             }
 
             var fresh = new RoomModel();
-            fresh.Replace(ModelClient.Parse(SharedSnapshot.Of(FakeGathering.Charter(_clock.GetUtcNow()), Terms(gathering), gathering.State(gathering.Log.Count), gathering.Counts)));
+            fresh.Replace(
+                ModelClient.Parse(
+                    SharedSnapshot.Of(
+                        FakeGathering.Charter(_clock.GetUtcNow()),
+                        Terms(gathering),
+                        gathering.State(gathering.Log.Count),
+                        gathering.Counts
+                    )
+                )
+            );
             foreach (var client in _clients)
             {
                 client.Read();
-                Assert.True(client.Log.Last == gathering.Log.Count, $"seed {seed}: {client.Log.Last} of {gathering.Log.Count}");
-                Assert.True(client.Log.Gaps == 0 && client.Log.Repeated == 0, $"seed {seed}: {client.Log.Gaps} gaps, {client.Log.Repeated} repeated");
-                Assert.True(client.Model.ToString() == fresh.ToString(), $"seed {seed}: {Difference(client.Model, fresh)}");
+                Assert.True(
+                    client.Log.Last == gathering.Log.Count,
+                    $"seed {seed}: {client.Log.Last} of {gathering.Log.Count}"
+                );
+                Assert.True(
+                    client.Log.Gaps == 0 && client.Log.Repeated == 0,
+                    $"seed {seed}: {client.Log.Gaps} gaps, {client.Log.Repeated} repeated"
+                );
+                Assert.True(
+                    client.Model.ToString() == fresh.ToString(),
+                    $"seed {seed}: {Difference(client.Model, fresh)}"
+                );
             }
         }
 
-        private static string Difference(RoomModel actual, RoomModel fresh) => actual.ToString().Split('\n').Zip(fresh.ToString().Split('\n'))
-            .Where(static pair => pair.First != pair.Second).Select(static pair => $"'{pair.First}' where '{pair.Second}' was expected").FirstOrDefault("a different length");
+        private static string Difference(RoomModel actual, RoomModel fresh) =>
+            actual
+                .ToString()
+                .Split('\n')
+                .Zip(fresh.ToString().Split('\n'))
+                .Where(static pair => pair.First != pair.Second)
+                .Select(static pair => $"'{pair.First}' where '{pair.Second}' was expected")
+                .FirstOrDefault("a different length");
 
         private static GatheringTerms Terms(FakeGathering gathering)
         {
@@ -96,33 +121,125 @@ public sealed class ModelTests
                 var kind = _random.Next(2) == 0 ? EntryKind.Message : Kinds[_random.Next(Kinds.Length)];
                 var target = 1 + _random.Next(gathering.Log.Count);
                 gathering.Add(kind, e => kind switch
-                {
-                    EntryKind.Message => e with { Author = "m-1", AuthorName = "一", ClientId = $"c-{e.Seq}", Text = $"文 {e.Seq}", Target = _random.Next(3) == 0 ? target : null },
-                    // What was restored is never hidden again.
-                    EntryKind.Hidden => e with { Author = "m-2", Target = gathering.Log.Exists(r => r.Kind == EntryKind.Restored && r.Target == target) ? null : target, Text = "理由" },
-                    EntryKind.Restored => AnyOf(gathering, EntryKind.Hidden) is { } hidden && gathering.Log[(int)hidden - 1].Target is { } back
-                        ? e with { Author = "m-2", Target = back, Text = (gathering.Log.FindLast(edit => edit.Kind == EntryKind.Edited && edit.Target == back) ?? gathering.Log[(int)back - 1]).Text }
-                        : e,
-                    EntryKind.PostingRules => e with { Subject = "b-1", Value = e.Seq, Text = $"规则 {e.Seq}" },
-                    EntryKind.AppealDenied => e with { Author = "m-2", Target = target, Text = "维持" },
-                    EntryKind.Edited => e with { Author = "m-1", AuthorName = "一", Target = AnyOf(gathering, EntryKind.Message), Text = $"改 {e.Seq}" },
-                    EntryKind.Muted or EntryKind.Unmuted => e with { Author = "m-2", Subject = $"m-{_random.Next(3)}", Text = "名" },
-                    EntryKind.SlowMode => e with { Author = "m-2", Value = _random.Next(61) },
-                    EntryKind.Reactions => e with { Counters = [new ReactionCount(target, RoomLimits.Emoji[_random.Next(6)], _random.Next(3))] },
-                    EntryKind.Decision => e with { Author = "m-2", AuthorName = "二", Text = $"决定 {e.Seq}" },
-                    EntryKind.PollOpened => e with { Author = "m-2", Value = 9, Poll = new PollForm($"p-{e.Seq}", "题", ["甲", "乙"], 1, _random.Next(2) == 0, Electorate.Voters) },
-                    EntryKind.PollTally or EntryKind.PollClosed => e with { Target = AnyOf(gathering, EntryKind.PollOpened), Value = _random.Next(9), Tally = _random.Next(2) == 0 ? [_random.Next(9), 0] : null },
-                    EntryKind.HandRaised or EntryKind.OrderRaised => e with { Author = $"m-{_random.Next(4)}", AuthorName = "举", Value = _random.Next(90) },
-                    EntryKind.HandLowered => e with { Subject = $"m-{_random.Next(4)}" },
-                    EntryKind.FloorGiven => e with { Author = "m-2", Subject = $"m-{_random.Next(4)}", Text = "举", Value = _random.Next(2) == 0 ? 1_800_000_000_000 : null },
-                    EntryKind.FloorPaused or EntryKind.FloorResumed => e with { Author = "m-2", Value = _random.Next(2) == 0 ? 1_800_000_000_500 : null },
-                    EntryKind.FloorRules => e with { Author = "m-2", Value = _random.Next(900), Text = _random.Next(2) == 0 ? FloorState.FairMode : null },
-                    EntryKind.Question => e with { Author = "m-1", AuthorName = "一", ClientId = $"c-{e.Seq}", Text = $"问 {e.Seq}" },
-                    EntryKind.QuestionMerged => e with { Target = AnyOf(gathering, EntryKind.Question), Value = target },
-                    EntryKind.QuestionAnswered => e with { Target = AnyOf(gathering, EntryKind.Question), Text = _random.Next(2) == 0 ? "答" : null },
-                    EntryKind.Extended => e with { Author = "m-2", Value = 1_800_000_000_000 + _random.Next(1_000) },
-                    _ => e,
-                });
+                    {
+                        EntryKind.Message => e with
+                        {
+                            Author = "m-1",
+                            AuthorName = "一",
+                            ClientId = $"c-{e.Seq}",
+                            Text = $"文 {e.Seq}",
+                            Target = _random.Next(3) == 0 ? target : null,
+                        },
+                        // What was restored is never hidden again.
+                        EntryKind.Hidden => e with
+                        {
+                            Author = "m-2",
+                            Target = gathering.Log.Exists(r => r.Kind == EntryKind.Restored && r.Target == target)
+                                ? null
+                                : target,
+                            Text = "理由",
+                        },
+                        EntryKind.Restored => AnyOf(gathering, EntryKind.Hidden) is { } hidden
+                        && gathering.Log[(int)hidden - 1].Target is { } back
+                            ? e with
+                            {
+                                Author = "m-2",
+                                Target = back,
+                                Text = (
+                                    gathering.Log.FindLast(edit => edit.Kind == EntryKind.Edited && edit.Target == back)
+                                    ?? gathering.Log[(int)back - 1]
+                                ).Text,
+                            }
+                            : e,
+                        EntryKind.PostingRules => e with { Subject = "b-1", Value = e.Seq, Text = $"规则 {e.Seq}" },
+                        EntryKind.AppealDenied => e with { Author = "m-2", Target = target, Text = "维持" },
+                        EntryKind.Edited => e with
+                        {
+                            Author = "m-1",
+                            AuthorName = "一",
+                            Target = AnyOf(gathering, EntryKind.Message),
+                            Text = $"改 {e.Seq}",
+                        },
+                        EntryKind.Muted or EntryKind.Unmuted => e with
+                        {
+                            Author = "m-2",
+                            Subject = $"m-{_random.Next(3)}",
+                            Text = "名",
+                        },
+                        EntryKind.SlowMode => e with { Author = "m-2", Value = _random.Next(61) },
+                        EntryKind.Reactions => e with
+                        {
+                            Counters = [new ReactionCount(target, RoomLimits.Emoji[_random.Next(6)], _random.Next(3))],
+                        },
+                        EntryKind.Decision => e with { Author = "m-2", AuthorName = "二", Text = $"决定 {e.Seq}" },
+                        EntryKind.PollOpened => e with
+                        {
+                            Author = "m-2",
+                            Value = 9,
+                            Poll = new PollForm(
+                                $"p-{e.Seq}",
+                                "题",
+                                ["甲", "乙"],
+                                1,
+                                _random.Next(2) == 0,
+                                Electorate.Voters
+                            ),
+                        },
+                        EntryKind.PollTally or EntryKind.PollClosed => e with
+                        {
+                            Target = AnyOf(gathering, EntryKind.PollOpened),
+                            Value = _random.Next(9),
+                            Tally = _random.Next(2) == 0 ? [_random.Next(9), 0] : null,
+                        },
+                        EntryKind.HandRaised or EntryKind.OrderRaised => e with
+                        {
+                            Author = $"m-{_random.Next(4)}",
+                            AuthorName = "举",
+                            Value = _random.Next(90),
+                        },
+                        EntryKind.HandLowered => e with { Subject = $"m-{_random.Next(4)}" },
+                        EntryKind.FloorGiven => e with
+                        {
+                            Author = "m-2",
+                            Subject = $"m-{_random.Next(4)}",
+                            Text = "举",
+                            Value = _random.Next(2) == 0 ? 1_800_000_000_000 : null,
+                        },
+                        EntryKind.FloorPaused or EntryKind.FloorResumed => e with
+                        {
+                            Author = "m-2",
+                            Value = _random.Next(2) == 0 ? 1_800_000_000_500 : null,
+                        },
+                        EntryKind.FloorRules => e with
+                        {
+                            Author = "m-2",
+                            Value = _random.Next(900),
+                            Text = _random.Next(2) == 0 ? FloorState.FairMode : null,
+                        },
+                        EntryKind.Question => e with
+                        {
+                            Author = "m-1",
+                            AuthorName = "一",
+                            ClientId = $"c-{e.Seq}",
+                            Text = $"问 {e.Seq}",
+                        },
+                        EntryKind.QuestionMerged => e with
+                        {
+                            Target = AnyOf(gathering, EntryKind.Question),
+                            Value = target,
+                        },
+                        EntryKind.QuestionAnswered => e with
+                        {
+                            Target = AnyOf(gathering, EntryKind.Question),
+                            Text = _random.Next(2) == 0 ? "答" : null,
+                        },
+                        EntryKind.Extended => e with
+                        {
+                            Author = "m-2",
+                            Value = 1_800_000_000_000 + _random.Next(1_000),
+                        },
+                        _ => e,
+                    });
             }
         }
 
@@ -135,7 +252,16 @@ public sealed class ModelTests
         private void Publish(FakeGathering gathering, long after)
         {
             var frame = gathering.Frame(after, gathering.Log.Count);
-            for (var copies = _random.Next(5) switch { 0 => 0, 1 => 2, _ => 1 }; copies > 0; copies--)
+            for (
+                var copies = _random.Next(5) switch
+                {
+                    0 => 0,
+                    1 => 2,
+                    _ => 1,
+                };
+                copies > 0;
+                copies--
+            )
             {
                 _underway.Insert(_random.Next(4) == 0 ? 0 : _underway.Count, frame);
             }

@@ -13,7 +13,14 @@ public sealed class OnlineReportsTests(HubServer hub)
     public async Task A_node_reports_only_who_came_and_went_and_everybody_again_once_the_grain_has_lost_count()
     {
         var (id, options) = ($"b-{Guid.NewGuid():N}", new LiveOptions());
-        var (branch, reports) = (hub.GrainFactory.GetGrain<IBranchGrain>(id), new OnlineReports(options, hub.Services.GetRequiredService<ILiveGrains>(), NullLogger<OnlineReports>.Instance));
+        var (branch, reports) = (
+            hub.GrainFactory.GetGrain<IBranchGrain>(id),
+            new OnlineReports(
+                options,
+                hub.Services.GetRequiredService<ILiveGrains>(),
+                NullLogger<OnlineReports>.Instance
+            )
+        );
         Move("m-1", online: true);
         Move("m-2", online: true);
         Assert.Equal(["m-1", "m-2"], await ReportAsync(all: false));
@@ -31,7 +38,18 @@ public sealed class OnlineReportsTests(HubServer hub)
         Assert.Empty(await ReportAsync(all: false));
 
         void Move(string member, bool online) =>
-            reports.Changed(new LiveConnection(new FakeOutlet(member), "s-1", Someone.Actor(member) with { Path = $"/{id}/" }, TimeProvider.System), online);
+            reports.Changed(
+                new LiveConnection(
+                    new FakeOutlet(member),
+                    "s-1",
+                    Someone.Actor(member) with
+                    {
+                        Path = $"/{id}/",
+                    },
+                    TimeProvider.System
+                ),
+                online
+            );
 
         async Task<string[]> ReportAsync(bool all)
         {

@@ -5,7 +5,8 @@ namespace Web.Tests.Live;
 /// <summary>The pace of a node whose rooms send as it tells them to, and pay for it.</summary>
 public sealed class PaceTests
 {
-    private const int Step = 10, Turn = 250;
+    private const int Step = 10,
+        Turn = 250;
 
     private readonly FakeClock _clock = new();
     private TimeSpan _processor;
@@ -28,18 +29,26 @@ public sealed class PaceTests
     }
 
     [Fact]
-    public void More_cores_do_not_speed_up_one_busy_room() => Assert.Equal(220, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
+    public void More_cores_do_not_speed_up_one_busy_room() =>
+        Assert.Equal(220, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
 
     [Fact]
-    public void Other_work_that_fills_the_node_slows_the_rooms_down() => Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, otherWork: 0.8)[^1]);
+    public void Other_work_that_fills_the_node_slows_the_rooms_down() =>
+        Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, otherWork: 0.8)[^1]);
 
     [Theory]
     [InlineData(25, 0, 10)]
     [InlineData(10, 0.55, 10)]
     [InlineData(10, 0.45, 25)]
-    public void Under_a_steady_load_the_pace_settles_also_where_sends_cost_more_than_it_thinks(int rate, double otherWork, int sendMicroseconds)
+    public void Under_a_steady_load_the_pace_settles_also_where_sends_cost_more_than_it_thinks(
+        int rate,
+        double otherWork,
+        int sendMicroseconds
+    )
     {
-        var settled = Run(new Pace(_clock), 2_000, rate, otherWork: otherWork, sendMicroseconds: sendMicroseconds)[^20..];
+        var settled = Run(new Pace(_clock), 2_000, rate, otherWork: otherWork, sendMicroseconds: sendMicroseconds)[
+            ^20..
+        ];
 
         Assert.All(settled, static interval => Assert.InRange(interval, 1, 219));
         Assert.InRange(settled.Max() - settled.Min(), 0, 30);
@@ -55,7 +64,15 @@ public sealed class PaceTests
     }
 
     // The interval after each turn of the node.
-    private List<long> Run(Pace pace, int members, int rate, int rooms = 1, double otherWork = 0, int sendMicroseconds = 10, int seconds = 20)
+    private List<long> Run(
+        Pace pace,
+        int members,
+        int rate,
+        int rooms = 1,
+        double otherWork = 0,
+        int sendMicroseconds = 10,
+        int seconds = 20
+    )
     {
         var (intervals, told, nextAt) = (new List<long>(), 0L, 0L);
         for (var elapsed = Step; elapsed <= seconds * 1_000; elapsed += Step)

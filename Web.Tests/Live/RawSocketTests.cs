@@ -4,7 +4,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Live;
 
-/// <summary>S1, S2, S12: what a hostile peer may send down the socket. Its own connection closes; nobody else notices.</summary>
+/// <summary>
+/// S1, S2, S12: what a hostile peer may send down the socket. Its own connection closes; nobody else notices.
+/// </summary>
 [Collection(GatheringsServer.Name)]
 public sealed class RawSocketTests(HubServer server)
 {
@@ -17,14 +19,26 @@ public sealed class RawSocketTests(HubServer server)
         ["an array"] = static () => Bytes("[1,2,3]" + End),
         ["truncated"] = static () => Bytes("{\"type\":1,\"target\":\"Join\",\"argum" + End),
         ["a type that is none"] = static () => Bytes("{\"type\":\"x\"}" + End),
-        ["nested 10,000 deep"] = static () => Bytes("{\"type\":1,\"target\":\"Join\",\"arguments\":[" + new string('[', 10_000) + new string(']', 10_000) + "]}" + End),
-        ["bad UTF-8"] = static () => [.. Bytes("{\"type\":1,\"target\":\""), 0xFF, 0xFE, .. Bytes("\",\"arguments\":[]}" + End)],
-        ["33 KB"] = static () => Bytes("{\"type\":1,\"target\":\"" + new string('x', 33 * 1024) + "\",\"arguments\":[]}" + End),
+        ["nested 10,000 deep"] = static () =>
+            Bytes(
+                "{\"type\":1,\"target\":\"Join\",\"arguments\":["
+                    + new string('[', 10_000)
+                    + new string(']', 10_000)
+                    + "]}"
+                    + End
+            ),
+        ["bad UTF-8"] = static () =>
+            [.. Bytes("{\"type\":1,\"target\":\""), 0xFF, 0xFE, .. Bytes("\",\"arguments\":[]}" + End)],
+        ["33 KB"] = static () =>
+            Bytes("{\"type\":1,\"target\":\"" + new string('x', 33 * 1024) + "\",\"arguments\":[]}" + End),
         ["1 MB without an end"] = static () => Bytes(new string('x', 1024 * 1024)),
-        ["thousands of tiny frames"] = static () => Bytes(string.Concat(Enumerable.Repeat("{\"type\":6}" + End, 3_000))),
+        ["thousands of tiny frames"] = static () =>
+            Bytes(string.Concat(Enumerable.Repeat("{\"type\":6}" + End, 3_000))),
     };
 
-    /// <summary>Only the names: test discovery serialises its data, and one megabyte of bytes would take a gigabyte.</summary>
+    /// <summary>
+    /// Only the names: test discovery serialises its data, and one megabyte of bytes would take a gigabyte.
+    /// </summary>
     public static TheoryData<string> MalformedNames => [.. Malformed.Keys];
 
     [Theory]
@@ -68,9 +82,20 @@ public sealed class RawSocketTests(HubServer server)
     public async Task A_huge_id_and_wrong_arguments_are_answered_without_detail()
     {
         using var socket = await ConnectAsync(Tenant.Member);
-        await SendAsync(socket, Bytes("{\"type\":1,\"invocationId\":\"1\",\"target\":\"Join\",\"arguments\":[\"" + new string('9', 20_000) + "\",null,null]}" + End));
+        await SendAsync(
+            socket,
+            Bytes(
+                "{\"type\":1,\"invocationId\":\"1\",\"target\":\"Join\",\"arguments\":[\""
+                    + new string('9', 20_000)
+                    + "\",null,null]}"
+                    + End
+            )
+        );
         var refused = await ReceiveAsync(socket);
-        await SendAsync(socket, Bytes("{\"type\":1,\"invocationId\":\"2\",\"target\":\"Join\",\"arguments\":[{}]}" + End));
+        await SendAsync(
+            socket,
+            Bytes("{\"type\":1,\"invocationId\":\"2\",\"target\":\"Join\",\"arguments\":[{}]}" + End)
+        );
         var unbound = await ReceiveAsync(socket);
 
         Assert.Contains("request.invalid", refused, StringComparison.Ordinal);
@@ -144,9 +169,7 @@ public sealed class RawSocketTests(HubServer server)
         using var patience = new CancellationTokenSource(Patience);
         try
         {
-            while ((await socket.ReceiveAsync(buffer, patience.Token)).MessageType != WebSocketMessageType.Close)
-            {
-            }
+            while ((await socket.ReceiveAsync(buffer, patience.Token)).MessageType != WebSocketMessageType.Close) { }
 
             return true;
         }

@@ -67,8 +67,11 @@ public sealed class RelayTests : IDisposable
 
         await using var relay = await Start();
 
-        var joined = await Task.WhenAll(Enumerable.Range(0, 50).Select(i =>
-            relay.Join(Someone.Connection(new FakeOutlet($"{i}"), _clock), _you, "e1", 20 + i)));
+        var joined = await Task.WhenAll(
+            Enumerable
+                .Range(0, 50)
+                .Select(i => relay.Join(Someone.Connection(new FakeOutlet($"{i}"), _clock), _you, "e1", 20 + i))
+        );
 
         Assert.All(joined, static j => Assert.True(j!.Recovered));
         Assert.InRange(_gathering.Reads, 1, 3);
@@ -204,9 +207,10 @@ public sealed class RelayTests : IDisposable
     public async Task A_batch_that_fails_is_sent_again_and_then_refused(int failures, string? rule)
     {
         var tries = 0;
-        _gathering.OnSubmit = commands => ++tries <= failures
-            ? throw new TimeoutException()
-            : Task.FromResult(Array.ConvertAll(commands, static _ => new RoomAnswer(null, 1)));
+        _gathering.OnSubmit = commands =>
+            ++tries <= failures
+                ? throw new TimeoutException()
+                : Task.FromResult(Array.ConvertAll(commands, static _ => new RoomAnswer(null, 1)));
 
         var answer = await Gate().Submit(new Close(Someone.Actor()));
 
@@ -216,7 +220,10 @@ public sealed class RelayTests : IDisposable
     [Fact]
     public async Task A_connection_whose_write_is_stuck_is_told_and_cut()
     {
-        await using var relays = new RelayDirectory(new FakeGrains(_gathering).Services(_clock, _meter), NullLogger<CommandGate>.Instance);
+        await using var relays = new RelayDirectory(
+            new FakeGrains(_gathering).Services(_clock, _meter),
+            NullLogger<CommandGate>.Instance
+        );
         var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var outlet = new FakeOutlet("1");
         var stuck = Someone.Connection(outlet, _clock);
@@ -239,7 +246,10 @@ public sealed class RelayTests : IDisposable
     [Fact]
     public async Task Who_comes_in_while_the_hub_stops_is_told_to_come_back_too()
     {
-        await using var relays = new RelayDirectory(new FakeGrains(_gathering).Services(_clock, _meter), NullLogger<CommandGate>.Instance);
+        await using var relays = new RelayDirectory(
+            new FakeGrains(_gathering).Services(_clock, _meter),
+            NullLogger<CommandGate>.Instance
+        );
         var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var (early, late) = (new FakeOutlet("1"), new FakeOutlet("2"));
         connections.Add(Someone.Connection(early, _clock));
@@ -249,7 +259,10 @@ public sealed class RelayTests : IDisposable
 
         foreach (var outlet in new[] { early, late })
         {
-            Assert.Equal("draining", FakeOutlet.Argument(Assert.Single(outlet.Written)).GetProperty("code").GetString());
+            Assert.Equal(
+                "draining",
+                FakeOutlet.Argument(Assert.Single(outlet.Written)).GetProperty("code").GetString()
+            );
         }
     }
 
@@ -269,7 +282,11 @@ public sealed class RelayTests : IDisposable
     [Fact]
     public async Task An_empty_chat_sleeps_and_who_comes_gets_what_was_said_meanwhile()
     {
-        await using var relay = new GatheringRelay("chat-b-1", Gate(), new FakeGrains(_gathering).Services(_clock, _meter));
+        await using var relay = new GatheringRelay(
+            "chat-b-1",
+            Gate(),
+            new FakeGrains(_gathering).Services(_clock, _meter)
+        );
         Assert.True(await relay.Start());
         _gathering.Say("x");
         _clock.Advance(GatheringRelay.RenewEvery);
@@ -283,7 +300,8 @@ public sealed class RelayTests : IDisposable
     [InlineData(2_001, 250)]
     [InlineData(10_000, 400)]
     [InlineData(50_000, 500)]
-    public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) => Assert.Equal(milliseconds, Pace.Longest(members));
+    public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) =>
+        Assert.Equal(milliseconds, Pace.Longest(members));
 
     private CommandGate Gate() => new(FakeGathering.Id, "w-test", _gathering.Submit, NullLogger.Instance);
 

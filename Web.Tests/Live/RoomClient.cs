@@ -5,28 +5,44 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Live;
 
-/// <summary>A member's device in one room, as the protocol wants a client to behave; everything it meets can be awaited.</summary>
+/// <summary>
+/// A member's device in one room, as the protocol wants a client to behave; everything it meets can be awaited.
+/// </summary>
 public sealed class RoomClient : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private readonly Channel<JsonElement> _frames = Channel.CreateUnbounded<JsonElement>();
-    private readonly Channel<(string Event, JsonElement Body)> _events = Channel.CreateUnbounded<(string, JsonElement)>();
+    private readonly Channel<(string Event, JsonElement Body)> _events = Channel.CreateUnbounded<(
+        string,
+        JsonElement
+    )>();
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly string _gathering;
 
     private RoomClient(HubConnection hub, string gathering)
     {
         (Hub, _gathering) = (hub, gathering);
-        Log = new RoomLog(gathering) { Applied = e => Entries.Add(e.Clone()), Replaced = s => Snapshots.Add(s.Clone()) };
+        Log = new RoomLog(gathering)
+        {
+            Applied = e => Entries.Add(e.Clone()),
+            Replaced = s => Snapshots.Add(s.Clone()),
+        };
         hub.On<JsonElement>("frame", f => _frames.Writer.TryWrite(f.Clone()));
         foreach (var name in new[] { "resync", "roster", "branch", "news", "points", "consultation", "notice", "bye" })
         {
             // Notices for the desk come a moment after any other: a test that is about them waits for "desk".
-            hub.On<JsonElement>(name, e => _events.Writer.TryWrite((name == "notice" && e.GetProperty("kind").GetString() == "desk" ? "desk" : name, e.Clone())));
+            hub.On<JsonElement>(name, e =>
+                _events.Writer.TryWrite(
+                    (name == "notice" && e.GetProperty("kind").GetString() == "desk" ? "desk" : name, e.Clone())
+                )
+            );
         }
 
         // Not awaited in the handler: the stop waits for it to end.
-        hub.On<JsonElement>("bye", gone => { _ = hub.StopAsync(); });
+        hub.On<JsonElement>("bye", gone =>
+        {
+            _ = hub.StopAsync();
+        });
 
         hub.Closed += _ =>
         {
@@ -51,7 +67,12 @@ public sealed class RoomClient : IAsyncDisposable
     }
 
     /// <param name="through">Another way to the server, such as a proxy.</param>
-    public static async Task<RoomClient> ConnectAsync(HubServer server, string token, string gathering = "", string? through = null)
+    public static async Task<RoomClient> ConnectAsync(
+        HubServer server,
+        string token,
+        string gathering = "",
+        string? through = null
+    )
     {
         var client = new RoomClient(HubClient.Create(through ?? server.Origin, $"hub-session={token}"), gathering);
         await client.Hub.StartAsync();
@@ -76,7 +97,8 @@ public sealed class RoomClient : IAsyncDisposable
         return joined;
     }
 
-    public Task<JsonElement> PostAsync(string clientId, string text) => Hub.Ask("Post", _gathering, new { clientId, text });
+    public Task<JsonElement> PostAsync(string clientId, string text) =>
+        Hub.Ask("Post", _gathering, new { clientId, text });
 
     /// <summary>The next frame, applied; asks for what is missing as a client does.</summary>
     public async Task<JsonElement> FrameAsync()
@@ -84,9 +106,7 @@ public sealed class RoomClient : IAsyncDisposable
         var frame = await _frames.Reader.ReadAsync().AsTask().WaitAsync(Patience);
         if (Log.Frame(frame) == Next.Replay)
         {
-            while (Log.Replayed(await Hub.Ask("Replay", _gathering, Log.Last, 300)))
-            {
-            }
+            while (Log.Replayed(await Hub.Ask("Replay", _gathering, Log.Last, 300))) { }
         }
 
         return frame;

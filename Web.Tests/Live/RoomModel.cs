@@ -26,7 +26,9 @@ public sealed class RoomModel
         _messages.Clear();
         _polls.Clear();
         _hands.Clear();
-        _rules = snapshot.TryGetProperty("rules", out var rules) ? $"{rules.GetProperty("version")} {rules.GetProperty("text")}" : "";
+        _rules = snapshot.TryGetProperty("rules", out var rules)
+            ? $"{rules.GetProperty("version")} {rules.GetProperty("text")}"
+            : "";
         _questions.Clear();
         ReplaceOrder(snapshot.GetProperty("floor"), snapshot.GetProperty("questions"));
         foreach (var poll in snapshot.GetProperty("polls").EnumerateArray())
@@ -35,21 +37,34 @@ public sealed class RoomModel
                 $"{poll.GetProperty("poll").GetRawText()} {poll.GetProperty("ballots")} {Raw(poll, "counts")} {poll.GetProperty("closed").GetBoolean()}";
         }
 
-        (_state, _closesAt) = (snapshot.GetProperty("gathering").GetProperty("state").GetString()!, snapshot.GetProperty("gathering").GetProperty("closesAt").GetInt64());
+        (_state, _closesAt) = (
+            snapshot.GetProperty("gathering").GetProperty("state").GetString()!,
+            snapshot.GetProperty("gathering").GetProperty("closesAt").GetInt64()
+        );
         _slow = snapshot.GetProperty("slowSeconds").GetInt64();
         _muted.UnionWith(snapshot.GetProperty("muted").EnumerateArray().Select(static m => m.GetString()!));
         _decisions.AddRange(snapshot.GetProperty("decisions").EnumerateArray().Select(static d => d.GetRawText()));
         foreach (var message in snapshot.GetProperty("messages").EnumerateArray())
         {
-            _messages.AddLast(new Message
-            {
-                Seq = message.GetProperty("s").GetInt64(),
-                Text = message.TryGetProperty("text", out var text) ? text.GetString() : null,
-                Hidden = message.GetProperty("hidden").GetBoolean(),
-                Replies = message.GetProperty("replies").GetInt32(),
-                Reactions = new(message.GetProperty("reactions").EnumerateArray().ToDictionary(
-                    static r => r.GetProperty("emoji").GetString()!, static r => r.GetProperty("count").GetInt32()), StringComparer.Ordinal),
-            });
+            _messages.AddLast(
+                new Message
+                {
+                    Seq = message.GetProperty("s").GetInt64(),
+                    Text = message.TryGetProperty("text", out var text) ? text.GetString() : null,
+                    Hidden = message.GetProperty("hidden").GetBoolean(),
+                    Replies = message.GetProperty("replies").GetInt32(),
+                    Reactions = new(
+                        message
+                            .GetProperty("reactions")
+                            .EnumerateArray()
+                            .ToDictionary(
+                                static r => r.GetProperty("emoji").GetString()!,
+                                static r => r.GetProperty("count").GetInt32()
+                            ),
+                        StringComparer.Ordinal
+                    ),
+                }
+            );
         }
     }
 
@@ -65,7 +80,13 @@ public sealed class RoomModel
                 _state = "closed";
                 break;
             case "message":
-                _messages.AddLast(new Message { Seq = entry.GetProperty("s").GetInt64(), Text = entry.TryGetProperty("text", out var text) ? text.GetString() : null });
+                _messages.AddLast(
+                    new Message
+                    {
+                        Seq = entry.GetProperty("s").GetInt64(),
+                        Text = entry.TryGetProperty("text", out var text) ? text.GetString() : null,
+                    }
+                );
                 if (entry.TryGetProperty("to", out var to) && Find(to.GetInt64()) is { } target)
                 {
                     target.Replies++;
@@ -87,13 +108,19 @@ public sealed class RoomModel
             case "restored":
                 if (entry.TryGetProperty("to", out var back) && Find(back.GetInt64()) is { } restored)
                 {
-                    (restored.Hidden, restored.Text) = (false, entry.TryGetProperty("text", out var stood) ? stood.GetString() : null);
+                    (restored.Hidden, restored.Text) = (
+                        false,
+                        entry.TryGetProperty("text", out var stood) ? stood.GetString() : null
+                    );
                 }
 
                 break;
             case "edited":
-                if (entry.TryGetProperty("text", out var latest) && entry.TryGetProperty("to", out var edited)
-                    && Find(edited.GetInt64()) is { Hidden: false } changed)
+                if (
+                    entry.TryGetProperty("text", out var latest)
+                    && entry.TryGetProperty("to", out var edited)
+                    && Find(edited.GetInt64()) is { Hidden: false } changed
+                )
                 {
                     changed.Text = latest.GetString();
                 }
@@ -117,14 +144,22 @@ public sealed class RoomModel
             case "pollOpened":
                 _polls[entry.GetProperty("s").GetInt64()] = $"{entry.GetProperty("poll").GetRawText()} 0  False";
                 break;
-            case "pollTally" or "pollClosed" when entry.TryGetProperty("to", out var poll) && _polls.TryGetValue(poll.GetInt64(), out var held):
-                var closed = held.EndsWith("True", StringComparison.Ordinal) || entry.GetProperty("k").GetString() == "pollClosed";
-                _polls[poll.GetInt64()] = $"{held[..(held.LastIndexOf('}') + 1)]} {entry.GetProperty("v")} {Raw(entry, "c")} {closed}";
+            case "pollTally"
+            or "pollClosed"
+                when entry.TryGetProperty("to", out var poll) && _polls.TryGetValue(poll.GetInt64(), out var held):
+                var closed =
+                    held.EndsWith("True", StringComparison.Ordinal)
+                    || entry.GetProperty("k").GetString() == "pollClosed";
+                _polls[poll.GetInt64()] =
+                    $"{held[..(held.LastIndexOf('}') + 1)]} {entry.GetProperty("v")} {Raw(entry, "c")} {closed}";
                 break;
             case "reactions":
                 foreach (var counter in entry.GetProperty("r").EnumerateArray())
                 {
-                    if (counter[1].GetString() == "👍" && _questions.TryGetValue(counter[0].GetInt64(), out var question))
+                    if (
+                        counter[1].GetString() == "👍"
+                        && _questions.TryGetValue(counter[0].GetInt64(), out var question)
+                    )
                     {
                         question.Votes = counter[2].GetInt32();
                     }
@@ -140,23 +175,53 @@ public sealed class RoomModel
     }
 
     /// <summary>Everything a person could see, in one canonical string.</summary>
-    public override string ToString() => string.Join('\n', [
-        _state, $"{_closesAt}", $"{_slow}", string.Join(',', _muted), .. _decisions, .. _polls.Values,
-        _rules, _floorRules, $"{_speaker}", .. _hands.Select(static h => h.Line), .. _questions.Select(static q => $"{q.Key} {q.Value}"),
-        .. _messages.Select(static m => $"{m.Seq} {m.Text} {m.Hidden} {m.Replies} "
-            + string.Join(' ', m.Reactions.Where(static r => r.Value > 0).OrderBy(static r => r.Key, StringComparer.Ordinal).Select(static r => $"{r.Key}{r.Value}"))),
-    ]);
+    public override string ToString() =>
+        string.Join(
+            '\n',
+            [
+                _state,
+                $"{_closesAt}",
+                $"{_slow}",
+                string.Join(',', _muted),
+                .. _decisions,
+                .. _polls.Values,
+                _rules,
+                _floorRules,
+                $"{_speaker}",
+                .. _hands.Select(static h => h.Line),
+                .. _questions.Select(static q => $"{q.Key} {q.Value}"),
+                .. _messages.Select(static m =>
+                    $"{m.Seq} {m.Text} {m.Hidden} {m.Replies} "
+                    + string.Join(
+                        ' ',
+                        m.Reactions.Where(static r => r.Value > 0)
+                            .OrderBy(static r => r.Key, StringComparer.Ordinal)
+                            .Select(static r => $"{r.Key}{r.Value}")
+                    )
+                ),
+            ]
+        );
 
     private void ReplaceOrder(JsonElement floor, JsonElement questions)
     {
         _floorRules = $"{floor.GetProperty("fair").GetBoolean()} {floor.GetProperty("seconds")}";
         _speaker = floor.TryGetProperty("speaker", out var speaker)
-            ? ($"{speaker.GetProperty("member")} {speaker.GetProperty("name")}", Raw(speaker, "endsAt"), Raw(speaker, "left"), speaker.GetProperty("paused").GetBoolean())
+            ? (
+                $"{speaker.GetProperty("member")} {speaker.GetProperty("name")}",
+                Raw(speaker, "endsAt"),
+                Raw(speaker, "left"),
+                speaker.GetProperty("paused").GetBoolean()
+            )
             : null;
         foreach (var hand in floor.GetProperty("hands").EnumerateArray())
         {
             var member = hand.GetProperty("member").GetString()!;
-            _hands.Add((member, $"{hand.GetProperty("s")} {member} {hand.GetProperty("name")} {hand.GetProperty("order").GetBoolean()} {hand.GetProperty("spoke")}"));
+            _hands.Add(
+                (
+                    member,
+                    $"{hand.GetProperty("s")} {member} {hand.GetProperty("name")} {hand.GetProperty("order").GetBoolean()} {hand.GetProperty("spoke")}"
+                )
+            );
         }
 
         foreach (var question in questions.EnumerateArray())
@@ -205,11 +270,20 @@ public sealed class RoomModel
                 _rules = $"{value} {entry.GetProperty("text")}";
                 break;
             case "question":
-                _questions[seq] = new Question { Text = entry.TryGetProperty("text", out var text) ? text.GetString() : null };
+                _questions[seq] = new Question
+                {
+                    Text = entry.TryGetProperty("text", out var text) ? text.GetString() : null,
+                };
                 break;
-            case "hidden" or "restored" or "questionMerged" or "questionAnswered"
+            case "hidden"
+            or "restored"
+            or "questionMerged"
+            or "questionAnswered"
                 when entry.TryGetProperty("to", out var to) && _questions.TryGetValue(to.GetInt64(), out var question):
-                question.Text = kind == "hidden" ? null : kind == "restored" ? Raw(entry, "text").Trim('"') : question.Text;
+                question.Text =
+                    kind == "hidden" ? null
+                    : kind == "restored" ? Raw(entry, "text").Trim('"')
+                    : question.Text;
                 question.Merged = kind == "questionMerged" ? value : question.Merged;
                 question.Answer = kind == "questionAnswered" ? $"answered {Raw(entry, "text")}" : question.Answer;
                 break;
@@ -224,7 +298,8 @@ public sealed class RoomModel
         public string Answer { get; set; } = "";
     }
 
-    private static string Raw(JsonElement of, string name) => of.TryGetProperty(name, out var value) ? value.GetRawText() : "";
+    private static string Raw(JsonElement of, string name) =>
+        of.TryGetProperty(name, out var value) ? value.GetRawText() : "";
 
     private Message? Find(long seq) => _messages.LastOrDefault(m => m.Seq == seq);
 

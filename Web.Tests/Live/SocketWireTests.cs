@@ -7,11 +7,14 @@ using Web.Live;
 
 namespace Web.Tests.Live;
 
-/// <summary>The way out of one connection: straight to the kernel, whole and in order also where the client does not keep up.</summary>
+/// <summary>
+/// The way out of one connection: straight to the kernel, whole and in order also where the client does not keep up.
+/// </summary>
 public sealed class SocketWireTests : IAsyncLifetime
 {
     private const int Large = 3_000_000;
-    private const int Text = 1, Pong = 10;
+    private const int Text = 1,
+        Pong = 10;
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private TcpClient _client = null!;
     private Socket _server = null!;
@@ -127,7 +130,10 @@ public sealed class SocketWireTests : IAsyncLifetime
             if (length > 125)
             {
                 await stream.ReadExactlyAsync(head.AsMemory(0, length == 126 ? 2 : 8));
-                length = length == 126 ? (head[0] << 8) | head[1] : (head[4] << 24) | (head[5] << 16) | (head[6] << 8) | head[7];
+                length =
+                    length == 126
+                        ? (head[0] << 8) | head[1]
+                        : (head[4] << 24) | (head[5] << 16) | (head[6] << 8) | head[7];
             }
 
             await stream.ReadExactlyAsync(new byte[length]).AsTask().WaitAsync(TimeSpan.FromSeconds(20));

@@ -13,7 +13,10 @@ public sealed class StallTests
 {
     private const int Frames = 20_000;
     private const int Buffer = 4 * 1024;
-    private const byte Relay = (byte)'r', Event = (byte)'e', Answer = (byte)'a', Pong = (byte)'p';
+    private const byte Relay = (byte)'r',
+        Event = (byte)'e',
+        Answer = (byte)'a',
+        Pong = (byte)'p';
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     [Fact]
@@ -21,7 +24,10 @@ public sealed class StallTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { ReceiveBufferSize = Buffer };
+        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+        {
+            ReceiveBufferSize = Buffer,
+        };
         await client.ConnectAsync(listener.LocalEndpoint);
         using var accepted = await listener.AcceptSocketAsync();
         accepted.SendBufferSize = Buffer;
@@ -30,7 +36,8 @@ public sealed class StallTests
         using var room = new SemaphoreSlim(LiveConnection.WaitingMost);
 
         var reading = Task.Run(() => ReadAsync(client, room));
-        await Task.WhenAll(reading, Task.Run(Tell), Task.Run(TellOneAsync), Task.Run(AnswerAsync), Task.Run(PongAsync)).WaitAsync(Patience);
+        await Task.WhenAll(reading, Task.Run(Tell), Task.Run(TellOneAsync), Task.Run(AnswerAsync), Task.Run(PongAsync))
+            .WaitAsync(Patience);
 
         Assert.All(await reading, static came => Assert.Equal(Frames, came));
 

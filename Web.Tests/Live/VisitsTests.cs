@@ -12,7 +12,12 @@ public sealed class VisitsTests
     public async Task A_crowd_that_arrives_at_once_reaches_the_silo_a_few_at_a_time_and_a_fault_holds_nobody_up()
     {
         var (silo, time) = (new Waiting(), new FakeClock());
-        using var visits = new Visits(new FakeGrains(null!) { Everybody = silo }, new HubCalendar(), time, NullLogger<Visits>.Instance);
+        using var visits = new Visits(
+            new FakeGrains(null!) { Everybody = silo },
+            new HubCalendar(),
+            time,
+            NullLogger<Visits>.Instance
+        );
         for (var nth = 0; nth < 100; nth++)
         {
             visits.Changed(Someone.Connection(new FakeOutlet($"{nth}"), time), here: true);

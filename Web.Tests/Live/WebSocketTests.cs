@@ -7,26 +7,33 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Live;
 
-/// <summary>The live socket as RFC 6455 wants it: what breaks the protocol, frames that come together, pings, and the close.</summary>
+/// <summary>
+/// The live socket as RFC 6455 wants it: what breaks the protocol, frames that come together, pings, and the close.
+/// </summary>
 [Collection(GatheringsServer.Name)]
 public sealed class WebSocketTests(HubServer server)
 {
     private const int Frame = 0x80 | Opcode.Text;
     private const string Hello = "{\"protocol\":\"json\",\"version\":1}\u001e";
-    private const int NormalClosure = 1000, ProtocolError = 1002;
+    private const int NormalClosure = 1000,
+        ProtocolError = 1002;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
-    public static TheoryData<string, byte[]> Broken => new()
-    {
-        { "not masked", [Frame, 4, 1, 2, 3, 4] },
-        { "an extension's bit", [Frame | 0x40, 0x80, 0, 0, 0, 0] },
-        { "an unknown kind", [0x83, 0x80, 0, 0, 0, 0] },
-        { "a continuation of nothing", Encode(Opcode.Continuation, "x"u8) },
-        { "a message within a message", [.. Encode(Opcode.Text, "x"u8, final: false), .. Encode(Opcode.Text, "y"u8)] },
-        { "a control frame in parts", Encode(Opcode.Ping, "x"u8, final: false) },
-        { "a control frame of 126 bytes", Encode(Opcode.Ping, new byte[126]) },
-        { "a length beyond all", [Frame, 0x80 | 127, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0, 0, 0, 0] },
-    };
+    public static TheoryData<string, byte[]> Broken =>
+        new()
+        {
+            { "not masked", [Frame, 4, 1, 2, 3, 4] },
+            { "an extension's bit", [Frame | 0x40, 0x80, 0, 0, 0, 0] },
+            { "an unknown kind", [0x83, 0x80, 0, 0, 0, 0] },
+            { "a continuation of nothing", Encode(Opcode.Continuation, "x"u8) },
+            {
+                "a message within a message",
+                [.. Encode(Opcode.Text, "x"u8, final: false), .. Encode(Opcode.Text, "y"u8)]
+            },
+            { "a control frame in parts", Encode(Opcode.Ping, "x"u8, final: false) },
+            { "a control frame of 126 bytes", Encode(Opcode.Ping, new byte[126]) },
+            { "a length beyond all", [Frame, 0x80 | 127, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0, 0, 0, 0] },
+        };
 
     [Theory]
     [MemberData(nameof(Broken))]
@@ -77,7 +84,10 @@ public sealed class WebSocketTests(HubServer server)
         using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin);
 
         Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Hello", "{}")));
-        Assert.Equal("request.invalid", HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{new string('x', 30_000)}\"", "null", "null")));
+        Assert.Equal(
+            "request.invalid",
+            HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{new string('x', 30_000)}\"", "null", "null"))
+        );
     }
 
     [Fact]
@@ -87,8 +97,16 @@ public sealed class WebSocketTests(HubServer server)
         var stream = raw.GetStream();
 
         // Both fit into what the WebSocket reads ahead: it holds the second while the first is taken.
-        await stream.WriteAsync((byte[])[
-            .. Encode(Opcode.Text, Hello), .. Encode(Opcode.Text, "{\"type\":1,\"invocationId\":\"1\",\"target\":\"Hello\",\"arguments\":[{}]}\u001e")]);
+        await stream.WriteAsync(
+            (byte[])
+                [
+                    .. Encode(Opcode.Text, Hello),
+                    .. Encode(
+                        Opcode.Text,
+                        "{\"type\":1,\"invocationId\":\"1\",\"target\":\"Hello\",\"arguments\":[{}]}\u001e"
+                    ),
+                ]
+        );
 
         using var patience = new CancellationTokenSource(Patience);
         var (text, buffer) = ("", new byte[64 * 1024]);
@@ -108,22 +126,31 @@ public sealed class WebSocketTests(HubServer server)
         using var socket = await HubSocket.OpenAsync(node.Origin, caller.Token, node.Origin, certificate);
         Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Hello", "{}")));
 
-        Assert.True(SpinWait.SpinUntil(
-            () =>
-            {
-                GC.Collect();
-                return !request.IsAlive;
-            },
-            Patience));
+        Assert.True(
+            SpinWait.SpinUntil(
+                () =>
+                {
+                    GC.Collect();
+                    return !request.IsAlive;
+                },
+                Patience
+            )
+        );
 
-        Assert.Equal("request.invalid", HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{new string('x', 30_000)}\"", "null", "null")));
+        Assert.Equal(
+            "request.invalid",
+            HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{new string('x', 30_000)}\"", "null", "null"))
+        );
     }
 
     [Fact]
     public async Task A_socket_counts_for_its_address_until_it_ends()
     {
         var own = IPAddress.Parse("127.0.0.77");
-        var (admission, options) = (server.Services.GetRequiredService<SocketAdmission>(), server.Services.GetRequiredService<LiveOptions>());
+        var (admission, options) = (
+            server.Services.GetRequiredService<SocketAdmission>(),
+            server.Services.GetRequiredService<LiveOptions>()
+        );
         var before = options.ConnectionsPerAddress;
         try
         {
@@ -143,13 +170,14 @@ public sealed class WebSocketTests(HubServer server)
         }
     }
 
-    public static TheoryData<string, byte[]> Empty => new()
-    {
-        { "pings", Encode(Opcode.Ping, "") },
-        { "pings with something in them", Encode(Opcode.Ping, new byte[125]) },
-        { "pongs that nobody asked for", Encode(Opcode.Pong, "") },
-        { "empty messages", Encode(Opcode.Text, "") },
-    };
+    public static TheoryData<string, byte[]> Empty =>
+        new()
+        {
+            { "pings", Encode(Opcode.Ping, "") },
+            { "pings with something in them", Encode(Opcode.Ping, new byte[125]) },
+            { "pongs that nobody asked for", Encode(Opcode.Pong, "") },
+            { "empty messages", Encode(Opcode.Text, "") },
+        };
 
     [Theory]
     [MemberData(nameof(Empty))]
@@ -163,9 +191,7 @@ public sealed class WebSocketTests(HubServer server)
         var reading = Task.Run(async () =>
         {
             var buffer = new byte[64 * 1024];
-            while (await stream.ReadAsync(buffer, patience.Token) > 0)
-            {
-            }
+            while (await stream.ReadAsync(buffer, patience.Token) > 0) { }
         });
         var sent = 0L;
         try
@@ -201,15 +227,22 @@ public sealed class WebSocketTests(HubServer server)
     {
         var headers = new Dictionary<string, string>
         {
-            ["Host"] = new Uri(server.Origin).Authority, ["Origin"] = server.Origin, ["Cookie"] = $"hub-session={token}",
-            ["Connection"] = "Upgrade", ["Upgrade"] = "websocket", ["Sec-WebSocket-Version"] = "13", ["Sec-WebSocket-Key"] = "dGhlIHNhbXBsZSBub25jZQ==",
+            ["Host"] = new Uri(server.Origin).Authority,
+            ["Origin"] = server.Origin,
+            ["Cookie"] = $"hub-session={token}",
+            ["Connection"] = "Upgrade",
+            ["Upgrade"] = "websocket",
+            ["Sec-WebSocket-Version"] = "13",
+            ["Sec-WebSocket-Key"] = "dGhlIHNhbXBsZSBub25jZQ==",
         };
         if (other is { } change)
         {
             headers[change.Name] = change.Value;
         }
 
-        return Encoding.ASCII.GetBytes("GET /hub HTTP/1.1\r\n" + string.Concat(headers.Select(static h => $"{h.Key}: {h.Value}\r\n")) + "\r\n");
+        return Encoding.ASCII.GetBytes(
+            "GET /hub HTTP/1.1\r\n" + string.Concat(headers.Select(static h => $"{h.Key}: {h.Value}\r\n")) + "\r\n"
+        );
     }
 
     private static async Task<string> HeadAsync(NetworkStream stream)
@@ -248,7 +281,17 @@ public sealed class WebSocketTests(HubServer server)
                 bytes.AddRange([0x80 | 126, (byte)(payload.Length >> 8), (byte)payload.Length]);
                 break;
             default:
-                bytes.AddRange([0x80 | 127, 0, 0, 0, 0, (byte)(payload.Length >> 24), (byte)(payload.Length >> 16), (byte)(payload.Length >> 8), (byte)payload.Length]);
+                bytes.AddRange([
+                    0x80 | 127,
+                    0,
+                    0,
+                    0,
+                    0,
+                    (byte)(payload.Length >> 24),
+                    (byte)(payload.Length >> 16),
+                    (byte)(payload.Length >> 8),
+                    (byte)payload.Length,
+                ]);
                 break;
         }
 
@@ -263,6 +306,10 @@ public sealed class WebSocketTests(HubServer server)
 
     private static class Opcode
     {
-        public const int Continuation = 0, Text = 1, Ping = 9, Pong = 10, Close = 8;
+        public const int Continuation = 0,
+            Text = 1,
+            Ping = 9,
+            Pong = 10,
+            Close = 8;
     }
 }

@@ -32,7 +32,8 @@ public sealed class AuthorizationMatrix
     public string Expected(string row, string standing) => _rows[row][Array.IndexOf(Columns, standing)];
 
     /// <summary>Null where the post makes no difference.</summary>
-    public string? ForPost(string row, string post) => _rows[row].ElementAtOrDefault(Array.IndexOf(Columns, post)) is { Length: > 0 } cell ? cell : null;
+    public string? ForPost(string row, string post) =>
+        _rows[row].ElementAtOrDefault(Array.IndexOf(Columns, post)) is { Length: > 0 } cell ? cell : null;
 
     private static string Folder([CallerFilePath] string here = "") => Path.GetDirectoryName(here)!;
 }

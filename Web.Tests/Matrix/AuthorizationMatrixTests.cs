@@ -24,23 +24,36 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     public static TheoryData<string> Rows() => new(Table.Rows);
 
     [Fact]
-    public void The_columns_are_the_standings() => Assert.Equal(Standings.All.Select(static s => s.Name).Concat(["finance", "operations", "publicist", "system", "security", "audit"]), Table.Columns);
+    public void The_columns_are_the_standings() =>
+        Assert.Equal(
+            Standings
+                .All.Select(static s => s.Name)
+                .Concat(["finance", "operations", "publicist", "system", "security", "audit"]),
+            Table.Columns
+        );
 
     [Fact]
     public void Every_route_has_a_row_and_no_row_is_left_over()
     {
-        var routes = hub.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>().SelectMany(RowsOf).Distinct().Order();
+        var routes = hub
+            .Services.GetRequiredService<EndpointDataSource>()
+            .Endpoints.OfType<RouteEndpoint>()
+            .SelectMany(RowsOf)
+            .Distinct()
+            .Order();
         Assert.Equal(routes, Table.Rows.Where(static row => row.Contains(' ', StringComparison.Ordinal)).Order());
     }
 
     [Fact]
     public void Every_hub_method_has_a_row_and_no_row_is_left_over() =>
         Assert.Equal(
-            typeof(ActivityHub).GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+            typeof(ActivityHub)
+                .GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
                 .Where(static method => method.GetBaseDefinition().DeclaringType == typeof(ActivityHub))
                 .Select(static method => method.Name)
                 .Order(),
-            Table.Rows.Where(static row => !row.Contains(' ', StringComparison.Ordinal)).Order());
+            Table.Rows.Where(static row => !row.Contains(' ', StringComparison.Ordinal)).Order()
+        );
 
     [Theory]
     [Trait("Category", "Slow")]
@@ -50,12 +63,22 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         var expected = new List<string>();
         var actual = new List<string>();
         // Each scene withdraws the study item and the correction of the one before.
-        var reads = row.StartsWith("GET ", StringComparison.Ordinal) && !Rehearsals.NeedsClosed(row) && !row.Contains("/study/items/", StringComparison.Ordinal) && !row.Contains("/corrections/", StringComparison.Ordinal);
+        var reads =
+            row.StartsWith("GET ", StringComparison.Ordinal)
+            && !Rehearsals.NeedsClosed(row)
+            && !row.Contains("/study/items/", StringComparison.Ordinal)
+            && !row.Contains("/corrections/", StringComparison.Ordinal);
         var scene = reads ? _reading ??= await Scene.SetAsync(hub, founded: true) : null;
         foreach (var (standing, person) in Standings.All)
         {
             // Who reads or is refused changes nothing, so the next standing finds the scene untouched as well.
-            scene ??= await Scene.SetAsync(hub, Rehearsals.NeedsClosed(row), Rehearsals.NeedsSettled(row), Rehearsals.NeedsVirtual(row), row);
+            scene ??= await Scene.SetAsync(
+                hub,
+                Rehearsals.NeedsClosed(row),
+                Rehearsals.NeedsSettled(row),
+                Rehearsals.NeedsVirtual(row),
+                row
+            );
             var outcome = await TryAsync(row, scene, person);
             expected.Add($"{standing}: {Table.Expected(row, standing)}");
             actual.Add($"{standing}: {outcome}");
@@ -75,9 +98,19 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     [InlineData(Duty.Audit)]
     public async Task An_operator_opens_the_routes_of_their_duty_and_nothing_that_is_a_members(Duty duty)
     {
-        var (scene, column, wrong) = (_reading ??= await Scene.SetAsync(hub, founded: true), duty.ToString().ToLowerInvariant(), new List<string>());
+        var (scene, column, wrong) = (
+            _reading ??= await Scene.SetAsync(hub, founded: true),
+            duty.ToString().ToLowerInvariant(),
+            new List<string>()
+        );
         using var caller = hub.Anonymous();
-        foreach (var row in Table.Rows.Where(row => row.Contains(' ', StringComparison.Ordinal) && row != "ANY /hub" && Table.Expected(row, "anonymous") == "401"))
+        foreach (
+            var row in Table.Rows.Where(row =>
+                row.Contains(' ', StringComparison.Ordinal)
+                && row != "ANY /hub"
+                && Table.Expected(row, "anonymous") == "401"
+            )
+        )
         {
             caller.Operator ??= await hub.Services.OperatorSessionAsync(duty);
             var status = $"{(int)(await caller.SendAsync(Rehearsals.Request(row, scene, null, null))).Status}";
@@ -99,24 +132,33 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         using var program = await owner.ProgramAsync("read", "post", "summon");
         program.Token = owner.Token;
         Assert.Empty(TokenDoors.All.Keys.Except(Table.Rows));
-        Assert.DoesNotContain(TokenDoors.All.Keys, static door => Regex.IsMatch(door, "vot|poll|elect|sign|consult|dues|funds|password|code|session|token|admin"));
+        Assert.DoesNotContain(TokenDoors.All.Keys, static door =>
+            Regex.IsMatch(door, "vot|poll|elect|sign|consult|dues|funds|password|code|session|token|admin")
+        );
 
         foreach (var row in Table.Rows.Where(static row => row.Contains(" /api/", StringComparison.Ordinal)))
         {
             if (!TokenDoors.All.ContainsKey(row))
             {
-                Assert.Equal((row, "token.scope"), (row, (await program.SendAsync(Rehearsals.Request(row, scene, Tenant.OfficerAbove, null))).Rule));
+                Assert.Equal(
+                    (row, "token.scope"),
+                    (row, (await program.SendAsync(Rehearsals.Request(row, scene, Tenant.OfficerAbove, null))).Rule)
+                );
             }
             else if (row.StartsWith("GET ", StringComparison.Ordinal))
             {
                 var own = await owner.SendAsync(Rehearsals.Request(row, scene, Tenant.OfficerAbove, null));
-                Assert.Equal((row, own.Status), (row, (await program.SendAsync(Rehearsals.Request(row, scene, Tenant.OfficerAbove, null))).Status));
+                Assert.Equal(
+                    (row, own.Status),
+                    (row, (await program.SendAsync(Rehearsals.Request(row, scene, Tenant.OfficerAbove, null))).Status)
+                );
             }
         }
     }
 
     /// <summary>Whether a cell says that the caller was turned away: by its status, or by the name of a rule.</summary>
-    private static bool IsRefusal(string outcome) => outcome is "401" or "403" or "404" || outcome.Contains('.', StringComparison.Ordinal);
+    private static bool IsRefusal(string outcome) =>
+        outcome is "401" or "403" or "404" || outcome.Contains('.', StringComparison.Ordinal);
 
     private async Task<string> TryAsync(string row, Scene scene, Person? person)
     {
@@ -127,7 +169,12 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         }
 
         // Each person keeps one connection and session for all rows, until a row ends that session.
-        if (Callers.TryGetValue(person, out var known) && known.Token is not null && await TryAsync(row, scene, person, known) is var outcome && !outcome.StartsWith("401", StringComparison.Ordinal))
+        if (
+            Callers.TryGetValue(person, out var known)
+            && known.Token is not null
+            && await TryAsync(row, scene, person, known) is var outcome
+            && !outcome.StartsWith("401", StringComparison.Ordinal)
+        )
         {
             return outcome;
         }
@@ -154,7 +201,9 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         using var socket = await HubSocket.OpenAsync(hub.Origin, caller.Token, hub.Origin);
         if (socket.Status != 101 || row == "ANY /hub")
         {
-            return socket.Status == 401 && person is not null ? $"401 with {await SessionsAsync(person, caller.Token!)}" : $"{socket.Status}";
+            return socket.Status == 401 && person is not null
+                ? $"401 with {await SessionsAsync(person, caller.Token!)}"
+                : $"{socket.Status}";
         }
 
         if (Rehearsals.EntersFirst(row))
@@ -170,7 +219,9 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     // Who was signed in a moment before and is not let in: what the database knows of it.
     private async Task<string> SessionsAsync(Person person, string token)
     {
-        var running = await hub.Services.GetRequiredService<AccountService>().SessionsOf(person.Id, DateTimeOffset.MinValue);
+        var running = await hub
+            .Services.GetRequiredService<AccountService>()
+            .SessionsOf(person.Id, DateTimeOffset.MinValue);
         return $"session {SessionToken.IdOf(token)} of [{string.Join(", ", running)}] at {hub.Clock.GetUtcNow():O}";
     }
 
@@ -179,7 +230,10 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
     {
         foreach (var other in Tenant.People.Where(p => p != person && !(person is null && row == "POST /api/sign-in")))
         {
-            Assert.False(text.Contains(other.Number, StringComparison.Ordinal), $"{row} tells {person?.Key ?? "anonymous"} the number of {other.Key}.");
+            Assert.False(
+                text.Contains(other.Number, StringComparison.Ordinal),
+                $"{row} tells {person?.Key ?? "anonymous"} the number of {other.Key}."
+            );
         }
     }
 

@@ -18,168 +18,311 @@ public static class Rehearsals
     public static bool NeedsClosed(string row) => row.EndsWith("/minutes", StringComparison.Ordinal);
 
     /// <summary>Rows that need a consultation that is closed.</summary>
-    public static bool NeedsSettled(string row) => row.EndsWith("/reopen", StringComparison.Ordinal) || row.EndsWith("/rating", StringComparison.Ordinal);
+    public static bool NeedsSettled(string row) =>
+        row.EndsWith("/reopen", StringComparison.Ordinal) || row.EndsWith("/rating", StringComparison.Ordinal);
 
     /// <summary>Rows that need a virtual branch.</summary>
-    public static bool NeedsVirtual(string row) => row.Contains(" /api/virtual-branches/{id}", StringComparison.Ordinal);
+    public static bool NeedsVirtual(string row) =>
+        row.Contains(" /api/virtual-branches/{id}", StringComparison.Ordinal);
 
     public static HttpRequestMessage Request(string row, Scene scene, Person? person, string? token)
     {
         var (method, path) = (row.Split(' ')[0], row.Split(' ')[1]);
         var verb = method != "ANY" ? new HttpMethod(method) : HttpMethod.Get;
-        var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Cases.Target(path) ?? scene.Talk.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
-            ?? ContactScene.Target(path) ?? path switch
-        {
-            "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : SessionToken.IdOf(token), StringComparison.Ordinal),
-            "/api/nodes/{id}/meeting-preview" => $"/api/nodes/{Tenant.Branch}/meeting-preview?type=flash",
-            "/api/nodes/{id}/counts/names" => $"/api/nodes/{Tenant.Branch}/counts/names?category=full&relation=registered",
-            _ when path.StartsWith("/api/censuses/", StringComparison.Ordinal) => path.Replace("{id}", scene.Census, StringComparison.Ordinal),
-            "/api/me/month/{figure}" => "/api/me/month/days",
-            "/api/study/studios/{id}" => $"/api/study/studios/{Scene.Studio}",
-            _ when path.StartsWith("/api/study/", StringComparison.Ordinal) => path.Replace("{id}", scene.Study, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/nodes/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Branch, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/consultations/", StringComparison.Ordinal) => path.Replace("{id}", scene.Consultation, StringComparison.Ordinal),
-            _ when NeedsVirtual(row) => path.Replace("{id}", scene.Virtual, StringComparison.Ordinal),
-            "/api/transfers/units" when method == "GET" => $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
-            _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training.Id, StringComparison.Ordinal),
-            _ when scene.Activities.Target(path) is { } activity => activity,
-            _ when scene.Bookings.Target(path) is { } booking => booking,
-            _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
-            _ when scene.Requests.Target(path) is { } request => request,
-            _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
-            // Of somebody whom no standing is: it ends every session.
-            "/api/members/{id}/code" => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/members/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Activist.Id, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/declarations/", StringComparison.Ordinal) => path.Replace("{id}", scene.Declaration, StringComparison.Ordinal),
-            _ when path.Contains("/corrections/", StringComparison.Ordinal) => path.Replace("{id}", scene.Correction, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/chats/", StringComparison.Ordinal) => path.Replace("{id}", Chat.IdOf(Tenant.Branch), StringComparison.Ordinal),
-            "/api/find/{id}" => $"/api/find/{Tenant.Elsewhere}",
-            "/api/{**unknown}" => "/api/no/such/route",
-            "/{**page}" => "/points",
-            "/api/gatherings/{id}/papers/{file}" => $"/api/gatherings/{scene.Gathering}/papers/{scene.Paper}",
-            _ when path.StartsWith("/api/media/", StringComparison.Ordinal) => path.Replace("{id}", scene.Picture, StringComparison.Ordinal),
-            _ when path.Contains("{seq:long}", StringComparison.Ordinal) => $"/api/gatherings/{scene.Gathering}/messages/{scene.Message}/versions",
-            _ => path.Replace("{id}", scene.Gathering, StringComparison.Ordinal).Replace("{poll}", Scene.OpenedPoll, StringComparison.Ordinal),
-        };
+        var target = AssessmentScene.Target(path)
+            ?? OrganisationScene.Target(path)
+            ?? ElectionScene.Target(path)
+            ?? scene.Cases.Target(path)
+            ?? scene.Talk.Target(path)
+            ?? scene.Lessons.Target(path)
+            ?? scene.Records.Target(path)
+            ?? scene.Votes.Target(path)
+            ?? ContactScene.Target(path)
+            ?? path switch
+            {
+                "/api/me/sessions/{id}" => path.Replace(
+                    "{id}",
+                    token is null ? "none" : SessionToken.IdOf(token),
+                    StringComparison.Ordinal
+                ),
+                "/api/nodes/{id}/meeting-preview" => $"/api/nodes/{Tenant.Branch}/meeting-preview?type=flash",
+                "/api/nodes/{id}/counts/names" =>
+                    $"/api/nodes/{Tenant.Branch}/counts/names?category=full&relation=registered",
+                _ when path.StartsWith("/api/censuses/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Census,
+                    StringComparison.Ordinal
+                ),
+                "/api/me/month/{figure}" => "/api/me/month/days",
+                "/api/study/studios/{id}" => $"/api/study/studios/{Scene.Studio}",
+                _ when path.StartsWith("/api/study/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Study,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/nodes/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    Tenant.Branch,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/consultations/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Consultation,
+                    StringComparison.Ordinal
+                ),
+                _ when NeedsVirtual(row) => path.Replace("{id}", scene.Virtual, StringComparison.Ordinal),
+                "/api/transfers/units" when method == "GET" =>
+                    $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
+                _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Transfer,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Training.Id,
+                    StringComparison.Ordinal
+                ),
+                _ when scene.Activities.Target(path) is { } activity => activity,
+                _ when scene.Bookings.Target(path) is { } booking => booking,
+                _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    Tenant.Spare.Id,
+                    StringComparison.Ordinal
+                ),
+                _ when scene.Requests.Target(path) is { } request => request,
+                _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    Tenant.Root,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Card,
+                    StringComparison.Ordinal
+                ),
+                // Of somebody whom no standing is: it ends every session.
+                "/api/members/{id}/code" => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
+                _ when path.StartsWith("/api/members/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    Tenant.Activist.Id,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/declarations/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Declaration,
+                    StringComparison.Ordinal
+                ),
+                _ when path.Contains("/corrections/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Correction,
+                    StringComparison.Ordinal
+                ),
+                _ when path.StartsWith("/api/chats/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    Chat.IdOf(Tenant.Branch),
+                    StringComparison.Ordinal
+                ),
+                "/api/find/{id}" => $"/api/find/{Tenant.Elsewhere}",
+                "/api/{**unknown}" => "/api/no/such/route",
+                "/{**page}" => "/points",
+                "/api/gatherings/{id}/papers/{file}" => $"/api/gatherings/{scene.Gathering}/papers/{scene.Paper}",
+                _ when path.StartsWith("/api/media/", StringComparison.Ordinal) => path.Replace(
+                    "{id}",
+                    scene.Picture,
+                    StringComparison.Ordinal
+                ),
+                _ when path.Contains("{seq:long}", StringComparison.Ordinal) =>
+                    $"/api/gatherings/{scene.Gathering}/messages/{scene.Message}/versions",
+                _ => path.Replace("{id}", scene.Gathering, StringComparison.Ordinal)
+                    .Replace("{poll}", Scene.OpenedPoll, StringComparison.Ordinal),
+            };
         if (row == "POST /api/media")
         {
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = AssessmentScene.Body(row) ?? OrganisationScene.Body(row) ?? ElectionScene.Body(row) ?? CaseScene.Body(row) ?? TalkScene.Body(row) ?? LessonScene.Body(row) ?? RecordsScene.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row)
-            ?? ContactScene.Body(row) ?? row switch
+        var body = AssessmentScene.Body(row)
+            ?? OrganisationScene.Body(row)
+            ?? ElectionScene.Body(row)
+            ?? CaseScene.Body(row)
+            ?? TalkScene.Body(row)
+            ?? LessonScene.Body(row)
+            ?? RecordsScene.Body(row)
+            ?? scene.Training.Body(row)
+            ?? VoteScene.Body(row)
+            ?? ContactScene.Body(row)
+            ?? row switch
+            {
+                "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
+                _ when scene.Activities.Target(path) is not null => scene.Activities.Body(row),
+                _ when scene.Bookings.Body(row) is { } booking => booking,
+                "POST /api/sign-in" =>
+                    $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
+                _ when ServiceScene.Body(row) is { } request => request,
+                "POST /api/me/reading/goal" => """{"minutes":30}""",
+                "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
+                "POST /api/password/reset" =>
+                    """{"phone":"13800138000","code":"123456","next":"a long new password"}""",
+                "POST /api/password" => """{"current":"not the one","next":"a long new password"}""",
+                "POST /api/nodes/{id}/stand-ins" or "POST /api/nodes/{id}/centre" =>
+                    $$"""{"requestId":"{{Moves.Request()}}"}""",
+                "POST /api/gatherings/{id}/on-site" => $$"""{"member":"{{Tenant.Member.Id}}","on":true}""",
+                "POST /api/gatherings" => TestGatherings.Body(TestGatherings.NewId()),
+                "POST /api/search" => """{"words":"党费"}""",
+                "POST /api/consultations" => Questions.Body(Questions.NewId()),
+                "POST /api/consultations/{id}/messages" => """{"clientId":"c-9","text":"还想问一句"}""",
+                "POST /api/consultations/{id}/hand-over" => $$"""{"to":"{{Tenant.Spare.Id}}"}""",
+                "POST /api/consultations/{id}/readers" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","officer":"{{Tenant.Spare.Id}}"}""",
+                "POST /api/consultations/{id}/rating" => """{"helped":true}""",
+                "POST /api/consultations/{id}/read" => """{"seq":1}""",
+                "POST /api/virtual-branches" => Virtuals.Founding("v-"),
+                "POST /api/life-groups" => Virtuals.Founding("l-"),
+                "POST /api/virtual-branches/texts" =>
+                    """{"document":"virtual-rules","version":99,"titleZh":"规则","titleEn":"Rules","textZh":"一","textEn":"1"}""",
+                "POST /api/virtual-branches/{id}/answer" => Virtuals
+                    .Body()
+                    .Replace(Tenant.Member.Id, Tenant.Spare.Id, StringComparison.Ordinal),
+                _ when NeedsVirtual(row) => Virtuals.Body(),
+                "POST /api/transfers" => Moves.Body(Moves.NewId()),
+                "POST /api/transfers/units" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId()}}","source":"{{Tenant.Branch}}","target":"{{Tenant.Elsewhere}}"}""",
+                "POST /api/transfers/{id}/advance" => $$"""{"requestId":"{{Moves.Request()}}","from":"submitted"}""",
+                "POST /api/transfers/{id}/papers" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","slot":"duesProof","media":"{{scene.Picture}}"}""",
+                "POST /api/transfers/{id}/papers/check" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","slot":"duesProof","accepted":true}""",
+                "POST /api/transfers/{id}/outreach" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
+                "POST /api/cards" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("c-")}}","host":"{{Tenant.Elsewhere}}","until":"{{DateTime.UtcNow.AddDays(20):yyyy-MM-dd}}"}""",
+                "POST /api/me/dues/requests" => $$"""{"requestId":"{{Moves.Request()}}","kind":"quarterly"}""",
+                "POST /api/nodes/{id}/funds/entries" => $$"""{"requestId":"{{Moves.Request()}}","kind":"spend"}""",
+                "POST /api/members/{id}/dues/cash"
+                or "POST /api/members/{id}/dues/base"
+                or "POST /api/dues/requests/{id}"
+                or "POST /api/funds/entries/{id}"
+                or "POST /api/books/{id}"
+                or "POST /api/books/{id}/close" => $$"""{"requestId":"{{Moves.Request()}}"}""",
+                _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal)
+                        || path.StartsWith("/api/cards/", StringComparison.Ordinal) =>
+                    $$"""{"requestId":"{{Moves.Request()}}","why":"理由"}""",
+                "POST /api/me/corrections" =>
+                    $$"""{"requestId":"r-{{Guid.NewGuid():N}}","field":"phone","wanted":"139{{Random.Shared.Next(10_000_000, 99_999_999)}}","reason":"换了号码"}""",
+                "POST /api/me/corrections/{id}/withdraw" => $$"""{"requestId":"r-{{Guid.NewGuid():N}}"}""",
+                "POST /api/corrections/{id}/decide" =>
+                    $$"""{"requestId":"r-{{Guid.NewGuid():N}}","apply":false,"answer":"查无此事"}""",
+                "POST /api/study/choices" => """{"topics":["history"],"follows":[]}""",
+                "POST /api/study/articles" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("s-")}}","node":"{{Tenant.Branch}}","column":"society","title":"夜班","body":"夜里的城市是另一个样子。"}""",
+                "POST /api/study/quiz" => """{"again":false}""",
+                // Nobody was asked anything on that day.
+                "POST /api/study/quiz/answer" => """{"day":"2026-01-01","nth":1,"choice":0}""",
+                "POST /api/study/items/{id}/together" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","node":"{{Tenant.Branch}}"}""",
+                "POST /api/study/items/{id}/platforms" or "POST /api/study/items/{id}/platforms/removed" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","platform":"weibo"}""",
+                "POST /api/study/items/{id}/read" => """{"version":1,"place":0}""",
+                "POST /api/study/items/{id}/work" => """{"revision":0,"column":"basics","title":"改"}""",
+                _ when path.StartsWith("/api/study/items/", StringComparison.Ordinal) =>
+                    $$"""{"requestId":"{{Moves.Request()}}","revision":1,"why":"今晚台风登陆，请马上回站"}""",
+                "POST /api/nodes/{id}/study/reviewers" => $$"""{"requestId":"{{Moves.Request()}}","reviewers":9}""",
+                "POST /api/nodes/{id}/study/studios" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("s-")}}","name":"","about":""}""",
+                "POST /api/nodes/{id}/study/pick" or "POST /api/nodes/{id}/study/take" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","item":"{{scene.Study}}"}""",
+                "POST /api/gatherings/{id}/minutes" => """{"version":1,"remarks":""}""",
+                // Without a title, because a census that is open asks members in every later row.
+                "POST /api/censuses" =>
+                    $$"""{"id":"{{CensusScenes.NewId()}}","node":"{{Tenant.Branch}}","title":"","closesAt":1}""",
+                "POST /api/censuses/{id}/answer" => """{"answer":"registered"}""",
+                "POST /api/censuses/{id}/apply" =>
+                    $$"""{"requestId":"r-9","members":["{{Tenant.NonRegistered.Id}}"]}""",
+                // Those who may name no measure, no title and an award that is not there: nothing is left for the next row.
+                "POST /api/nodes/{id}/targets" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("o-")}}","measure":"none","goal":900,"until":"2020-01-01","source":"计划"}""",
+                "POST /api/nodes/{id}/targets/drop" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"o-none","why":"调整"}""",
+                "POST /api/nodes/{id}/demonstrations" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("x-")}}","title":"","reason":"评选","until":"2020-01-01"}""",
+                "POST /api/nodes/{id}/demonstrations/review" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"x-none","review":"合格","until":"2020-01-01"}""",
+                "POST /api/nodes/{id}/demonstrations/revoke" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","id":"x-none","why":"撤销"}""",
+                "POST /api/gatherings/{id}/reply" => """{"coming":true}""",
+                "POST /api/gatherings/{id}/series" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","every":"weekly","times":2}""",
+                "POST /api/gatherings/{id}/proposals/{proposal}" => """{"accept":true}""",
+                "POST /api/gatherings/{id}/published" => $$"""{"requestId":"{{Moves.Request()}}","published":true}""",
+                "POST /api/gatherings/{id}/proposals"
+                or "POST /api/gatherings/{id}/catch-up"
+                or "POST /api/gatherings/{id}/screens" => $$"""{"requestId":"{{Moves.Request()}}"}""",
+                "POST /api/gatherings/{id}/time" => """{"opensAt":1}""",
+                "POST /api/gatherings/{id}/excuse" => """{"reason":"出差"}""",
+                "POST /api/me/own/drafts" => """{"place":"g-1","text":"草稿"}""",
+                "POST /api/me/own/read" => """{"place":"chat-b-1","seq":1}""",
+                "POST /api/me/own/muted" => """{"place":"g-1","muted":true}""",
+                "POST /api/me/phone/quiet" => """{"starts":1320,"ends":420}""",
+                "POST /api/me/phone/code" => """{"channel":"mail","address":"a@example.cn"}""",
+                "POST /api/me/phone/confirm" => """{"channel":"mail","code":"123456"}""",
+                "POST /api/me/phone/choose" => """{"channel":"mail"}""",
+                "POST /api/admin/key" or "POST /api/admin/sign-in" =>
+                    $$"""{"name":"{{Operators.NewName()}}","password":"{{Person.Password}}"}""",
+                "POST /api/admin/accounts" => $$"""{"number":"{{Tenant.Spare.Number}}","step":"look"}""",
+                "POST /api/admin/channels/address" or "POST /api/admin/channels/try" => """{"channel":"mail"}""",
+                "POST /api/admin/settings" =>
+                    """{"requestId":"r-settings00000000000000","edits":[{"key":"Mail:Host","value":"a","seen":0}]}""",
+                "POST /api/admin/settings/undo" => """{"requestId":"r-settings00000000000000","save":0}""",
+                "POST /api/admin/webhooks" => """{"url":"http://example.cn/hub"}""",
+                "POST /api/me/phone/forget" => """{"channel":"mail"}""",
+                "POST /api/me/phone/push" =>
+                    $$"""{"endpoint":"https://push.example.cn/x","p256dh":"BGsX0fLhLEJH-Lzm5WOkQPJ3A32BLeszoPShOUXYmMKWT-NC4v4af5uO5-tKfA-eFivOM1drMV7Oy7ZAaDe_UfU","auth":"{{new string('A', 22)}}"}""",
+                "POST /api/me/inbox/read" => """{"place":"g-1"}""",
+                "POST /api/members/{id}/outreach" =>
+                    $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
+                "POST /api/members/{id}/staff-number" => $$"""{"requestId":"{{Moves.Request()}}","staffNumber":""}""",
+                "POST /api/me/privacy" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"officers","conflicts":["同事"]}""",
+                // Nobody may, or the post is none: the row changes nothing for those after it.
+                "POST /api/nodes/{id}/offices" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.NonRegistered.Id}}","role":"deputy","years":3}""",
+                "POST /api/nodes/{id}/offices/end" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.NonRegistered.Id}}","role":"deputy","reason":"换届"}""",
+                "POST /api/nodes/{id}/vote-policy" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","version":0,"allowed":true,"reason":"","since":0,"until":1}""",
+                "POST /api/members/{id}/development" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","step":"converted","day":"2020-01-01","evidence":"记录","reason":"","months":0}""",
+                "POST /api/declarations" =>
+                    $$"""{"requestId":"{{person?.Id}}","receipt":"{{Scene.NewReceipt()}}","name":"赵新","category":"applicant","place":"东湖街道","employer":"","note":""}""",
+                "POST /api/disclosure-policy" => $$"""{"requestId":"{{TestGatherings.NewId()}}"}""",
+                "POST /api/declarations/status" => $$"""{"receipt":"{{Scene.NewReceipt()}}"}""",
+                "POST /api/declarations/{id}/accept" =>
+                    $$"""{"requestId":"{{TestGatherings.NewId()}}","branch":"{{Tenant.Root}}","category":"applicant","relation":"unknown"}""",
+                "POST /api/declarations/{id}/answer" => $$"""{"requestId":"{{TestGatherings.NewId()}}","text":""}""",
+                _ => "{}",
+            };
+        return new HttpRequestMessage(verb, target)
         {
-            "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
-            _ when scene.Activities.Target(path) is not null => scene.Activities.Body(row),
-            _ when scene.Bookings.Body(row) is { } booking => booking,
-            "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
-            _ when ServiceScene.Body(row) is { } request => request,
-            "POST /api/me/reading/goal" => """{"minutes":30}""",
-            "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
-            "POST /api/password/reset" => """{"phone":"13800138000","code":"123456","next":"a long new password"}""",
-            "POST /api/password" => """{"current":"not the one","next":"a long new password"}""",
-            "POST /api/nodes/{id}/stand-ins" or "POST /api/nodes/{id}/centre" => $$"""{"requestId":"{{Moves.Request()}}"}""",
-            "POST /api/gatherings/{id}/on-site" => $$"""{"member":"{{Tenant.Member.Id}}","on":true}""",
-            "POST /api/gatherings" => TestGatherings.Body(TestGatherings.NewId()),
-            "POST /api/search" => """{"words":"党费"}""",
-            "POST /api/consultations" => Questions.Body(Questions.NewId()),
-            "POST /api/consultations/{id}/messages" => """{"clientId":"c-9","text":"还想问一句"}""",
-            "POST /api/consultations/{id}/hand-over" => $$"""{"to":"{{Tenant.Spare.Id}}"}""",
-            "POST /api/consultations/{id}/readers" => $$"""{"requestId":"{{Moves.Request()}}","officer":"{{Tenant.Spare.Id}}"}""",
-            "POST /api/consultations/{id}/rating" => """{"helped":true}""",
-            "POST /api/consultations/{id}/read" => """{"seq":1}""",
-            "POST /api/virtual-branches" => Virtuals.Founding("v-"),
-            "POST /api/life-groups" => Virtuals.Founding("l-"),
-            "POST /api/virtual-branches/texts" => """{"document":"virtual-rules","version":99,"titleZh":"规则","titleEn":"Rules","textZh":"一","textEn":"1"}""",
-            "POST /api/virtual-branches/{id}/answer" => Virtuals.Body().Replace(Tenant.Member.Id, Tenant.Spare.Id, StringComparison.Ordinal),
-            _ when NeedsVirtual(row) => Virtuals.Body(),
-            "POST /api/transfers" => Moves.Body(Moves.NewId()),
-            "POST /api/transfers/units" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId()}}","source":"{{Tenant.Branch}}","target":"{{Tenant.Elsewhere}}"}""",
-            "POST /api/transfers/{id}/advance" => $$"""{"requestId":"{{Moves.Request()}}","from":"submitted"}""",
-            "POST /api/transfers/{id}/papers" => $$"""{"requestId":"{{Moves.Request()}}","slot":"duesProof","media":"{{scene.Picture}}"}""",
-            "POST /api/transfers/{id}/papers/check" => $$"""{"requestId":"{{Moves.Request()}}","slot":"duesProof","accepted":true}""",
-            "POST /api/transfers/{id}/outreach" => $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
-            "POST /api/cards" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("c-")}}","host":"{{Tenant.Elsewhere}}","until":"{{DateTime.UtcNow.AddDays(20):yyyy-MM-dd}}"}""",
-            "POST /api/me/dues/requests" => $$"""{"requestId":"{{Moves.Request()}}","kind":"quarterly"}""",
-            "POST /api/nodes/{id}/funds/entries" => $$"""{"requestId":"{{Moves.Request()}}","kind":"spend"}""",
-            "POST /api/members/{id}/dues/cash" or "POST /api/members/{id}/dues/base" or "POST /api/dues/requests/{id}" or "POST /api/funds/entries/{id}"
-                or "POST /api/books/{id}" or "POST /api/books/{id}/close" => $$"""{"requestId":"{{Moves.Request()}}"}""",
-            _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) || path.StartsWith("/api/cards/", StringComparison.Ordinal) =>
-                $$"""{"requestId":"{{Moves.Request()}}","why":"理由"}""",
-            "POST /api/me/corrections" => $$"""{"requestId":"r-{{Guid.NewGuid():N}}","field":"phone","wanted":"139{{Random.Shared.Next(10_000_000, 99_999_999)}}","reason":"换了号码"}""",
-            "POST /api/me/corrections/{id}/withdraw" => $$"""{"requestId":"r-{{Guid.NewGuid():N}}"}""",
-            "POST /api/corrections/{id}/decide" => $$"""{"requestId":"r-{{Guid.NewGuid():N}}","apply":false,"answer":"查无此事"}""",
-            "POST /api/study/choices" => """{"topics":["history"],"follows":[]}""",
-            "POST /api/study/articles" =>
-                $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("s-")}}","node":"{{Tenant.Branch}}","column":"society","title":"夜班","body":"夜里的城市是另一个样子。"}""",
-            "POST /api/study/quiz" => """{"again":false}""",
-            // Nobody was asked anything on that day.
-            "POST /api/study/quiz/answer" => """{"day":"2026-01-01","nth":1,"choice":0}""",
-            "POST /api/study/items/{id}/together" => $$"""{"requestId":"{{Moves.Request()}}","node":"{{Tenant.Branch}}"}""",
-            "POST /api/study/items/{id}/platforms" or "POST /api/study/items/{id}/platforms/removed" => $$"""{"requestId":"{{Moves.Request()}}","platform":"weibo"}""",
-            "POST /api/study/items/{id}/read" => """{"version":1,"place":0}""",
-            "POST /api/study/items/{id}/work" => """{"revision":0,"column":"basics","title":"改"}""",
-            _ when path.StartsWith("/api/study/items/", StringComparison.Ordinal) =>
-                $$"""{"requestId":"{{Moves.Request()}}","revision":1,"why":"今晚台风登陆，请马上回站"}""",
-            "POST /api/nodes/{id}/study/reviewers" => $$"""{"requestId":"{{Moves.Request()}}","reviewers":9}""",
-            "POST /api/nodes/{id}/study/studios" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("s-")}}","name":"","about":""}""",
-            "POST /api/nodes/{id}/study/pick" or "POST /api/nodes/{id}/study/take" => $$"""{"requestId":"{{Moves.Request()}}","item":"{{scene.Study}}"}""",
-            "POST /api/gatherings/{id}/minutes" => """{"version":1,"remarks":""}""",
-            // Without a title, because a census that is open asks members in every later row.
-            "POST /api/censuses" => $$"""{"id":"{{CensusScenes.NewId()}}","node":"{{Tenant.Branch}}","title":"","closesAt":1}""",
-            "POST /api/censuses/{id}/answer" => """{"answer":"registered"}""",
-            "POST /api/censuses/{id}/apply" => $$"""{"requestId":"r-9","members":["{{Tenant.NonRegistered.Id}}"]}""",
-            // Those who may name no measure, no title and an award that is not there: nothing is left for the next row.
-            "POST /api/nodes/{id}/targets" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("o-")}}","measure":"none","goal":900,"until":"2020-01-01","source":"计划"}""",
-            "POST /api/nodes/{id}/targets/drop" => $$"""{"requestId":"{{Moves.Request()}}","id":"o-none","why":"调整"}""",
-            "POST /api/nodes/{id}/demonstrations" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("x-")}}","title":"","reason":"评选","until":"2020-01-01"}""",
-            "POST /api/nodes/{id}/demonstrations/review" => $$"""{"requestId":"{{Moves.Request()}}","id":"x-none","review":"合格","until":"2020-01-01"}""",
-            "POST /api/nodes/{id}/demonstrations/revoke" => $$"""{"requestId":"{{Moves.Request()}}","id":"x-none","why":"撤销"}""",
-            "POST /api/gatherings/{id}/reply" => """{"coming":true}""",
-            "POST /api/gatherings/{id}/series" => $$"""{"requestId":"{{Moves.Request()}}","every":"weekly","times":2}""",
-            "POST /api/gatherings/{id}/proposals/{proposal}" => """{"accept":true}""",
-            "POST /api/gatherings/{id}/published" => $$"""{"requestId":"{{Moves.Request()}}","published":true}""",
-            "POST /api/gatherings/{id}/proposals" or "POST /api/gatherings/{id}/catch-up" or "POST /api/gatherings/{id}/screens" => $$"""{"requestId":"{{Moves.Request()}}"}""",
-            "POST /api/gatherings/{id}/time" => """{"opensAt":1}""",
-            "POST /api/gatherings/{id}/excuse" => """{"reason":"出差"}""",
-            "POST /api/me/own/drafts" => """{"place":"g-1","text":"草稿"}""",
-            "POST /api/me/own/read" => """{"place":"chat-b-1","seq":1}""",
-            "POST /api/me/own/muted" => """{"place":"g-1","muted":true}""",
-            "POST /api/me/phone/quiet" => """{"starts":1320,"ends":420}""",
-            "POST /api/me/phone/code" => """{"channel":"mail","address":"a@example.cn"}""",
-            "POST /api/me/phone/confirm" => """{"channel":"mail","code":"123456"}""",
-            "POST /api/me/phone/choose" => """{"channel":"mail"}""",
-            "POST /api/admin/key" or "POST /api/admin/sign-in" => $$"""{"name":"{{Operators.NewName()}}","password":"{{Person.Password}}"}""",
-            "POST /api/admin/accounts" => $$"""{"number":"{{Tenant.Spare.Number}}","step":"look"}""",
-            "POST /api/admin/channels/address" or "POST /api/admin/channels/try" => """{"channel":"mail"}""",
-            "POST /api/admin/settings" => """{"requestId":"r-settings00000000000000","edits":[{"key":"Mail:Host","value":"a","seen":0}]}""",
-            "POST /api/admin/settings/undo" => """{"requestId":"r-settings00000000000000","save":0}""",
-            "POST /api/admin/webhooks" => """{"url":"http://example.cn/hub"}""",
-            "POST /api/me/phone/forget" => """{"channel":"mail"}""",
-            "POST /api/me/phone/push" => $$"""{"endpoint":"https://push.example.cn/x","p256dh":"BGsX0fLhLEJH-Lzm5WOkQPJ3A32BLeszoPShOUXYmMKWT-NC4v4af5uO5-tKfA-eFivOM1drMV7Oy7ZAaDe_UfU","auth":"{{new string('A', 22)}}"}""",
-            "POST /api/me/inbox/read" => """{"place":"g-1"}""",
-            "POST /api/members/{id}/outreach" => $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
-            "POST /api/members/{id}/staff-number" => $$"""{"requestId":"{{Moves.Request()}}","staffNumber":""}""",
-            "POST /api/me/privacy" => $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"officers","conflicts":["同事"]}""",
-            // Nobody may, or the post is none: the row changes nothing for those after it.
-            "POST /api/nodes/{id}/offices" => $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.NonRegistered.Id}}","role":"deputy","years":3}""",
-            "POST /api/nodes/{id}/offices/end" => $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.NonRegistered.Id}}","role":"deputy","reason":"换届"}""",
-            "POST /api/nodes/{id}/vote-policy" => $$"""{"requestId":"{{TestGatherings.NewId()}}","version":0,"allowed":true,"reason":"","since":0,"until":1}""",
-            "POST /api/members/{id}/development" => $$"""{"requestId":"{{TestGatherings.NewId()}}","step":"converted","day":"2020-01-01","evidence":"记录","reason":"","months":0}""",
-            "POST /api/declarations" => $$"""{"requestId":"{{person?.Id}}","receipt":"{{Scene.NewReceipt()}}","name":"赵新","category":"applicant","place":"东湖街道","employer":"","note":""}""",
-            "POST /api/disclosure-policy" => $$"""{"requestId":"{{TestGatherings.NewId()}}"}""",
-            "POST /api/declarations/status" => $$"""{"receipt":"{{Scene.NewReceipt()}}"}""",
-            "POST /api/declarations/{id}/accept" => $$"""{"requestId":"{{TestGatherings.NewId()}}","branch":"{{Tenant.Root}}","category":"applicant","relation":"unknown"}""",
-            "POST /api/declarations/{id}/answer" => $$"""{"requestId":"{{TestGatherings.NewId()}}","text":""}""",
-            _ => "{}",
+            Content = verb == HttpMethod.Get || verb == HttpMethod.Delete ? null : HubCaller.Json(body),
         };
-        return new HttpRequestMessage(verb, target) { Content = verb == HttpMethod.Get || verb == HttpMethod.Delete ? null : HubCaller.Json(body) };
     }
 
     /// <summary>Whether the room is entered before the method is tried.</summary>
-    public static bool EntersFirst(string method) => method is not ("Hello" or "Join" or "Watch" or "WatchBranch" or "WatchItem" or "WatchPages" or "TakeBack" or "Reading" or "Shown" or "Excuse");
+    public static bool EntersFirst(string method) =>
+        method
+            is not (
+                "Hello"
+                or "Join"
+                or "Watch"
+                or "WatchBranch"
+                or "WatchItem"
+                or "WatchPages"
+                or "TakeBack"
+                or "Reading"
+                or "Shown"
+                or "Excuse"
+            );
 
     public static string[] Arguments(string method, Scene scene)
     {
@@ -222,7 +365,11 @@ public static class Rehearsals
             "Ask" => [gathering, "\"q-9\"", "\"何时开班？\""],
             "MergeQuestion" => [gathering, $"{scene.Question}", $"{scene.Question + 1}"],
             "AnswerQuestion" => [gathering, $"{scene.Question}", "\"下周三\""],
-            "PreparePoll" => [gathering, """{"id":"p-new","title":"新","options":["一","二"],"most":1,"anonymous":true,"electorate":"everyone"}"""],
+            "PreparePoll" =>
+            [
+                gathering,
+                """{"id":"p-new","title":"新","options":["一","二"],"most":1,"anonymous":true,"electorate":"everyone"}""",
+            ],
             "DropPoll" or "OpenPoll" => [gathering, $"\"{Scene.PreparedPoll}\""],
             "ClosePoll" => [gathering, $"\"{Scene.OpenedPoll}\""],
             "Cast" => [$"\"{scene.Votes.Meeting}\"", $"\"{VoteScene.Open}\"", "\"b-1\"", "[0]", "[]"],

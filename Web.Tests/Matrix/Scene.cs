@@ -19,8 +19,20 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
 
-/// <summary>A gathering of the branch, with a message, a hidden one with an appeal, a picture, two questions, two polls, a speaker and a raised hand in it, a consultation that the member opened, a transfer to the other branch and a request for a card there that the member opened, a census of the branch, and where asked for a virtual branch.</summary>
-public sealed record Scene(string Gathering, long Message, long Hidden, long Question, string Picture, string Consultation, string Virtual)
+/// <summary>
+/// A gathering of the branch, with a message, a hidden one with an appeal, a picture, two questions, two polls, a
+/// speaker and a raised hand in it, a consultation that the member opened, a transfer to the other branch and a request
+/// for a card there that the member opened, a census of the branch, and where asked for a virtual branch.
+/// </summary>
+public sealed record Scene(
+    string Gathering,
+    long Message,
+    long Hidden,
+    long Question,
+    string Picture,
+    string Consultation,
+    string Virtual
+)
 {
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
@@ -59,7 +71,9 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     {
         var id = Receipt.IdOf(NewReceipt());
         var person = new Declare(null, null, "赵新", Category.Applicant, null, null, "东湖街道", null, null, null);
-        Assert.Null(await hub.Services.GetRequiredService<DeclarationService>().Declare(id, null, person, "initial$none"));
+        Assert.Null(
+            await hub.Services.GetRequiredService<DeclarationService>().Declare(id, null, person, "initial$none")
+        );
         return id;
     }
 
@@ -73,7 +87,22 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         // So that the column is never full.
         await study.Withdraw(editor, Published.GetValueOrDefault(hub, ""), new StepWhy($"{id}-0", 0, "换一篇"));
         Published[hub] = id;
-        var text = new SaveItem(0, Tenant.Branch, StudyColumn.Basics, "预备期", "从支部大会通过之日算起。", null, null, null, false, false, null, Studio, null, null);
+        var text = new SaveItem(
+            0,
+            Tenant.Branch,
+            StudyColumn.Basics,
+            "预备期",
+            "从支部大会通过之日算起。",
+            null,
+            null,
+            null,
+            false,
+            false,
+            null,
+            Studio,
+            null,
+            null
+        );
         Assert.Null((await study.Save(writer, id, text)).Refusal);
         Assert.Null(await study.Submit(writer, id, new StepItem($"{id}-1", 1)));
         Assert.Null(await study.Release(editor, id, new StepItem($"{id}-2", 1)));
@@ -90,23 +119,56 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             {
                 if (left.State == CorrectionState.Open)
                 {
-                    Assert.Null((await corrections.Withdraw(person.Id, left.Id, new WithdrawCorrection($"r-{Guid.NewGuid():N}"))).Refusal);
+                    Assert.Null(
+                        (
+                            await corrections.Withdraw(
+                                person.Id,
+                                left.Id,
+                                new WithdrawCorrection($"r-{Guid.NewGuid():N}")
+                            )
+                        ).Refusal
+                    );
                 }
             }
         }
 
-        var filed = await corrections.File(Tenant.Member.Id, isFigure
-            ? new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Figure, null, null, $"{hub.Services.GetRequiredService<MonthLines>().Shown(null)}/days")
-            : isHours ? new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Hours, null, null, $"{hub.Clock.GetUtcNow().Year}/lesson")
-            : new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Name, "王更正", "写错了"));
+        var filed = await corrections.File(
+            Tenant.Member.Id,
+            isFigure
+                    ? new FileCorrection(
+                        $"r-{Guid.NewGuid():N}",
+                        CorrectionField.Figure,
+                        null,
+                        null,
+                        $"{hub.Services.GetRequiredService<MonthLines>().Shown(null)}/days"
+                    )
+                : isHours
+                    ? new FileCorrection(
+                        $"r-{Guid.NewGuid():N}",
+                        CorrectionField.Hours,
+                        null,
+                        null,
+                        $"{hub.Clock.GetUtcNow().Year}/lesson"
+                    )
+                : new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Name, "王更正", "写错了")
+        );
         Assert.Null(filed.Refusal);
         return filed.Result;
     }
 
-    private static PollForm Poll(string id) => new(id, "表决", ["同意", "不同意"], 1, Anonymous: false, Electorate.Members);
+    private static PollForm Poll(string id) =>
+        new(id, "表决", ["同意", "不同意"], 1, Anonymous: false, Electorate.Members);
 
-    /// <param name="row">The row of the matrix that it is set for, so that what the row does not speak of is left out; null sets all.</param>
-    public static async Task<Scene> SetAsync(HubServer hub, bool closed = false, bool settled = false, bool founded = false, string? row = null)
+    /// <param name="row">
+    /// The row of the matrix that it is set for, so that what the row does not speak of is left out; null sets all.
+    /// </param>
+    public static async Task<Scene> SetAsync(
+        HubServer hub,
+        bool closed = false,
+        bool settled = false,
+        bool founded = false,
+        string? row = null
+    )
     {
         await OrganisationScene.SetAsync(hub);
         if (Speaks("elections") || Speaks("/evaluations"))
@@ -121,9 +183,13 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         }
 
         // A room takes a dozen commands, so it is there only where the row asks for one.
-        var room = Speaks("/gatherings") || Speaks("/media") || Speaks("/papers") || row?.Contains(' ', StringComparison.Ordinal) == false
-            ? await RoomAsync(hub, closed)
-            : new Scene(TestGatherings.NewId(), 1, 1, 1, "p-none", "q-none", "v-none");
+        var room =
+            Speaks("/gatherings")
+            || Speaks("/media")
+            || Speaks("/papers")
+            || row?.Contains(' ', StringComparison.Ordinal) == false
+                ? await RoomAsync(hub, closed)
+                : new Scene(TestGatherings.NewId(), 1, 1, 1, "p-none", "q-none", "v-none");
         return room with
         {
             Consultation = Speaks("/consultations") ? await hub.AskAsync(settled) : "q-none",
@@ -138,11 +204,16 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Activities = await ActivityScene.SetAsync(hub, Speaks),
             Bookings = await BookingScene.SetAsync(hub, Speaks),
-            Requests = Speaks("/agencies/") || Speaks("/service-requests/") ? await ServiceScene.SetAsync(hub) : new ServiceScene(),
+            Requests =
+                Speaks("/agencies/") || Speaks("/service-requests/")
+                    ? await ServiceScene.SetAsync(hub)
+                    : new ServiceScene(),
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",
-            Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line"), Speaks("/corrections/{id}/hours")) : "k-none",
+            Correction = Speaks("/corrections")
+                ? await FileAsync(hub, Speaks("/corrections/{id}/line"), Speaks("/corrections/{id}/hours"))
+                : "k-none",
             Flagged = Speaks("/chats") ? await FlagAsync(hub) : 0,
             Study = Speaks("/study") || row is "TakeBack" or "WatchItem" ? await PublishAsync(hub) : "s-none",
         };
@@ -152,7 +223,10 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
 
     private static readonly ConditionalWeakTable<HubServer, Task<Scene>> Untouched = [];
 
-    /// <summary>For requests that will be refused. They change nothing, so all rows share one scene, except those that need a variant of it.</summary>
+    /// <summary>
+    /// For requests that will be refused. They change nothing, so all rows share one scene, except those that need a
+    /// variant of it.
+    /// </summary>
     public static Task<Scene> ForRefusalsAsync(HubServer hub, string row) =>
         Rehearsals.NeedsClosed(row) || row.Contains("/corrections/", StringComparison.Ordinal)
             ? SetAsync(hub, Rehearsals.NeedsClosed(row), row: row)
@@ -161,7 +235,16 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     private static async Task<string> AddPaperAsync(HubServer hub, string gathering)
     {
         var papers = hub.Services.GetRequiredService<MeetingPapers>();
-        Assert.Null(await papers.Add(await hub.ActorAsync(Tenant.Officer), gathering, Moves.Request(), null, "议程.png", new MemoryStream(Pictures.Png(4, 4))));
+        Assert.Null(
+            await papers.Add(
+                await hub.ActorAsync(Tenant.Officer),
+                gathering,
+                Moves.Request(),
+                null,
+                "议程.png",
+                new MemoryStream(Pictures.Png(4, 4))
+            )
+        );
         return (await papers.Of(gathering))[0].Media;
     }
 
@@ -171,7 +254,16 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         hub.Services.GetRequiredService<IOptions<RoomOptions>>().Value.MemberRate = 0;
         var (officer, spare) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.Spare));
         var chat = hub.GrainFactory.GetGrain<IChatGrain>(Chat.IdOf(Tenant.Branch));
-        var said = (await chat.Submit("test", [new Enter(officer, "d-1"), new Enter(spare, "d-2"), new Post(officer, $"c-{Guid.NewGuid():N}", "不交就别来了", null, null)]))[2];
+        var said = (
+            await chat.Submit(
+                "test",
+                [
+                    new Enter(officer, "d-1"),
+                    new Enter(spare, "d-2"),
+                    new Post(officer, $"c-{Guid.NewGuid():N}", "不交就别来了", null, null),
+                ]
+            )
+        )[2];
         Assert.Null(said.Refusal);
         await chat.Submit("test", [new Flag(spare, said.Seq, "威胁人")]);
         return said.Seq;
@@ -184,27 +276,68 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         var id = TestGatherings.NewId();
         var now = hub.Clock.GetUtcNow();
         var charter = new GatheringCharter(
-            id, Tenant.Branch, "/b-root/b-one/", Tenant.BranchName, Subtree: false, GatheringType.Flash, "矩阵", Activists: true,
-            officer.Member, officer.Name, now, now);
-        Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+            id,
+            Tenant.Branch,
+            "/b-root/b-one/",
+            Tenant.BranchName,
+            Subtree: false,
+            GatheringType.Flash,
+            "矩阵",
+            Activists: true,
+            officer.Member,
+            officer.Name,
+            now,
+            now
+        );
+        Assert.Null(
+            (
+                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(officer, charter, TimeSpan.FromMinutes(30))
+            ).Refusal
+        );
         var above = await hub.ActorAsync(Tenant.OfficerAbove);
         await hub.SubmitAsync(id, new Enter(spare, "d-spare"), new Enter(above, "d-above"));
         // Rules that somebody published before hold here too.
-        if ((await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(charter, CancellationToken.None)).Current is { } rules)
+        if (
+            (
+                await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(charter, CancellationToken.None)
+            ).Current is
+            { } rules
+        )
         {
             await hub.SubmitAsync(id, new AcceptRules(spare, rules.Version), new AcceptRules(above, rules.Version));
         }
 
-        var answers = await hub.SubmitAsync(id, new Post(spare, "c-1", "在", null, null), new Post(spare, "c-2", "离题", null, null));
-        await hub.SubmitAsync(id, new Hide(officer, answers[1].Seq, "离题"), new Appeal(spare, answers[1].Seq, "请再看看"));
-        var asked = await hub.SubmitAsync(
-            id, new AskQuestion(spare, "q-1", "第一问"), new AskQuestion(above, "q-2", "第二问"));
+        var answers = await hub.SubmitAsync(
+            id,
+            new Post(spare, "c-1", "在", null, null),
+            new Post(spare, "c-2", "离题", null, null)
+        );
         await hub.SubmitAsync(
-            id, new RaiseHand(spare, Order: false), new GiveFloor(officer, ""), new RaiseHand(above, Order: false), new Exit(spare, "d-spare", Lost: false));
+            id,
+            new Hide(officer, answers[1].Seq, "离题"),
+            new Appeal(spare, answers[1].Seq, "请再看看")
+        );
+        var asked = await hub.SubmitAsync(
+            id,
+            new AskQuestion(spare, "q-1", "第一问"),
+            new AskQuestion(above, "q-2", "第二问")
+        );
+        await hub.SubmitAsync(
+            id,
+            new RaiseHand(spare, Order: false),
+            new GiveFloor(officer, ""),
+            new RaiseHand(above, Order: false),
+            new Exit(spare, "d-spare", Lost: false)
+        );
         var fresh = await hub.ActorAsync(Tenant.MustChange);
         await hub.SubmitAsync(
-            id, new Enter(officer, "d-1"), new Enter(fresh, "d-2"), new PreparePoll(officer, Poll(OpenedPoll)), new OpenPoll(officer, OpenedPoll),
-            new PreparePoll(officer, Poll(PreparedPoll)));
+            id,
+            new Enter(officer, "d-1"),
+            new Enter(fresh, "d-2"),
+            new PreparePoll(officer, Poll(OpenedPoll)),
+            new OpenPoll(officer, OpenedPoll),
+            new PreparePoll(officer, Poll(PreparedPoll))
+        );
         var media = (MediaStore)hub.Services.GetService(typeof(MediaStore))!;
         var upload = new NewMedia(spare.Member, id, MediaPurpose.Original, null, "image/png", 4, 4);
         var picture = await media.SaveAsync(upload, new MemoryStream(Pictures.Png(4, 4)));

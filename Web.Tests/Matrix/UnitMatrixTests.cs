@@ -23,39 +23,104 @@ public sealed class UnitMatrixTests(HubServer hub) : IClassFixture<HubServer>
         await AppointAsync(above, Tenant.Member, committee, Role.Secretary);
         await AppointAsync(above, Tenant.OffRoster, Tenant.Root, Role.Deputy);
 
-        string[] withdrawn = [], names = [], seen = [], listed = [];
+        string[] withdrawn = [],
+            names = [],
+            seen = [],
+            listed = [];
         foreach (var (standing, person) in Standings.All)
         {
             var id = Moves.NewId();
-            Assert.Null(await transfers.BeginUnit(
-                await hub.ActorAsync(Tenant.OfficerAbove), new(Moves.Request(), id, Tenant.Branch, Tenant.Elsewhere, "")));
+            Assert.Null(
+                await transfers.BeginUnit(
+                    await hub.ActorAsync(Tenant.OfficerAbove),
+                    new(Moves.Request(), id, Tenant.Branch, Tenant.Elsewhere, "")
+                )
+            );
             using var caller = person is null ? hub.Anonymous() : await hub.SignInAsync(person);
             var page = await caller.GetAsync($"/api/transfers/{id}");
-            var may = (int)page.Status == 200 ? page.Json.GetProperty("transfer").GetProperty("mayWithdraw").GetBoolean() : (bool?)null;
+            var may =
+                (int)page.Status == 200
+                    ? page.Json.GetProperty("transfer").GetProperty("mayWithdraw").GetBoolean()
+                    : (bool?)null;
             seen = [.. seen, $"{standing} {(int)page.Status}{may switch { true => " withdraws", _ => "" }}"];
             names = [.. names, $"{standing} {(int)(await caller.GetAsync($"/api/transfers/{id}/members")).Status}"];
             var desk = await caller.GetAsync("/api/transfers/desk?all=true");
-            listed = [.. listed, $"{standing} {((int)desk.Status == 200 ? desk.Text.Contains(id, StringComparison.Ordinal) : (int)desk.Status)}"];
-            withdrawn = [.. withdrawn, $"{standing} {(int)(await caller.PostAsync($"/api/transfers/{id}/withdraw", $$"""{"requestId":"{{Moves.Request()}}"}""")).Status}"];
+            listed =
+            [
+                .. listed,
+                $"{standing} {((int)desk.Status == 200 ? desk.Text.Contains(id, StringComparison.Ordinal) : (int)desk.Status)}",
+            ];
+            withdrawn =
+            [
+                .. withdrawn,
+                $"{standing} {(int)(await caller.PostAsync($"/api/transfers/{id}/withdraw", $$"""{"requestId":"{{Moves.Request()}}"}""")).Status}",
+            ];
             await transfers.Do(await hub.ActorAsync(Tenant.OfficerAbove), id, new WithdrawTransfer(Moves.Request()));
         }
 
         Assert.Equal(
-            ["anonymous 401", "must-change 403", "member 200 withdraws", "off-roster 200", "officer 200", "officer-above 200 withdraws", "officer-elsewhere 200", "non-registered 404", "activist 404"],
-            seen);
+            [
+                "anonymous 401",
+                "must-change 403",
+                "member 200 withdraws",
+                "off-roster 200",
+                "officer 200",
+                "officer-above 200 withdraws",
+                "officer-elsewhere 200",
+                "non-registered 404",
+                "activist 404",
+            ],
+            seen
+        );
         Assert.Equal(
-            ["anonymous 401", "must-change 403", "member 200", "off-roster 403", "officer 200", "officer-above 200", "officer-elsewhere 200", "non-registered 404", "activist 404"],
-            names);
+            [
+                "anonymous 401",
+                "must-change 403",
+                "member 200",
+                "off-roster 403",
+                "officer 200",
+                "officer-above 200",
+                "officer-elsewhere 200",
+                "non-registered 404",
+                "activist 404",
+            ],
+            names
+        );
         Assert.Equal(
-            ["anonymous 401", "must-change 403", "member 200", "off-roster 403", "officer 403", "officer-above 200", "officer-elsewhere 403", "non-registered 404", "activist 404"],
-            withdrawn);
+            [
+                "anonymous 401",
+                "must-change 403",
+                "member 200",
+                "off-roster 403",
+                "officer 403",
+                "officer-above 200",
+                "officer-elsewhere 403",
+                "non-registered 404",
+                "activist 404",
+            ],
+            withdrawn
+        );
         Assert.Equal(
-            ["anonymous 401", "must-change 403", "member True", "off-roster False", "officer True", "officer-above True", "officer-elsewhere True", "non-registered 403", "activist 403"],
-            listed);
+            [
+                "anonymous 401",
+                "must-change 403",
+                "member True",
+                "off-roster False",
+                "officer True",
+                "officer-above True",
+                "officer-elsewhere True",
+                "non-registered 403",
+                "activist 403",
+            ],
+            listed
+        );
 
         async Task<string> FoundAboveAsync(string name, string branch)
         {
-            var founded = await tree.Found(above, new FoundNode(Moves.Request(), NodeKind.Committee, name, Tenant.Root));
+            var founded = await tree.Found(
+                above,
+                new FoundNode(Moves.Request(), NodeKind.Committee, name, Tenant.Root)
+            );
             Assert.Null(founded.Refusal);
             Assert.Null((await tree.Move(above, branch, new MoveNode(Moves.Request(), founded.Id))).Refusal);
             return founded.Id;
@@ -63,5 +128,9 @@ public sealed class UnitMatrixTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     private async Task AppointAsync(Actor by, Person person, string node, Role role) =>
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(by, node, new Appoint(Moves.Request(), person.Id, role, 3, "届中调整")));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .Appoint(by, node, new Appoint(Moves.Request(), person.Id, role, 3, "届中调整"))
+        );
 }

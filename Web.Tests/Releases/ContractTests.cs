@@ -2,7 +2,9 @@ using Bench.Releases;
 
 namespace Web.Tests.Releases;
 
-/// <summary>A program written against a release keeps working. Nothing here has a golden file that could be written again.</summary>
+/// <summary>
+/// A program written against a release keeps working. Nothing here has a golden file that could be written again.
+/// </summary>
 public sealed class ContractTests
 {
     private static readonly Contract Today = CurrentContract.Read(Repository.Root());
@@ -13,17 +15,24 @@ public sealed class ContractTests
     public void Every_release_is_recorded_and_has_its_section_in_the_changelog()
     {
         var headings = File.ReadLines(Path.Combine(Repository.Root(), "CHANGELOG.md"))
-            .Where(static it => it.StartsWith("## ", StringComparison.Ordinal)).ToList();
+            .Where(static it => it.StartsWith("## ", StringComparison.Ordinal))
+            .ToList();
 
         Assert.Equal(["0021-d581292", "0096-86d5f595"], Release.All.Take(2).Select(static it => it.Name));
-        Assert.All(Release.All, release => Assert.Contains(headings, it => it.Contains(release.Name.Split('-')[^1], StringComparison.Ordinal)));
+        Assert.All(Release.All, release =>
+            Assert.Contains(headings, it => it.Contains(release.Name.Split('-')[^1], StringComparison.Ordinal))
+        );
     }
 
     [Theory]
     [MemberData(nameof(Releases))]
     public void Nothing_of_a_release_is_removed_retyped_or_newly_required(string name)
     {
-        var broken = new Release(name).ReadContract().BrokenBy(Today).Except(name == Release.All[0].Name ? Superseded() : []).ToList();
+        var broken = new Release(name)
+            .ReadContract()
+            .BrokenBy(Today)
+            .Except(name == Release.All[0].Name ? Superseded() : [])
+            .ToList();
 
         Assert.True(broken.Count == 0, string.Join('\n', broken));
     }
@@ -33,7 +42,9 @@ public sealed class ContractTests
     {
         var first = Release.All[0].ReadContract();
 
-        Assert.Empty(Superseded().Except(first.BrokenBy(Release.All[1].ReadContract()).Intersect(first.BrokenBy(Today))));
+        Assert.Empty(
+            Superseded().Except(first.BrokenBy(Release.All[1].ReadContract()).Intersect(first.BrokenBy(Today)))
+        );
     }
 
     [Theory]
@@ -46,7 +57,10 @@ public sealed class ContractTests
     [InlineData("command hub import takes --dry-run")]
     [InlineData("settings takes Room:MemberRate")]
     public void A_removal_is_noticed(string name) =>
-        Assert.Equal([$"{name} is removed"], BrokenBy(Today.Terms.Where(it => it.Name != name && !it.Owners.Contains(name))));
+        Assert.Equal(
+            [$"{name} is removed"],
+            BrokenBy(Today.Terms.Where(it => it.Name != name && !it.Owners.Contains(name)))
+        );
 
     [Theory]
     [InlineData("method Extend", "takes 2", "string", true, "", "was integer and is string")]
@@ -57,14 +71,25 @@ public sealed class ContractTests
     [InlineData("POST /api/gatherings/{}/opinions", "takes json.choice", "string", true, "aye|no", "has lost abstain")]
     [InlineData("POST /api/sign-in", "takes json.more", "string", false, "", null)]
     [InlineData("method Extend", "takes 2", "number|string", true, "", null)]
-    public void A_change_is_noticed_and_an_addition_is_allowed(string subject, string path, string types, bool always, string values, string? how)
+    public void A_change_is_noticed_and_an_addition_is_allowed(
+        string subject,
+        string path,
+        string types,
+        bool always,
+        string values,
+        string? how
+    )
     {
         var term = new Term(subject, path, types, always, values);
 
-        Assert.Equal(how is null ? [] : [$"{term.Name} {how}"], BrokenBy(Today.Terms.Where(it => it.Name != term.Name).Append(term)));
+        Assert.Equal(
+            how is null ? [] : [$"{term.Name} {how}"],
+            BrokenBy(Today.Terms.Where(it => it.Name != term.Name).Append(term))
+        );
     }
 
-    private static string[] BrokenBy(IEnumerable<Term> terms) => Release.All[^1].ReadContract().BrokenBy(new Contract(terms));
+    private static string[] BrokenBy(IEnumerable<Term> terms) =>
+        Release.All[^1].ReadContract().BrokenBy(new Contract(terms));
 
     private static IEnumerable<string> Superseded() =>
         File.ReadLines(Path.Combine(Release.All[0].Folder, "superseded.txt")).Where(static it => it is [not '#', ..]);

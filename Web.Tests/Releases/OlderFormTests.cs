@@ -15,10 +15,23 @@ public sealed class OlderFormTests(HubServer hub) : IClassFixture<HubServer>
         await using var officer = await RoomClient.EnterAsync(hub, Tenant.Officer, id);
         await using var member = await RoomClient.EnterAsync(hub, Tenant.Member, id);
 
-        foreach (var (form, outcome) in new (object?, string)[] { (true, "post.muted"), (false, "ok"), ("离题", "post.muted"), (null, "ok") })
+        foreach (
+            var (form, outcome) in new (object?, string)[]
+            {
+                (true, "post.muted"),
+                (false, "ok"),
+                ("离题", "post.muted"),
+                (null, "ok"),
+            }
+        )
         {
             Assert.Equal("ok", HubSocket.OutcomeOf(await officer.Hub.Ask("Mute", id, Tenant.Member.Id, form)));
-            Assert.Equal(outcome, HubSocket.OutcomeOf(await member.Hub.Ask("Post", id, new { clientId = Moves.Request(), text = $"在 {form}" })));
+            Assert.Equal(
+                outcome,
+                HubSocket.OutcomeOf(
+                    await member.Hub.Ask("Post", id, new { clientId = Moves.Request(), text = $"在 {form}" })
+                )
+            );
         }
 
         Assert.Equal("request.invalid", HubSocket.OutcomeOf(await officer.Hub.Ask("Mute", id, Tenant.Member.Id, 1)));
@@ -33,7 +46,21 @@ public sealed class OlderFormTests(HubServer hub) : IClassFixture<HubServer>
 
         var clip = (await caller.SendAsync(Clips.Upload(id, "voice", bytes, 2))).Expect(HttpStatusCode.Created).Json;
 
-        Assert.Equal("ok", HubSocket.OutcomeOf(await member.Hub.Ask("Post", id, new { clientId = "c-1", text = "", clip })));
+        Assert.Equal(
+            "ok",
+            HubSocket.OutcomeOf(
+                await member.Hub.Ask(
+                    "Post",
+                    id,
+                    new
+                    {
+                        clientId = "c-1",
+                        text = "",
+                        clip,
+                    }
+                )
+            )
+        );
         var served = await caller.GetAsync($"/api/media/{clip.GetProperty("media")}");
         Assert.Equal((2, "audio/webm"), (clip.GetProperty("seconds").GetInt32(), served.Header("Content-Type")));
         Assert.Equal(bytes, served.Bytes);
@@ -46,9 +73,22 @@ public sealed class OlderFormTests(HubServer hub) : IClassFixture<HubServer>
         var id = await hub.OpenAsync();
         await using var officer = await RoomClient.EnterAsync(hub, Tenant.Officer, id);
         await using var member = await RoomClient.EnterAsync(hub, Tenant.Member, id);
-        var kept = (await member.Hub.Ask("Post", id, new { clientId = "c-1", text = "通道要清" })).GetProperty("seq").GetInt64();
-        var hidden = (await member.Hub.Ask("Post", id, new { clientId = "c-2", text = "离题的话" })).GetProperty("seq").GetInt64();
-        await officer.Hub.Ask("Post", id, new { clientId = "c-3", text = "同意", replyTo = kept });
+        var kept = (await member.Hub.Ask("Post", id, new { clientId = "c-1", text = "通道要清" }))
+            .GetProperty("seq")
+            .GetInt64();
+        var hidden = (await member.Hub.Ask("Post", id, new { clientId = "c-2", text = "离题的话" }))
+            .GetProperty("seq")
+            .GetInt64();
+        await officer.Hub.Ask(
+            "Post",
+            id,
+            new
+            {
+                clientId = "c-3",
+                text = "同意",
+                replyTo = kept,
+            }
+        );
         await officer.Hub.Ask("React", id, kept, "👍", true);
         await officer.Hub.Ask("React", id, hidden, "👍", true);
         await officer.Hub.Ask("Hide", id, hidden, "离题");
@@ -56,10 +96,18 @@ public sealed class OlderFormTests(HubServer hub) : IClassFixture<HubServer>
         await officer.Hub.Ask("Close", id);
 
         using var caller = await hub.CallAsync(Tenant.Officer);
-        var minutes = (await caller.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(HttpStatusCode.OK).Json;
+        var minutes = (await caller.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}"""))
+            .Expect(HttpStatusCode.OK)
+            .Json;
 
         Assert.Equal(
-            ["""["今天清理"]""", $$"""[{"seq":{{kept}},"author":"党员member","text":"通道要清","weight":2}]""", "3", "2"],
-            "decisions topPosts messages speakers".Split(' ').Select(it => minutes.GetProperty(it).GetRawText()));
+            [
+                """["今天清理"]""",
+                $$"""[{"seq":{{kept}},"author":"党员member","text":"通道要清","weight":2}]""",
+                "3",
+                "2",
+            ],
+            "decisions topPosts messages speakers".Split(' ').Select(it => minutes.GetProperty(it).GetRawText())
+        );
     }
 }

@@ -32,7 +32,9 @@ internal sealed class ReleasedData : IAsyncDisposable
     public static async Task<ReleasedData> EmptyAsync()
     {
         var data = new ReleasedData();
-        var postgres = TestDatabase.OnPostgres ? await (await PostgresServer.SharedAsync()).CreateDatabaseAsync() : null;
+        var postgres = TestDatabase.OnPostgres
+            ? await (await PostgresServer.SharedAsync()).CreateDatabaseAsync()
+            : null;
         data.Storage = new StorageOptions { Data = data._folder["data"], Postgres = postgres };
         return data;
     }
@@ -60,13 +62,18 @@ internal sealed class ReleasedData : IAsyncDisposable
         _hub!.Clock.Advance(after);
         await _hub.Services.GetRequiredService<RetentionJob>().RunIfDue();
         // One of its own, because the hub's may be in the middle of its round.
-        await ActivatorUtilities.CreateInstance<MeetingLogs>(_hub.Services).Wake(_hub.GrainFactory, _hub.Clock.GetUtcNow(), default);
+        await ActivatorUtilities
+            .CreateInstance<MeetingLogs>(_hub.Services)
+            .Wake(_hub.GrainFactory, _hub.Clock.GetUtcNow(), default);
     }
 
     /// <summary>Runs a command of today's program on it; answers the exit code and all that it said.</summary>
     public async Task<(int Code, string Said)> RunAsync(params string[] arguments)
     {
-        await using var process = HubProcess.Start(TestDatabase.Settings(Storage.Postgres), [.. arguments, "--data", Storage.Data]);
+        await using var process = HubProcess.Start(
+            TestDatabase.Settings(Storage.Postgres),
+            [.. arguments, "--data", Storage.Data]
+        );
         var output = await process.ReadAllAsync();
         var (code, errors) = await process.EndAsync();
         return (code, output + string.Join('\n', errors));
@@ -88,10 +95,16 @@ internal sealed class ReleasedData : IAsyncDisposable
         foreach (var table in await Schema.ReadAsync(database, moment))
         {
             Sql all = $"select {Sql.Names(table.Select(static it => it.Name))} from {Sql.Names(table.Key)}";
-            var rows = (await lease.Connection.QueryAsync(all.Shape.Named, transaction: moment)).Cast<IDictionary<string, object>>().ToList();
+            var rows = (await lease.Connection.QueryAsync(all.Shape.Named, transaction: moment))
+                .Cast<IDictionary<string, object>>()
+                .ToList();
             foreach (var name in table.Select(static it => it.Name))
             {
-                columns[$"{table.Key}.{name}"] = [.. rows.Select(row => row[name] is byte[] bytes ? Convert.ToHexString(bytes) : $"{row[name]}").Order()];
+                columns[$"{table.Key}.{name}"] =
+                [
+                    .. rows.Select(row => row[name] is byte[] bytes ? Convert.ToHexString(bytes) : $"{row[name]}")
+                        .Order(),
+                ];
             }
         }
 
@@ -127,10 +140,15 @@ internal sealed class ReleasedData : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private static IEnumerable<string> Differences(string at, JsonNode? was, JsonNode? now) => (was, now) switch
-    {
-        (JsonObject members, JsonObject) => members.SelectMany(it => Differences($"{at}.{it.Key}", it.Value, now[it.Key])),
-        (JsonArray items, JsonArray others) when items.Count == others.Count => items.SelectMany((it, nth) => Differences($"{at}[]", it, others[nth])),
-        _ => JsonNode.DeepEquals(was, now) ? [] : [$"{at} was {was?.ToJsonString()} and is {now?.ToJsonString()}"],
-    };
+    private static IEnumerable<string> Differences(string at, JsonNode? was, JsonNode? now) =>
+        (was, now) switch
+        {
+            (JsonObject members, JsonObject) => members.SelectMany(it =>
+                Differences($"{at}.{it.Key}", it.Value, now[it.Key])
+            ),
+            (JsonArray items, JsonArray others) when items.Count == others.Count => items.SelectMany(
+                (it, nth) => Differences($"{at}[]", it, others[nth])
+            ),
+            _ => JsonNode.DeepEquals(was, now) ? [] : [$"{at} was {was?.ToJsonString()} and is {now?.ToJsonString()}"],
+        };
 }

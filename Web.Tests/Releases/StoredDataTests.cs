@@ -20,7 +20,9 @@ public sealed partial class StoredDataTests
 
         await (await HubDatabase.OpenAsync(data.Storage)).DisposeAsync();
 
-        var lost = Lost(before, await data.ColumnsAsync()).Where(it => release != ReleasedData.First || !ChangedBySecondRelease().IsMatch(it)).ToList();
+        var lost = Lost(before, await data.ColumnsAsync())
+            .Where(it => release != ReleasedData.First || !ChangedBySecondRelease().IsMatch(it))
+            .ToList();
         Assert.True(lost.Count == 0, string.Join('\n', lost));
     }
 
@@ -87,9 +89,14 @@ public sealed partial class StoredDataTests
 
         await using var database = await HubDatabase.OpenAsync(data.Storage);
 
-        Assert.Equal([2L], await database.Query<long>($"""
-            select distinct l.not_joined from roster_line l join gathering g on g.id = l.gathering where g.state = 'Signed' and l.expected = 1
-            """));
+        Assert.Equal(
+            [2L],
+            await database.Query<long>(
+                $"""
+                select distinct l.not_joined from roster_line l join gathering g on g.id = l.gathering where g.state = 'Signed' and l.expected = 1
+                """
+            )
+        );
     }
 
     private static IEnumerable<string> Lost(Dictionary<string, string[]> before, Dictionary<string, string[]> after) =>
@@ -98,15 +105,25 @@ public sealed partial class StoredDataTests
         where kept is null || column.Value.CountBy(static it => it).Any(it => kept.GetValueOrDefault(it.Key) < it.Value)
         select column.Key;
 
-    /// <summary>Traces of who voted in secret, a renamed kind and column, and the wording of a rule. The changelog names them.</summary>
-    [GeneratedRegex(@"^((ballot|ballot_count|virtual_ballot)\..*|virtual_election\.tally|gathering\.type|filing\.transfer|point_rule\.zh)$")]
+    /// <summary>
+    /// Traces of who voted in secret, a renamed kind and column, and the wording of a rule. The changelog names them.
+    /// </summary>
+    [GeneratedRegex(
+        @"^((ballot|ballot_count|virtual_ballot)\..*|virtual_election\.tally|gathering\.type|filing\.transfer|point_rule\.zh)$"
+    )]
     private static partial Regex ChangedBySecondRelease();
 
-    /// <summary>The 生活会 of a whole branch has its right name, and the days for an objection end with the last of them.</summary>
-    [GeneratedRegex("""^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$""")]
+    /// <summary>
+    /// The 生活会 of a whole branch has its right name, and the days for an objection end with the last of them.
+    /// </summary>
+    [GeneratedRegex(
+        """^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$"""
+    )]
     private static partial Regex Corrected();
 
-    /// <summary>Media and the times of coming after a year, and the log of a 生活会 with its named ballots after 30 days.</summary>
+    /// <summary>
+    /// Media and the times of coming after a year, and the log of a 生活会 with its named ballots after 30 days.
+    /// </summary>
     [GeneratedRegex(@"^/api/media/|Life0*/(log|polls/named/ballots):|/roster \.lines\[\]\.firstInAt ")]
     private static partial Regex ExpiredByItsOwnRules();
 }

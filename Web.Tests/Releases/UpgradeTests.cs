@@ -20,7 +20,10 @@ public sealed class UpgradeTests : IAsyncLifetime
     [Fact]
     public async Task Data_that_is_older_than_a_retention_rule_stays_until_somebody_has_seen_the_amounts_and_confirmed()
     {
-        Assert.Matches("RoomMedia: 15 files.*\n.*Attendance: 90 times.*\n.*RoomText: 15 messages", (await _data.RunAsync("upgrade", "--check")).Said);
+        Assert.Matches(
+            "RoomMedia: 15 files.*\n.*Attendance: 90 times.*\n.*RoomText: 15 messages",
+            (await _data.RunAsync("upgrade", "--check")).Said
+        );
         var hub = await _data.StartAsync(later: 400 * Day);
         await _data.ExpireAsync(Day);
         Assert.Empty(await _data.DifferencesAsync(IsTalk));
@@ -29,9 +32,15 @@ public sealed class UpgradeTests : IAsyncLifetime
         var held = (await admin.GetAsync("/api/admin/retention")).Json.GetProperty("held").EnumerateArray();
         Assert.Equal(
             ["roomMedia 15 15", "attendance 90 90", "roomText 15 3"],
-            held.Select(static it => $"{it.GetProperty("kind")} {it.GetProperty("count")} {it.GetProperty("due")}"));
-        (await admin.PostAsync("/api/admin/retention/confirm", """{"kind":"roomText","count":14}""")).Expect(HttpStatusCode.Conflict, "retention.amount");
-        (await admin.PostAsync("/api/admin/retention/confirm", """{"kind":"roomText","count":15}""")).Expect(HttpStatusCode.NoContent);
+            held.Select(static it => $"{it.GetProperty("kind")} {it.GetProperty("count")} {it.GetProperty("due")}")
+        );
+        (await admin.PostAsync("/api/admin/retention/confirm", """{"kind":"roomText","count":14}""")).Expect(
+            HttpStatusCode.Conflict,
+            "retention.amount"
+        );
+        (await admin.PostAsync("/api/admin/retention/confirm", """{"kind":"roomText","count":15}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         await _data.ExpireAsync(Day);
         Assert.Equal(1 + 3, (await _data.DifferencesAsync(IsTalk)).Count);
 
@@ -53,12 +62,32 @@ public sealed class UpgradeTests : IAsyncLifetime
         var signed = (await secretary.GetAsync(route))["versions"]![0]!;
 
         var dispute = await absentee.PostAsync(
-            "/api/me/corrections", new { requestId = "r-1", field = "attendance", about = Flash, wanted = "present", reason = "我在现场" });
+            "/api/me/corrections",
+            new
+            {
+                requestId = "r-1",
+                field = "attendance",
+                about = Flash,
+                wanted = "present",
+                reason = "我在现场",
+            }
+        );
         await secretary.PostAsync($"/api/corrections/{dispute["id"]}/decide", new { requestId = "r-2", apply = true });
 
         var corrected = await secretary.GetAsync(route);
-        Assert.Equal((signed.ToJsonString(), true), (corrected["versions"]![0]!.ToJsonString(), (bool)corrected["corrected"]!));
-        var amended = await secretary.PostAsync(route, new { version = 2, remarks = "", reason = "更正出席" });
+        Assert.Equal(
+            (signed.ToJsonString(), true),
+            (corrected["versions"]![0]!.ToJsonString(), (bool)corrected["corrected"]!)
+        );
+        var amended = await secretary.PostAsync(
+            route,
+            new
+            {
+                version = 2,
+                remarks = "",
+                reason = "更正出席",
+            }
+        );
         Assert.Equal((9, 10), ((int)signed["counts"]!["present"]!, (int)amended["counts"]!["present"]!));
         Assert.Equal(signed.ToJsonString(), (await secretary.GetAsync(route))["versions"]![1]!.ToJsonString());
     }
@@ -69,12 +98,18 @@ public sealed class UpgradeTests : IAsyncLifetime
         var (before, roster) = (await _data.ColumnsAsync(), Path.Combine(_data.Storage.Data, "more.csv"));
         await File.WriteAllTextAsync(roster, "支部,姓名\n青禾党支部,党员癸\n青禾党支部,沈砚\n");
 
-        foreach (var (command, says) in new (string[], string)[]
-        {
-            (["import", roster, "--dry-run"], "nothing changed: 1 "), (["audit", "verify"], "unbroken"), (["audit", "retention"], "for ever"),
-            (["operator", "list"], "no operators"), (["retention"], "15 messages"), (["config"], "Room:MemberRate"),
-            (["upgrade", "--check"], "has version 21"),
-        })
+        foreach (
+            var (command, says) in new (string[], string)[]
+            {
+                (["import", roster, "--dry-run"], "nothing changed: 1 "),
+                (["audit", "verify"], "unbroken"),
+                (["audit", "retention"], "for ever"),
+                (["operator", "list"], "no operators"),
+                (["retention"], "15 messages"),
+                (["config"], "Room:MemberRate"),
+                (["upgrade", "--check"], "has version 21"),
+            }
+        )
         {
             var (code, said) = await _data.RunAsync(command);
             Assert.True(code == 0 && said.Contains(says, StringComparison.Ordinal), said);
@@ -87,11 +122,15 @@ public sealed class UpgradeTests : IAsyncLifetime
     {
         // As the release leaves them when it is stopped in the middle of a poll and of an election.
         await _data.ExecuteAsync($"update gathering set state = 'Open' where id = {Flash}");
-        await _data.ExecuteAsync($"update message set target = -target where gathering = {Flash} and kind = 'PollClosed'");
-        await _data.ExecuteAsync($"""
+        await _data.ExecuteAsync(
+            $"update message set target = -target where gathering = {Flash} and kind = 'PollClosed'"
+        );
+        await _data.ExecuteAsync(
+            $"""
             insert into virtual_election (id, node, cause, opened_at, closes_at, ballots, tally)
             select 'e-1', id, 'Vacant', 0, 1, 1, 'm-1=1' from node where name = '读书会'
-            """);
+            """
+        );
         var before = await _data.ColumnsAsync();
 
         foreach (var command in new string[][] { ["upgrade", "--check"], ["upgrade"], ["run", "--port", "0"] })
@@ -102,7 +141,9 @@ public sealed class UpgradeTests : IAsyncLifetime
         }
 
         Assert.Equal(before, await _data.ColumnsAsync());
-        await _data.ExecuteAsync($"update message set target = -target where gathering = {Flash} and kind = 'PollClosed'");
+        await _data.ExecuteAsync(
+            $"update message set target = -target where gathering = {Flash} and kind = 'PollClosed'"
+        );
         await _data.ExecuteAsync($"update virtual_election set closed_at = 1");
         Assert.Equal(0, (await _data.RunAsync("upgrade")).Code);
     }

@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace Web.Tests.Support;
 
-/// <summary>What keeps every core busy runs alone: beside it, live tests would wait for threads and not for the hub.</summary>
+/// <summary>
+/// What keeps every core busy runs alone: beside it, live tests would wait for threads and not for the hub.
+/// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class Alone
 {

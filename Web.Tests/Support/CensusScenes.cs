@@ -15,8 +15,15 @@ public static class CensusScenes
     {
         var (id, officer) = (NewId(), await hub.ActorAsync(Tenant.Officer));
         var node = (await hub.Services.GetRequiredService<IOrganisationStore>().Node(Tenant.Branch, default))!;
-        Assert.Null(await hub.Services.GetRequiredService<CensusService>().Open(
-            officer, node, new OpenCensus(id, node.Id, "矩阵摸排", hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds())));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<CensusService>()
+                .Open(
+                    officer,
+                    node,
+                    new OpenCensus(id, node.Id, "矩阵摸排", hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds())
+                )
+        );
         return id;
     }
 }

@@ -8,7 +8,10 @@ namespace Web.Tests.Support;
 /// <summary>A browser's stand-in: keeps the session cookie, tells its origin, and reads answers as JSON.</summary>
 public sealed class HubCaller(string origin) : IDisposable
 {
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false }) { BaseAddress = new Uri(origin) };
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
+    {
+        BaseAddress = new Uri(origin),
+    };
 
     /// <summary>The cookie of a sign-in that waits for its second step.</summary>
     private string? _half;
@@ -29,14 +32,26 @@ public sealed class HubCaller(string origin) : IDisposable
     public string? Bearer { get; set; }
 
     /// <summary>A program with a new token of this caller's.</summary>
-    public async Task<HubCaller> ProgramAsync(params string[] scopes) => new(origin)
-    {
-        Bearer = (await PostAsync("/api/me/tokens", JsonSerializer.Serialize(new { name = "报表", scopes, days = 365 }))).Expect(HttpStatusCode.OK).Json.GetProperty("secret").GetString(),
-    };
+    public async Task<HubCaller> ProgramAsync(params string[] scopes) => new(origin) { Bearer = (
+                await PostAsync(
+                    "/api/me/tokens",
+                    JsonSerializer.Serialize(
+                        new
+                        {
+                            name = "报表",
+                            scopes,
+                            days = 365,
+                        }
+                    )
+                )
+            ).Expect(HttpStatusCode.OK).Json.GetProperty("secret").GetString() };
 
     public async Task<Reply> SignInAsync(string number, string password)
     {
-        var reply = await PostAsync("/api/sign-in", $$"""{"number":"{{number}}","password":"{{password}}","device":"test"}""");
+        var reply = await PostAsync(
+            "/api/sign-in",
+            $$"""{"number":"{{number}}","password":"{{password}}","device":"test"}"""
+        );
         Assert.Equal(HttpStatusCode.OK, reply.Status);
         return reply;
     }
@@ -45,8 +60,13 @@ public sealed class HubCaller(string origin) : IDisposable
 
     /// <summary>What the caller's desk says of a kind; null where nothing of it waits.</summary>
     public async Task<JsonElement?> WaitingAsync(string kind) =>
-        (await GetAsync("/api/desk")).Expect(HttpStatusCode.OK).Json.GetProperty("matters").EnumerateArray()
-            .Where(it => it.GetProperty("kind").GetString() == kind).Select(static it => (JsonElement?)it).SingleOrDefault();
+        (await GetAsync("/api/desk"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("matters")
+            .EnumerateArray()
+            .Where(it => it.GetProperty("kind").GetString() == kind)
+            .Select(static it => (JsonElement?)it)
+            .SingleOrDefault();
 
     public Task<Reply> DeleteAsync(string path) => SendAsync(new HttpRequestMessage(HttpMethod.Delete, path));
 
@@ -55,7 +75,9 @@ public sealed class HubCaller(string origin) : IDisposable
 
     public static StringContent Json(string json) => new(json, Encoding.UTF8, "application/json");
 
-    /// <summary>Sends as the hub's own page would: with the client header and the page's origin, unless the request sets others.</summary>
+    /// <summary>
+    /// Sends as the hub's own page would: with the client header and the page's origin, unless the request sets others.
+    /// </summary>
     public Task<Reply> SendAsync(HttpRequestMessage request)
     {
         if (Bearer is not null)
@@ -78,7 +100,17 @@ public sealed class HubCaller(string origin) : IDisposable
     {
         if (Token is not null || Device is not null)
         {
-            request.Headers.Add("Cookie", string.Join("; ", new[] { Token is null ? null : $"hub-session={Token}", Device is null ? null : $"hub-device={Device}" }.OfType<string>()));
+            request.Headers.Add(
+                "Cookie",
+                string.Join(
+                    "; ",
+                    new[]
+                    {
+                        Token is null ? null : $"hub-session={Token}",
+                        Device is null ? null : $"hub-device={Device}",
+                    }.OfType<string>()
+                )
+            );
         }
 
         if (_half is { Length: > 0 })
@@ -97,10 +129,18 @@ public sealed class HubCaller(string origin) : IDisposable
         }
 
         using var response = await _http.SendAsync(request);
-        var reply = new Reply(response.StatusCode, response.Headers, response.Content.Headers, await response.Content.ReadAsByteArrayAsync());
+        var reply = new Reply(
+            response.StatusCode,
+            response.Headers,
+            response.Content.Headers,
+            await response.Content.ReadAsByteArrayAsync()
+        );
         foreach (var cookie in reply.Headers.TryGetValues("Set-Cookie", out var cookies) ? cookies : [])
         {
-            var (name, value) = (cookie.Split('=')[0], cookie[(cookie.IndexOf('=', StringComparison.Ordinal) + 1)..].Split(';')[0]);
+            var (name, value) = (
+                cookie.Split('=')[0],
+                cookie[(cookie.IndexOf('=', StringComparison.Ordinal) + 1)..].Split(';')[0]
+            );
             _ = name switch
             {
                 "hub-guest" => Guest = value,
@@ -119,7 +159,12 @@ public sealed class HubCaller(string origin) : IDisposable
 }
 
 /// <summary>What came back.</summary>
-public sealed record Reply(HttpStatusCode Status, HttpResponseHeaders Headers, HttpContentHeaders ContentHeaders, byte[] Bytes)
+public sealed record Reply(
+    HttpStatusCode Status,
+    HttpResponseHeaders Headers,
+    HttpContentHeaders ContentHeaders,
+    byte[] Bytes
+)
 {
     public string Text => Encoding.UTF8.GetString(Bytes);
 
@@ -127,14 +172,18 @@ public sealed record Reply(HttpStatusCode Status, HttpResponseHeaders Headers, H
 
     /// <summary>The rule id of a refusal; null where the answer is none.</summary>
     public string? Rule =>
-        ContentHeaders.ContentType?.MediaType == "application/json" && Json is { ValueKind: JsonValueKind.Object } json && json.TryGetProperty("rule", out var rule)
+        ContentHeaders.ContentType?.MediaType == "application/json"
+        && Json is { ValueKind: JsonValueKind.Object } json
+        && json.TryGetProperty("rule", out var rule)
             ? rule.GetString()
             : null;
 
     public string? Cookie => Headers.TryGetValues("Set-Cookie", out var cookies) ? cookies.First() : null;
 
     public string? Header(string name) =>
-        Headers.TryGetValues(name, out var values) || ContentHeaders.TryGetValues(name, out values) ? string.Join(',', values) : null;
+        Headers.TryGetValues(name, out var values) || ContentHeaders.TryGetValues(name, out values)
+            ? string.Join(',', values)
+            : null;
 
     public Reply Expect(HttpStatusCode status, string? rule = null)
     {

@@ -13,7 +13,9 @@ internal sealed partial class HubProcess : IAsyncDisposable
     public const int Interrupt = 2;
     public const int Terminate = 15;
 
-    /// <summary>Whoever runs the tests in the background has a shell that ignores Ctrl-C, and with it all that they start.</summary>
+    /// <summary>
+    /// Whoever runs the tests in the background has a shell that ignores Ctrl-C, and with it all that they start.
+    /// </summary>
     private static readonly string[] Interruptible = OperatingSystem.IsLinux() ? ["env", "--default-signal=INT"] : [];
 
     private readonly Process _process;
@@ -27,7 +29,8 @@ internal sealed partial class HubProcess : IAsyncDisposable
 
     // Every hub that a test starts inherits this (milliseconds, hexadecimal). It lives for seconds, so optimising its code would not pay off.
     [ModuleInitializer]
-    internal static void SkipOptimising() => Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "600000");
+    internal static void SkipOptimising() =>
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "600000");
 
     public int Id => _process.Id;
 
@@ -40,7 +43,11 @@ internal sealed partial class HubProcess : IAsyncDisposable
     /// <summary>By a command of one's own, such as one that runs it as another user.</summary>
     public static HubProcess Start(string[] program, IReadOnlyDictionary<string, string> settings, string[] arguments)
     {
-        var start = new ProcessStartInfo(program[0], [.. program[1..], .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(program[0], [.. program[1..], .. arguments])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         start.Environment.Remove("HUB_DATABASE");
         foreach (var (name, value) in settings)
         {

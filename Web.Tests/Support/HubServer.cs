@@ -42,9 +42,20 @@ public class HubServer : IAsyncLifetime
     protected virtual bool ServesClient => false;
 
     /// <summary>May be changed before the start; sign-in is not throttled unless a test says so.</summary>
-    public WebSettings Settings { get; } = new() { SignInsPerAddress = 0, DeclarationsPerAddress = 0, RequestsPerMinute = 0, SessionTrust = TimeSpan.FromSeconds(3), MetricsToken = "collector" };
+    public WebSettings Settings { get; } =
+        new()
+        {
+            SignInsPerAddress = 0,
+            DeclarationsPerAddress = 0,
+            RequestsPerMinute = 0,
+            SessionTrust = TimeSpan.FromSeconds(3),
+            MetricsToken = "collector",
+        };
 
-    /// <summary>Brings the hub's data instead of the tenant: given the data folder, it answers the PostgreSQL database, or null for SQLite.</summary>
+    /// <summary>
+    /// Brings the hub's data instead of the tenant: given the data folder, it answers the PostgreSQL database, or null
+    /// for SQLite.
+    /// </summary>
     public Func<string, Task<string?>>? Restore { get; init; }
 
     /// <summary>Adds to the hub's services.</summary>
@@ -96,7 +107,20 @@ public class HubServer : IAsyncLifetime
         builder.Services.AddHubStorage(_database);
         builder.Services.AddHubGrains();
         await OrleansHost.AddAsync(
-            builder, new RunSettings(IPAddress.Loopback, 0, Storage.Data, _postgres, Demo: false, Roles.Both, LogLevel.Trace, ClusterSettings.None), _database, default);
+            builder,
+            new RunSettings(
+                IPAddress.Loopback,
+                0,
+                Storage.Data,
+                _postgres,
+                Demo: false,
+                Roles.Both,
+                LogLevel.Trace,
+                ClusterSettings.None
+            ),
+            _database,
+            default
+        );
         // On a clock that tests set years ahead, a silo can declare itself dead and end the process.
         builder.Services.AddKeyedSingleton(Orleans.Runtime.TimeProviderNames.Membership, TimeProvider.System);
         builder.Services.AddHubWeb(Settings);
@@ -142,11 +166,17 @@ public class HubServer : IAsyncLifetime
     public async Task<string> FiguresAsync()
     {
         using var caller = Anonymous();
-        var request = new HttpRequestMessage(HttpMethod.Get, "/metrics") { Headers = { Authorization = new("Bearer", Settings.MetricsToken) } };
+        var request = new HttpRequestMessage(HttpMethod.Get, "/metrics")
+        {
+            Headers = { Authorization = new("Bearer", Settings.MetricsToken) },
+        };
         return (await caller.SendAsync(request)).Expect(HttpStatusCode.OK).Text;
     }
 
-    /// <summary>A caller with a session that all who ask for this person here share, and that is replaced when one of them has ended it.</summary>
+    /// <summary>
+    /// A caller with a session that all who ask for this person here share, and that is replaced when one of them has
+    /// ended it.
+    /// </summary>
     public async Task<HubCaller> CallAsync(Person person)
     {
         var caller = Anonymous();
@@ -172,7 +202,10 @@ public class HubServer : IAsyncLifetime
     }
 }
 
-/// <summary>A hub that also keeps the frameworks' lines about each request, for tests that make too many requests to keep everything.</summary>
+/// <summary>
+/// A hub that also keeps the frameworks' lines about each request, for tests that make too many requests to keep
+/// everything.
+/// </summary>
 public sealed class RecordingHub : HubServer
 {
     protected override LogLevel LogOfFrameworks => LogLevel.Information;

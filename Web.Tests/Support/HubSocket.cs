@@ -21,10 +21,18 @@ public sealed class HubSocket : IDisposable
     public int Status { get; private set; }
 
     /// <summary>Opens a socket with the cookie and an Origin; null sends none.</summary>
-    public static async Task<HubSocket> OpenAsync(string origin, string? token, string? claimedOrigin, X509Certificate? trusted = null, Func<Task>? beforeHandshake = null)
+    public static async Task<HubSocket> OpenAsync(
+        string origin,
+        string? token,
+        string? claimedOrigin,
+        X509Certificate? trusted = null,
+        Func<Task>? beforeHandshake = null
+    )
     {
         var hub = new HubSocket();
-        hub._socket.Options.RemoteCertificateValidationCallback = trusted is null ? null : (_, shown, _, _) => trusted.Equals(shown);
+        hub._socket.Options.RemoteCertificateValidationCallback = trusted is null
+            ? null
+            : (_, shown, _, _) => trusted.Equals(shown);
         hub._socket.Options.CollectHttpResponseDetails = true;
         if (claimedOrigin is not null)
         {
@@ -38,7 +46,10 @@ public sealed class HubSocket : IDisposable
 
         try
         {
-            await hub._socket.ConnectAsync(new Uri(origin.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), hub._patience.Token);
+            await hub._socket.ConnectAsync(
+                new Uri(origin.Replace("http", "ws", StringComparison.Ordinal) + "/hub"),
+                hub._patience.Token
+            );
             hub.Status = 101;
             await (beforeHandshake?.Invoke() ?? Task.CompletedTask);
             await hub.SendAsync("""{"protocol":"json","version":1}""");
@@ -52,7 +63,9 @@ public sealed class HubSocket : IDisposable
         return hub;
     }
 
-    /// <summary>Calls a method with arguments written as JSON values; answers the result, or <c>{"error"}</c>.</summary>
+    /// <summary>
+    /// Calls a method with arguments written as JSON values; answers the result, or <c>{"error"}</c>.
+    /// </summary>
     public async Task<JsonElement> InvokeAsync(string method, params string[] arguments)
     {
         await StartAsync(method, arguments);
@@ -69,7 +82,9 @@ public sealed class HubSocket : IDisposable
 
     /// <summary>Calls a method without waiting for its answer.</summary>
     public Task StartAsync(string method, params string[] arguments) =>
-        SendAsync($$"""{"type":1,"invocationId":"{{++_calls}}","target":"{{method}}","arguments":[{{string.Join(',', arguments)}}]}""");
+        SendAsync(
+            $$"""{"type":1,"invocationId":"{{++_calls}}","target":"{{method}}","arguments":[{{string.Join(',', arguments)}}]}"""
+        );
 
     /// <summary>Waits for an event; others that come before it are passed over.</summary>
     public async Task<JsonElement> HearAsync(string name)
@@ -97,7 +112,12 @@ public sealed class HubSocket : IDisposable
     }
 
     private Task SendAsync(string message) =>
-        _socket.SendAsync(new ArraySegment<byte>([.. Encoding.UTF8.GetBytes(message), End]), WebSocketMessageType.Text, true, _patience.Token);
+        _socket.SendAsync(
+            new ArraySegment<byte>([.. Encoding.UTF8.GetBytes(message), End]),
+            WebSocketMessageType.Text,
+            true,
+            _patience.Token
+        );
 
     private async Task<JsonElement> ReceiveAsync()
     {

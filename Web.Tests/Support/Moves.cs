@@ -9,7 +9,8 @@ namespace Web.Tests.Support;
 /// <summary>Transfers and cards of the tenant's member, from its branch to the other one.</summary>
 public static class Moves
 {
-    public static string NewId(string prefix = "t-") => prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
+    public static string NewId(string prefix = "t-") =>
+        prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
 
     public static string Request() => NewId("r-");
 
@@ -36,7 +37,11 @@ public static class Moves
     {
         var actor = await hub.ActorAsync(Tenant.Member);
         var cards = hub.Services.GetRequiredService<CardService>();
-        foreach (var card in (await cards.OfMember(actor.Member)).Where(static card => card.State is CardState.Requested or CardState.Running))
+        foreach (
+            var card in (await cards.OfMember(actor.Member)).Where(static card =>
+                card.State is CardState.Requested or CardState.Running
+            )
+        )
         {
             await cards.End(actor, card.Id, new(Request(), ""));
         }

@@ -22,10 +22,22 @@ public static class Operators
     /// <summary>The value of a new operator's cookie.</summary>
     public static async Task<string> OperatorSessionAsync(this IServiceProvider services, params Duty[] duties)
     {
-        var (accounts, name, token) = (services.GetRequiredService<OperatorAccounts>(), NewName(), SessionToken.Create());
+        var (accounts, name, token) = (
+            services.GetRequiredService<OperatorAccounts>(),
+            NewName(),
+            SessionToken.Create()
+        );
         Assert.Null(await accounts.Add(name, duties.Length > 0 ? duties : Enum.GetValues<Duty>(), "no code fits"));
-        Assert.Null(await services.GetRequiredService<OperatorSessions>().Open(
-            (await accounts.Find(name))!, step: 1, services.GetRequiredService<Passwords>().Hash(Password), SessionToken.IdOf(token)));
+        Assert.Null(
+            await services
+                .GetRequiredService<OperatorSessions>()
+                .Open(
+                    (await accounts.Find(name))!,
+                    step: 1,
+                    services.GetRequiredService<Passwords>().Hash(Password),
+                    SessionToken.IdOf(token)
+                )
+        );
         return token;
     }
 

@@ -19,10 +19,16 @@ public static class Questions
     public static async Task<string> AskAsync(this HubServer hub, bool settled = false, Person? by = null)
     {
         using var member = await hub.SignInAsync(by ?? Tenant.Member);
-        foreach (var open in (await member.GetAsync("/api/consultations")).Json.GetProperty("consultations").EnumerateArray()
-            .Where(static c => c.GetProperty("state").GetString() != "closed"))
+        foreach (
+            var open in (await member.GetAsync("/api/consultations"))
+                .Json.GetProperty("consultations")
+                .EnumerateArray()
+                .Where(static c => c.GetProperty("state").GetString() != "closed")
+        )
         {
-            (await member.PostAsync($"/api/consultations/{open.GetProperty("id").GetString()}/close")).Expect(HttpStatusCode.OK);
+            (await member.PostAsync($"/api/consultations/{open.GetProperty("id").GetString()}/close")).Expect(
+                HttpStatusCode.OK
+            );
         }
 
         var id = NewId();

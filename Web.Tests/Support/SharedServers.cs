@@ -31,7 +31,10 @@ public sealed class LogsServer : ICollectionFixture<TalkativeHub>
     public const string Name = "logs";
 }
 
-/// <summary>One hub for classes that end sessions and change passwords, each test those of a member it has added. They may move the clock.</summary>
+/// <summary>
+/// One hub for classes that end sessions and change passwords, each test those of a member it has added. They may move
+/// the clock.
+/// </summary>
 [CollectionDefinition(Name)]
 public sealed class AccountsServer : ICollectionFixture<HubServer>
 {

@@ -8,7 +8,10 @@ internal static class TestCertificates
     public static X509Certificate2 Create(string host, DateTimeOffset until)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        return new CertificateRequest($"CN={host}", key, HashAlgorithmName.SHA256).CreateSelfSigned(until.AddYears(-1), until);
+        return new CertificateRequest($"CN={host}", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            until.AddYears(-1),
+            until
+        );
     }
 
     /// <summary>Writes a certificate that vouches for itself, and its key, as PEM files.</summary>

@@ -8,12 +8,18 @@ internal static class TestDatabase
 {
     public static bool OnPostgres { get; } = Environment.GetEnvironmentVariable("HUB_TEST_DATABASE") == "postgres";
 
-    /// <summary>Connection string of an empty database, or of a copy of <paramref name="template"/>, to which nobody may be connected; null where it is SQLite.</summary>
+    /// <summary>
+    /// Connection string of an empty database, or of a copy of <paramref name="template"/>, to which nobody may be
+    /// connected; null where it is SQLite.
+    /// </summary>
     public static async Task<string?> CreateAsync(string? template = null) =>
-        !OnPostgres ? null : template is null ? await Migrated.PostgresAsync() : await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(template);
+        !OnPostgres ? null
+        : template is null ? await Migrated.PostgresAsync()
+        : await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(template);
 
     /// <summary>What tells a hub's process of it, as its environment.</summary>
-    public static Dictionary<string, string> Settings(string? connection) => connection is null ? [] : new() { ["HUB_DATABASE"] = connection };
+    public static Dictionary<string, string> Settings(string? connection) =>
+        connection is null ? [] : new() { ["HUB_DATABASE"] = connection };
 
     public static async Task DropAsync(string? connection)
     {

@@ -29,11 +29,19 @@ public static class TestGatherings
     public static string Body(string id, string node = Tenant.Branch, string topic = "测试", string extra = "") =>
         $$"""{"id":"{{id}}","node":"{{node}}","subtree":false,"type":"flash","topic":"{{topic}}"{{extra}}}""";
 
-    private static async Task<string> SummonAsync(this HubServer hub, string id, string topic, bool activists, long? opensAt)
+    private static async Task<string> SummonAsync(
+        this HubServer hub,
+        string id,
+        string topic,
+        bool activists,
+        long? opensAt
+    )
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var extra = (activists ? ",\"activists\":true" : "") + (opensAt is null ? "" : $",\"opensAt\":{opensAt}");
-        (await officer.PostAsync("/api/gatherings", Body(id, topic: topic, extra: extra))).Expect(HttpStatusCode.Created);
+        (await officer.PostAsync("/api/gatherings", Body(id, topic: topic, extra: extra))).Expect(
+            HttpStatusCode.Created
+        );
         return id;
     }
 }

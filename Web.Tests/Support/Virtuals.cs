@@ -8,7 +8,8 @@ namespace Web.Tests.Support;
 /// <summary>Virtual branches and life groups through the API.</summary>
 public static class Virtuals
 {
-    public static string NewId(string prefix = "v-") => prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
+    public static string NewId(string prefix = "v-") =>
+        prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
 
     public static string Request() => Guid.NewGuid().ToString("N");
 
@@ -28,7 +29,11 @@ public static class Virtuals
         var id = NewId();
         var grain = hub.GrainFactory.GetGrain<IBranchGrain>(id);
         async Task Do(Actor by, VirtualCommand command) => Assert.Null((await grain.Submit(by, command)).Refusal);
-        var (founder, member, spare) = (await hub.ActorAsync(Tenant.NonRegistered), await hub.ActorAsync(Tenant.Member), await hub.ActorAsync(Tenant.Spare));
+        var (founder, member, spare) = (
+            await hub.ActorAsync(Tenant.NonRegistered),
+            await hub.ActorAsync(Tenant.Member),
+            await hub.ActorAsync(Tenant.Spare)
+        );
         await Do(founder, new FoundVirtual(Request(), "骑手学习会", "理论学习", "", Tenant.Root, open, 1, 1, null));
         await Do(member, new JoinVirtual(Request(), 1));
         if (!open)

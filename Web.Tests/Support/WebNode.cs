@@ -16,7 +16,9 @@ using Web.Live;
 
 namespace Web.Tests.Support;
 
-/// <summary>One more web node before the grains and the database of a hub that runs: what a cluster has several of.</summary>
+/// <summary>
+/// One more web node before the grains and the database of a hub that runs: what a cluster has several of.
+/// </summary>
 public sealed class WebNode : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -25,18 +27,35 @@ public sealed class WebNode : IAsyncDisposable
 
     public IServiceProvider Services => _app.Services;
 
-    public string Origin => _app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
+    public string Origin =>
+        _app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
 
     /// <param name="certificate">With it, the node encrypts.</param>
     /// <param name="first">Sees each request before the hub does.</param>
-    public static async Task<WebNode> StartAsync(HubServer hub, X509Certificate2? certificate = null, Action<HttpContext>? first = null)
+    public static async Task<WebNode> StartAsync(
+        HubServer hub,
+        X509Certificate2? certificate = null,
+        Action<HttpContext>? first = null
+    )
     {
         var builder = WebApplication.CreateSlimBuilder();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen =>
-            SocketHandover.Offer(certificate is null ? listen : listen.UseHttps(new TlsHandshakeCallbackOptions
-            {
-                OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificate = certificate }),
-            }))));
+        builder.WebHost.ConfigureKestrel(kestrel =>
+            kestrel.Listen(IPAddress.Loopback, 0, listen =>
+                SocketHandover.Offer(
+                    certificate is null
+                        ? listen
+                        : listen.UseHttps(
+                            new TlsHandshakeCallbackOptions
+                            {
+                                OnConnection = _ =>
+                                    ValueTask.FromResult(
+                                        new SslServerAuthenticationOptions { ServerCertificate = certificate }
+                                    ),
+                            }
+                        )
+                )
+            )
+        );
         builder.Logging.ClearProviders();
         builder.Services.AddSingleton<TimeProvider>(hub.Clock);
         builder.Services.AddSingleton(hub.GrainFactory);
@@ -44,11 +63,13 @@ public sealed class WebNode : IAsyncDisposable
         builder.Services.AddHubGrains();
         builder.Services.AddHubWeb(hub.Settings);
         var app = builder.Build();
-        app.Use((context, next) =>
-        {
-            first?.Invoke(context);
-            return next(context);
-        });
+        app.Use(
+            (context, next) =>
+            {
+                first?.Invoke(context);
+                return next(context);
+            }
+        );
         app.UseHubWeb();
         app.MapHubWeb();
         await app.StartAsync();

@@ -42,12 +42,20 @@ internal static partial class ApiDocument
         options.AddDocumentTransformer(Document);
     }
 
-    private static Task Schema(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
+    private static Task Schema(
+        OpenApiSchema schema,
+        OpenApiSchemaTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var type = context.JsonTypeInfo.Type;
         if ((Nullable.GetUnderlyingType(type) ?? type) == typeof(DateTimeOffset))
         {
-            (schema.Type, schema.Format, schema.Description) = (JsonSchemaType.Integer, "int64", schema.Description ?? "Unix milliseconds.");
+            (schema.Type, schema.Format, schema.Description) = (
+                JsonSchemaType.Integer,
+                "int64",
+                schema.Description ?? "Unix milliseconds."
+            );
         }
         else if (schema.Type is { } told && (told & (JsonSchemaType.Integer | JsonSchemaType.Number)) != 0)
         {
@@ -61,32 +69,64 @@ internal static partial class ApiDocument
         if (schema.Properties is { } properties)
         {
             var asked = context.ParameterDescription is not null;
-            schema.Required = context.JsonTypeInfo.Properties
-                .Where(p => properties.ContainsKey(p.Name) && !(asked ? MayBeLeftOut(p) : IsLeftOut(p)))
-                .Select(static p => p.Name).ToHashSet();
+            schema.Required = context
+                .JsonTypeInfo.Properties.Where(p =>
+                    properties.ContainsKey(p.Name) && !(asked ? MayBeLeftOut(p) : IsLeftOut(p))
+                )
+                .Select(static p => p.Name)
+                .ToHashSet();
         }
 
         return Task.CompletedTask;
     }
 
-    private static bool MayBeLeftOut(JsonPropertyInfo property) => property.AssociatedParameter?.AttributeProvider is ParameterInfo { IsOptional: true };
+    private static bool MayBeLeftOut(JsonPropertyInfo property) =>
+        property.AssociatedParameter?.AttributeProvider is ParameterInfo { IsOptional: true };
 
     private static bool IsLeftOut(JsonPropertyInfo property) =>
-        property.IsGetNullable || Nullable.GetUnderlyingType(property.PropertyType) is not null
+        property.IsGetNullable
+        || Nullable.GetUnderlyingType(property.PropertyType) is not null
         || property.AttributeProvider?.IsDefined(typeof(JsonIgnoreAttribute), inherit: true) == true;
 
-    private static Task Operation(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
+    private static Task Operation(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var (route, metadata) = (context.Description, context.Description.ActionDescriptor.EndpointMetadata);
         var (method, path) = (route.HttpMethod!, route.RelativePath!);
-        operation.OperationId = method.ToLowerInvariant() + string.Concat(Words().Matches(path["api/".Length..]).Select(static word => char.ToUpperInvariant(word.Value[0]) + word.Value[1..]));
-        operation.Tags = new HashSet<OpenApiTagReference> { new(metadata.OfType<ITagsMetadata>().Single().Tags.Single(), context.Document) };
+        operation.OperationId =
+            method.ToLowerInvariant()
+            + string.Concat(
+                Words()
+                    .Matches(path["api/".Length..])
+                    .Select(static word => char.ToUpperInvariant(word.Value[0]) + word.Value[1..])
+            );
+        operation.Tags = new HashSet<OpenApiTagReference>
+        {
+            new(metadata.OfType<ITagsMetadata>().Single().Tags.Single(), context.Document),
+        };
 
         // What a parameter reads from the path by itself is not described.
         operation.Parameters ??= [];
-        foreach (var name in Holes().Matches(path).Select(static hole => hole.Groups[1].Value).Except(operation.Parameters.Select(static p => p.Name)))
+        foreach (
+            var name in Holes()
+                .Matches(path)
+                .Select(static hole => hole.Groups[1].Value)
+                .Except(operation.Parameters.Select(static p => p.Name))
+        )
         {
-            operation.Parameters.Insert(0, new OpenApiParameter { Name = name, In = ParameterLocation.Path, Required = true, Schema = new OpenApiSchema { Type = JsonSchemaType.String } });
+            operation.Parameters.Insert(
+                0,
+                new OpenApiParameter
+                {
+                    Name = name,
+                    In = ParameterLocation.Path,
+                    Required = true,
+                    Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+                }
+            );
         }
 
         if (method != HttpMethods.Get)
@@ -96,7 +136,14 @@ internal static partial class ApiDocument
 
         if (TokenDoors.All.TryGetValue($"{method} /{path}", out var scope))
         {
-            operation.Security = [new() { [new OpenApiSecuritySchemeReference(Token, context.Document)] = [$"{scope}".ToLowerInvariant()] }, []];
+            operation.Security =
+            [
+                new()
+                {
+                    [new OpenApiSecuritySchemeReference(Token, context.Document)] = [$"{scope}".ToLowerInvariant()],
+                },
+                [],
+            ];
         }
 
         var responses = operation.Responses ??= [];
@@ -106,11 +153,27 @@ internal static partial class ApiDocument
         }
         else if (new FileExtensionContentTypeProvider().TryGetContentType(path, out var file))
         {
-            responses["200"] = new OpenApiResponse { Description = "The file.", Content = RouteBodies.Content(file, new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" }) };
+            responses["200"] = new OpenApiResponse
+            {
+                Description = "The file.",
+                Content = RouteBodies.Content(
+                    file,
+                    new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" }
+                ),
+            };
         }
 
         var open = metadata.OfType<IAllowAnonymous>().Any();
-        foreach (var (status, _) in Refusals.Where(it => it.Status switch { "401" => !open, "409" => method != HttpMethods.Get, _ => true }))
+        foreach (
+            var (status, _) in Refusals.Where(it =>
+                it.Status switch
+                {
+                    "401" => !open,
+                    "409" => method != HttpMethods.Get,
+                    _ => true,
+                }
+            )
+        )
         {
             responses[status] = new OpenApiResponseReference(status, context.Document);
         }
@@ -118,13 +181,18 @@ internal static partial class ApiDocument
         return Task.CompletedTask;
     }
 
-    private static async Task Document(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken cancellation)
+    private static async Task Document(
+        OpenApiDocument document,
+        OpenApiDocumentTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         document.Info = new OpenApiInfo
         {
             Title = "Hub",
             Version = HealthRoutes.Protocol,
-            Description = "Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/protocol.md describes.",
+            Description =
+                "Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/protocol.md describes.",
         };
         document.Servers = [];
         var paths = document.Paths;
@@ -134,39 +202,72 @@ internal static partial class ApiDocument
             document.Paths.Add(path, item);
         }
 
-        document.Tags = document.Paths.Values.SelectMany(static path => path.Operations!.Values).SelectMany(static operation => operation.Tags!)
-            .Select(static tag => tag.Reference.Id!).Distinct().Order(StringComparer.Ordinal).Select(static name => new OpenApiTag { Name = name }).ToHashSet();
-        document.AddComponent(OwnOrigin.Header, new OpenApiParameter
-        {
-            Name = OwnOrigin.Header,
-            In = ParameterLocation.Header,
-            Required = true,
-            Description = "Whatever changes something comes from a client that says so.",
-            Schema = new OpenApiSchema { Type = JsonSchemaType.String, Enum = ["1"], Default = "1" },
-        });
-        document.AddComponent(Token, new OpenApiSecurityScheme
-        {
-            Type = SecuritySchemeType.Http,
-            Scheme = "bearer",
-            Description = $"Made under 我 › 日历与令牌. It opens only the routes that name one of its scopes, and needs no `{OwnOrigin.Header}`.",
-        });
-        document.AddComponent(nameof(RefusalView), await context.GetOrCreateSchemaAsync(typeof(RefusalView), cancellationToken: cancellation));
+        document.Tags = document
+            .Paths.Values.SelectMany(static path => path.Operations!.Values)
+            .SelectMany(static operation => operation.Tags!)
+            .Select(static tag => tag.Reference.Id!)
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .Select(static name => new OpenApiTag { Name = name })
+            .ToHashSet();
+        document.AddComponent(
+            OwnOrigin.Header,
+            new OpenApiParameter
+            {
+                Name = OwnOrigin.Header,
+                In = ParameterLocation.Header,
+                Required = true,
+                Description = "Whatever changes something comes from a client that says so.",
+                Schema = new OpenApiSchema
+                {
+                    Type = JsonSchemaType.String,
+                    Enum = ["1"],
+                    Default = "1",
+                },
+            }
+        );
+        document.AddComponent(
+            Token,
+            new OpenApiSecurityScheme
+            {
+                Type = SecuritySchemeType.Http,
+                Scheme = "bearer",
+                Description =
+                    $"Made under 我 › 日历与令牌. It opens only the routes that name one of its scopes, and needs no `{OwnOrigin.Header}`.",
+            }
+        );
+        document.AddComponent(
+            nameof(RefusalView),
+            await context.GetOrCreateSchemaAsync(typeof(RefusalView), cancellationToken: cancellation)
+        );
         foreach (var (status, meaning) in Refusals)
         {
-            document.AddComponent(status, new OpenApiResponse { Description = meaning, Content = RouteBodies.Content(Json, new OpenApiSchemaReference(nameof(RefusalView), document)) });
+            document.AddComponent(
+                status,
+                new OpenApiResponse
+                {
+                    Description = meaning,
+                    Content = RouteBodies.Content(Json, new OpenApiSchemaReference(nameof(RefusalView), document)),
+                }
+            );
         }
 
         foreach (var operation in document.Paths.Values.SelectMany(static path => path.Operations!.Values))
         {
             // What a command does stands where it is declared, and so does what an answer tells.
-            OpenApiMediaType? body = null, answer = null;
+            OpenApiMediaType? body = null,
+                answer = null;
             operation.RequestBody?.Content?.TryGetValue(Json, out body);
             operation.Responses!.First().Value.Content?.TryGetValue(Json, out answer);
             body?.Schema = NeverNull(body.Schema!);
             operation.Description ??= (body ?? answer)?.Schema?.Description;
         }
 
-        foreach (var schema in document.Components!.Schemas!.Values.OfType<OpenApiSchema>().Where(static schema => schema.Properties is not null))
+        foreach (
+            var schema in document
+                .Components!.Schemas!.Values.OfType<OpenApiSchema>()
+                .Where(static schema => schema.Properties is not null)
+        )
         {
             foreach (var (name, property) in schema.Properties!.ToArray())
             {

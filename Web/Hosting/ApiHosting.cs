@@ -12,16 +12,22 @@ public static class ApiHosting
     internal static void MapHubApi(this IEndpointRouteBuilder endpoints)
     {
         var api = endpoints.MapGroup("/api");
-        api.AddEndpointFilter(static (context, next) =>
-        {
-            // Answers are a member's own: no shared cache may keep one. Pictures set a rule of their own afterwards.
-            context.HttpContext.Response.Headers.CacheControl = "private, no-store";
-            return next(context);
-        });
+        api.AddEndpointFilter(
+            static (context, next) =>
+            {
+                // Answers are a member's own: no shared cache may keep one. Pictures set a rule of their own afterwards.
+                context.HttpContext.Response.Headers.CacheControl = "private, no-store";
+                return next(context);
+            }
+        );
         api.AddEndpointFilter(RefuseNoId);
         api.AddEndpointFilter(Answers.UntilDecided);
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.
-        foreach (var routes in Features.Implementing<IRoutes>(typeof(IRoutes).Assembly).OrderByDescending(TagOf, StringComparer.Ordinal))
+        foreach (
+            var routes in Features
+                .Implementing<IRoutes>(typeof(IRoutes).Assembly)
+                .OrderByDescending(TagOf, StringComparer.Ordinal)
+        )
         {
             ((IRoutes)Activator.CreateInstance(routes)!).Map(api.MapGroup("").WithTags(TagOf(routes)));
         }
@@ -29,17 +35,23 @@ public static class ApiHosting
         api.Map("/{**unknown}", Unknown).AllowAnonymous();
     }
 
-    private static string TagOf(Type routes) => routes.GetCustomAttribute<TagsAttribute>()?.Tags.Single()
+    private static string TagOf(Type routes) =>
+        routes.GetCustomAttribute<TagsAttribute>()?.Tags.Single()
         ?? throw new InvalidOperationException($"{routes.Name} needs [Tags], its heading in the API reference.");
 
     // No feature has to look whether what stands in the path can be an id at all.
     private static ValueTask<object?> RefuseNoId(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
-        call.HttpContext.Request is { RouteValues: var values } request && values.GetValueOrDefault("id") is string id && !Shape.Id(id)
+        call.HttpContext.Request is { RouteValues: var values } request
+        && values.GetValueOrDefault("id") is string id
+        && !Shape.Id(id)
             ? new(Answers.Refused(HttpMethods.IsPost(request.Method) ? Rulebook.Invalid : Rulebook.NotFound))
             : next(call);
 
-    /// <summary>No such route, or one that takes JSON and was sent something else: routing ends here in both cases.</summary>
-    private static Task Unknown(HttpContext context) => context.Request is { ContentType: not null } request && !request.HasJsonContentType()
-        ? Answers.Write(context, Rulebook.Invalid, StatusCodes.Status415UnsupportedMediaType)
-        : Answers.Write(context, Rulebook.NotFound);
+    /// <summary>
+    /// No such route, or one that takes JSON and was sent something else: routing ends here in both cases.
+    /// </summary>
+    private static Task Unknown(HttpContext context) =>
+        context.Request is { ContentType: not null } request && !request.HasJsonContentType()
+            ? Answers.Write(context, Rulebook.Invalid, StatusCodes.Status415UnsupportedMediaType)
+            : Answers.Write(context, Rulebook.NotFound);
 }

@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 
 namespace Web.Hosting;
 
-/// <summary>One file of the built client, held in memory with the compressed forms that its build put beside it.</summary>
+/// <summary>
+/// One file of the built client, held in memory with the compressed forms that its build put beside it.
+/// </summary>
 internal sealed class ClientFile(string contentType, string path, bool hashed, IReadOnlyDictionary<string, byte[]> all)
 {
     private readonly byte[] _plain = all[path];

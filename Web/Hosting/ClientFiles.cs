@@ -57,25 +57,49 @@ public sealed class ClientFiles
 
     private static FrozenDictionary<string, ClientFile> Read(string folder)
     {
-        var types = new FileExtensionContentTypeProvider { Mappings = { [".webmanifest"] = "application/manifest+json" } };
+        var types = new FileExtensionContentTypeProvider
+        {
+            Mappings = { [".webmanifest"] = "application/manifest+json" },
+        };
         var all = Embedded() is { Count: > 0 } embedded ? embedded : InFolder(Path.GetFullPath(folder));
-        return all.Keys
-            .Where(static path => !path.Contains("/.", StringComparison.Ordinal) && Path.GetExtension(path) is not (".br" or ".gz"))
+        return all
+            .Keys.Where(static path =>
+                !path.Contains("/.", StringComparison.Ordinal) && Path.GetExtension(path) is not (".br" or ".gz")
+            )
             .ToFrozenDictionary(
-                static path => path, path => new ClientFile(TypeOf(types, path), path, path.StartsWith(HashedFolder, StringComparison.Ordinal), all), StringComparer.Ordinal);
+                static path => path,
+                path => new ClientFile(
+                    TypeOf(types, path),
+                    path,
+                    path.StartsWith(HashedFolder, StringComparison.Ordinal),
+                    all
+                ),
+                StringComparer.Ordinal
+            );
     }
 
-    private static Dictionary<string, byte[]> InFolder(string root) => !Directory.Exists(root) ? [] : Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories)
-        .ToDictionary(file => "/" + Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes);
+    private static Dictionary<string, byte[]> InFolder(string root) =>
+        !Directory.Exists(root)
+            ? []
+            : Directory
+                .EnumerateFiles(root, "*", SearchOption.AllDirectories)
+                .ToDictionary(file => "/" + Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes);
 
     /// <summary>The program of a release is one file, and has the client inside.</summary>
-    private static Dictionary<string, byte[]> Embedded() => Assembly.GetEntryAssembly() is not { } program ? [] : program.GetManifestResourceNames()
-        .Where(static name => name.StartsWith(Resources + "/", StringComparison.Ordinal))
-        .ToDictionary(static name => name[Resources.Length..], name =>
-        {
-            using var reader = new BinaryReader(program.GetManifestResourceStream(name)!);
-            return reader.ReadBytes((int)reader.BaseStream.Length);
-        });
+    private static Dictionary<string, byte[]> Embedded() =>
+        Assembly.GetEntryAssembly() is not { } program
+            ? []
+            : program
+                .GetManifestResourceNames()
+                .Where(static name => name.StartsWith(Resources + "/", StringComparison.Ordinal))
+                .ToDictionary(
+                    static name => name[Resources.Length..],
+                    name =>
+                    {
+                        using var reader = new BinaryReader(program.GetManifestResourceStream(name)!);
+                        return reader.ReadBytes((int)reader.BaseStream.Length);
+                    }
+                );
 
     private static string TypeOf(FileExtensionContentTypeProvider types, string path)
     {

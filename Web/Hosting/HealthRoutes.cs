@@ -25,6 +25,10 @@ public static class HealthRoutes
     {
         var up = readiness.Ready && await store.CanStoreAsync();
         var view = new ReadyView(up ? "ready" : "starting", database.Product, Version, Protocol, Runtime: "orleans");
-        return Results.Json(view, ApiJson.Options, statusCode: up ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
+        return Results.Json(
+            view,
+            ApiJson.Options,
+            statusCode: up ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable
+        );
     }
 }

@@ -26,8 +26,10 @@ public static class WebHosting
     /// <summary>Most bytes of a request body; only pictures may be larger.</summary>
     private const long BodyMost = 64 * 1024;
     private const int HeadersMost = 16 * 1024;
+
     /// <summary>What the API answers in text; the client's files come compressed, pictures and sheets are.</summary>
     private static readonly string[] Compressed = ["application/json", "text/csv"];
+
     /// <summary>How long a connection may stay without a request, or with half of one.</summary>
     private static readonly TimeSpan IdleMost = TimeSpan.FromSeconds(12);
 
@@ -43,12 +45,16 @@ public static class WebHosting
         services.AddHubSignIn();
         services.AddFeatures(typeof(WebHosting).Assembly);
         services.AddSections(typeof(WebHosting).Assembly);
-        services.AddSingleton(static provider => CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value));
+        services.AddSingleton(static provider =>
+            CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
+        );
         services.AddHubLive(live => live.Node = settings.Node);
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton<IResponseCompressionProvider, Compression>();
-        services.AddResponseCompression(static options => (options.EnableForHttps, options.MimeTypes) = (true, Compressed));
+        services.AddResponseCompression(static options =>
+            (options.EnableForHttps, options.MimeTypes) = (true, Compressed)
+        );
         services.Configure<RouteHandlerOptions>(static options => options.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(static options => ApiJson.Configure(options.SerializerOptions));
         services.Configure<KestrelServerOptions>(static options =>
@@ -63,14 +69,22 @@ public static class WebHosting
     }
 
     // Below "warning" ASP.NET writes addresses as they were typed, and SignalR the arguments of calls: what people said.
-    private static void AddQuietLogs(this IServiceCollection services) => services.PostConfigure<LoggerFilterOptions>(static log =>
-    {
-        log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore", log.MinLevel > LogLevel.Warning ? log.MinLevel : LogLevel.Warning, null));
-        // While this logger is on at any level, every request gets a trace and a log scope that nobody reads.
-        log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
-        // It would write a line for each request, and so for each of a reporter's.
-        log.Rules.Add(new LoggerFilterRule(null, typeof(SessionHandler).FullName, LogLevel.None, null));
-    });
+    private static void AddQuietLogs(this IServiceCollection services) =>
+        services.PostConfigure<LoggerFilterOptions>(static log =>
+        {
+            log.Rules.Add(
+                new LoggerFilterRule(
+                    null,
+                    "Microsoft.AspNetCore",
+                    log.MinLevel > LogLevel.Warning ? log.MinLevel : LogLevel.Warning,
+                    null
+                )
+            );
+            // While this logger is on at any level, every request gets a trace and a log scope that nobody reads.
+            log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
+            // It would write a line for each request, and so for each of a reporter's.
+            log.Rules.Add(new LoggerFilterRule(null, typeof(SessionHandler).FullName, LogLevel.None, null));
+        });
 
     private static void AddHubSignIn(this IServiceCollection services)
     {
@@ -91,7 +105,8 @@ public static class WebHosting
             .RequireAuthenticatedUser()
             .RequireAssertion(static context => !context.User.MustChange())
             .Build();
-        services.AddAuthorizationBuilder()
+        services
+            .AddAuthorizationBuilder()
             .SetDefaultPolicy(settled)
             .SetFallbackPolicy(settled)
             .AddPolicy(Caller.EvenMustChange, static policy => policy.RequireAuthenticatedUser());
@@ -110,11 +125,13 @@ public static class WebHosting
         if (settings.Url is { } url)
         {
             var host = url.IsDefaultPort ? new HostString(url.IdnHost) : new HostString(url.IdnHost, url.Port);
-            app.Use((context, next) =>
-            {
-                (context.Request.Scheme, context.Request.Host) = (url.Scheme, host);
-                return next(context);
-            });
+            app.Use(
+                (context, next) =>
+                {
+                    (context.Request.Scheme, context.Request.Host) = (url.Scheme, host);
+                    return next(context);
+                }
+            );
         }
 
         app.UseMiddleware<SecurityHeaders>();
@@ -139,7 +156,10 @@ public static class WebHosting
         endpoints.MapHubApi();
         endpoints.MapHubLive();
         // The last resort, whatever else matches.
-        endpoints.Map("{**page}", static (HttpContext context, ClientFiles files) => files.Serve(context)).WithOrder(int.MaxValue).AllowAnonymous();
+        endpoints
+            .Map("{**page}", static (HttpContext context, ClientFiles files) => files.Serve(context))
+            .WithOrder(int.MaxValue)
+            .AllowAnonymous();
     }
 
     private static ForwardedHeadersOptions Forwarded(WebSettings settings)

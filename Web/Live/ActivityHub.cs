@@ -14,9 +14,19 @@ namespace Web.Live;
 /// is an answer, never an exception; what fails inside is answered as busy by <see cref="HubGuard"/>, without detail.
 /// </summary>
 public sealed class ActivityHub(
-    HubConnections connections, RelayDirectory relays, ActorReader actors, LiveBoard board, BranchWatches branches, ILiveGrains grains, PictureGate pictures, LiveMeter meter, ReadingReports reading, ReflectionWatches reflections,
-    InboxService inbox, TimeProvider time)
-    : Hub
+    HubConnections connections,
+    RelayDirectory relays,
+    ActorReader actors,
+    LiveBoard board,
+    BranchWatches branches,
+    ILiveGrains grains,
+    PictureGate pictures,
+    LiveMeter meter,
+    ReadingReports reading,
+    ReflectionWatches reflections,
+    InboxService inbox,
+    TimeProvider time
+) : Hub
 {
     /// <summary>Entries that one Replay answers.</summary>
     public const int ReplayMost = 300;
@@ -29,10 +39,12 @@ public sealed class ActivityHub(
         return new Welcome(actor, time.GetUtcNow(), missed, await board.For(actor)) { Calm = connections.IsCalm };
     }
 
-    public Task<IHubAnswer> Join(string? gathering, string? epoch, long? lastSeq) => Me().Move(() => Enter(gathering, epoch, lastSeq, watching: false));
+    public Task<IHubAnswer> Join(string? gathering, string? epoch, long? lastSeq) =>
+        Me().Move(() => Enter(gathering, epoch, lastSeq, watching: false));
 
     /// <summary>As <see cref="Join"/>, for officers who follow from the console.</summary>
-    public Task<IHubAnswer> Watch(string? gathering, string? epoch, long? lastSeq) => Me().Move(() => Enter(gathering, epoch, lastSeq, watching: true));
+    public Task<IHubAnswer> Watch(string? gathering, string? epoch, long? lastSeq) =>
+        Me().Move(() => Enter(gathering, epoch, lastSeq, watching: true));
 
     public Task<IHubAnswer> Leave(string? gathering) => Me().Move(() => Exit(gathering));
 
@@ -92,25 +104,45 @@ public sealed class ActivityHub(
 
     public async Task<IHubAnswer> Post(string? gathering, PostAsk? message)
     {
-        if (message is null || !Shape.ClientId(message.ClientId) || !AskShape.Picture(message.Picture) || !AskShape.Clip(message.Clip) || !AskShape.Extras(gathering, message))
+        if (
+            message is null
+            || !Shape.ClientId(message.ClientId)
+            || !AskShape.Picture(message.Picture)
+            || !AskShape.Clip(message.Clip)
+            || !AskShape.Extras(gathering, message)
+        )
         {
-            return new Ack(Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : PostRefusals.ClientId, ClientId: message?.ClientId);
+            return new Ack(
+                Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : PostRefusals.ClientId,
+                ClientId: message?.ClientId
+            );
         }
 
         var started = time.GetTimestamp();
         var picture = message.Picture is { } p ? new PictureRef(p.Media!, p.Width, p.Height) : null;
-        if (picture is not null && await pictures.AskPostAsync(gathering ?? "", Me().Member, picture, Context.ConnectionAborted) is { } refusal)
+        if (
+            picture is not null
+            && await pictures.AskPostAsync(gathering ?? "", Me().Member, picture, Context.ConnectionAborted)
+                is { } refusal
+        )
         {
             return new Ack(refusal, ClientId: message.ClientId);
         }
 
-        var clip = message.Clip is { } c ? new ClipRef(c.Media!, c.Kind == "voice" ? ClipKind.Voice : ClipKind.Video, c.Seconds, c.Bytes) : null;
-        if (clip is not null && await pictures.AskClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted) is { } wrong)
+        var clip = message.Clip is { } c
+            ? new ClipRef(c.Media!, c.Kind == "voice" ? ClipKind.Voice : ClipKind.Video, c.Seconds, c.Bytes)
+            : null;
+        if (
+            clip is not null
+            && await pictures.AskClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted) is { } wrong
+        )
         {
             return new Ack(wrong, ClientId: message.ClientId);
         }
 
-        var file = message.File is { } media ? await pictures.FileAsync(gathering!, Me().Member, media, Context.ConnectionAborted) : null;
+        var file = message.File is { } media
+            ? await pictures.FileAsync(gathering!, Me().Member, media, Context.ConnectionAborted)
+            : null;
         if (message.File is not null && file is null)
         {
             return new Ack(PostRefusals.File, ClientId: message.ClientId);
@@ -118,7 +150,21 @@ public sealed class ActivityHub(
 
         DateTimeOffset? until = message.Until is { } last ? DateTimeOffset.FromUnixTimeMilliseconds(last) : null;
         var ack = await Command(
-            gathering, me => new Post(me, message.ClientId, Shape.Short(message.Text), message.ReplyTo, picture, clip, file, until, message.Good), message.ClientId, inside: true);
+            gathering,
+            me => new Post(
+                me,
+                message.ClientId,
+                Shape.Short(message.Text),
+                message.ReplyTo,
+                picture,
+                clip,
+                file,
+                until,
+                message.Good
+            ),
+            message.ClientId,
+            inside: true
+        );
         if (ack.Refusal is null)
         {
             meter.Post(time.GetElapsedTime(started));
@@ -129,28 +175,52 @@ public sealed class ActivityHub(
 
     public Task<IHubAnswer> Edit(string? gathering, long seq, string? clientId, string? text) =>
         Once(gathering, clientId, (me, id) => new Edit(me, seq, id, Shape.Short(text)), inside: true);
+
     public Task<IHubAnswer> React(string? gathering, long seq, string? emoji, bool on) =>
         Command(gathering, me => new React(me, seq, Shape.Short(emoji), on), inside: true);
-    public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) => Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
+
+    public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) =>
+        Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
+
     /// <param name="reason">A text or true mutes; null or false ends it.</param>
-    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) => AskShape.MuteReason(reason, out var why)
-        ? Command(gathering, me => new Mute(me, Shape.Short(member), why))
-        : Task.FromResult<IHubAnswer>(new Ack(Rulebook.Invalid));
-    public Task<IHubAnswer> SlowMode(string? gathering, int seconds) => Command(gathering, me => new SetSlowMode(me, seconds));
+    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) =>
+        AskShape.MuteReason(reason, out var why)
+            ? Command(gathering, me => new Mute(me, Shape.Short(member), why))
+            : Task.FromResult<IHubAnswer>(new Ack(Rulebook.Invalid));
+
+    public Task<IHubAnswer> SlowMode(string? gathering, int seconds) =>
+        Command(gathering, me => new SetSlowMode(me, seconds));
+
     public Task<IHubAnswer> Extend(string? gathering, int minutes) => Command(gathering, me => new Extend(me, minutes));
-    public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) => Once(gathering, clientId, (me, id) => new Decide(me, id, Shape.Short(text)));
+
+    public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) =>
+        Once(gathering, clientId, (me, id) => new Decide(me, id, Shape.Short(text)));
+
     public Task<IHubAnswer> Excuse(string? gathering, string? member, string? reason) =>
         Command(gathering, me => new ExcuseMember(me, Shape.Short(member), Shape.Short(reason)));
+
     public Task<IHubAnswer> SummonAgain(string? gathering) => Command(gathering, static me => new SummonAgain(me));
-    public Task<IHubAnswer> Remind(string? gathering, string? member) => Command(gathering, me => new Remind(me, Shape.Short(member)));
+
+    public Task<IHubAnswer> Remind(string? gathering, string? member) =>
+        Command(gathering, me => new Remind(me, Shape.Short(member)));
+
     public Task<IHubAnswer> Close(string? gathering) => Command(gathering, static me => new Close(me));
 
-    /// <summary>A page has shown the summons, so the phone need not ring. Thousands say so within seconds, and a request each would fill the processor.</summary>
-    public async Task<IHubAnswer> Shown(string? gathering, long until) => new Done(Shape.Id(gathering) && Moments.Is(until)
-        ? await inbox.Read(Me().Member, gathering, DateTimeOffset.FromUnixTimeMilliseconds(until))
-        : Rulebook.Invalid);
+    /// <summary>
+    /// A page has shown the summons, so the phone need not ring. Thousands say so within seconds, and a request each
+    /// would fill the processor.
+    /// </summary>
+    public async Task<IHubAnswer> Shown(string? gathering, long until) =>
+        new Done(
+            Shape.Id(gathering) && Moments.Is(until)
+                ? await inbox.Read(Me().Member, gathering, DateTimeOffset.FromUnixTimeMilliseconds(until))
+                : Rulebook.Invalid
+        );
 
-    /// <summary>The page of an item is looked at, or <paramref name="heard"/>: its sound or video plays. Answers the same whatever the item is.</summary>
+    /// <summary>
+    /// The page of an item is looked at, or <paramref name="heard"/>: its sound or video plays. Answers the same
+    /// whatever the item is.
+    /// </summary>
     public async Task<IHubAnswer> Reading(string? item, bool heard)
     {
         if (!Shape.Id(item))
@@ -195,31 +265,79 @@ public sealed class ActivityHub(
             ? await Command(gathering, me => new PreparePoll(me, form))
             : new Ack(PollRefusals.Form);
 
-    public Task<IHubAnswer> DropPoll(string? gathering, string? poll) => Command(gathering, me => new DropPoll(me, Shape.Short(poll)));
-    public Task<IHubAnswer> OpenPoll(string? gathering, string? poll) => Command(gathering, me => new OpenPoll(me, Shape.Short(poll)));
-    public Task<IHubAnswer> ClosePoll(string? gathering, string? poll) => Command(gathering, me => new ClosePoll(me, Shape.Short(poll)));
+    public Task<IHubAnswer> DropPoll(string? gathering, string? poll) =>
+        Command(gathering, me => new DropPoll(me, Shape.Short(poll)));
+
+    public Task<IHubAnswer> OpenPoll(string? gathering, string? poll) =>
+        Command(gathering, me => new OpenPoll(me, Shape.Short(poll)));
+
+    public Task<IHubAnswer> ClosePoll(string? gathering, string? poll) =>
+        Command(gathering, me => new ClosePoll(me, Shape.Short(poll)));
+
     public Task<IHubAnswer> Vote(string? gathering, string? poll, string? clientId, int[]? choices) =>
         Once(gathering, clientId, (me, id) => new Vote(me, Shape.Short(poll), id, choices ?? []), inside: true);
-    public Task<IHubAnswer> Cast(string? gathering, string? vote, string? clientId, int[]? choices, string?[]? writeIns) =>
-        Once(gathering, clientId, (me, id) => new CastBallot(me, Shape.Short(vote), id, [.. (choices ?? []).Select(static c => (Choice)c)], [.. (writeIns ?? []).Select(Shape.Short)]));
-    public Task<IHubAnswer> SetPostingRules(string? gathering, string? text) => Command(gathering, me => new SetPostingRules(me, Shape.Short(text)));
-    public Task<IHubAnswer> AcceptRules(string? gathering, int version) => Command(gathering, me => new AcceptRules(me, version));
-    public Task<IHubAnswer> Flag(string? gathering, long seq, string? reason) => Command(gathering, me => new Flag(me, seq, Shape.Short(reason)), inside: true);
-    public Task<IHubAnswer> DismissFlags(string? gathering, long seq) => Command(gathering, me => new DismissFlags(me, seq));
-    public Task<IHubAnswer> Appeal(string? gathering, long seq, string? text) => Command(gathering, me => new Appeal(me, seq, Shape.Short(text)));
+
+    public Task<IHubAnswer> Cast(
+        string? gathering,
+        string? vote,
+        string? clientId,
+        int[]? choices,
+        string?[]? writeIns
+    ) =>
+        Once(gathering, clientId, (me, id) =>
+            new CastBallot(
+                me,
+                Shape.Short(vote),
+                id,
+                [.. (choices ?? []).Select(static c => (Choice)c)],
+                [.. (writeIns ?? []).Select(Shape.Short)]
+            )
+        );
+
+    public Task<IHubAnswer> SetPostingRules(string? gathering, string? text) =>
+        Command(gathering, me => new SetPostingRules(me, Shape.Short(text)));
+
+    public Task<IHubAnswer> AcceptRules(string? gathering, int version) =>
+        Command(gathering, me => new AcceptRules(me, version));
+
+    public Task<IHubAnswer> Flag(string? gathering, long seq, string? reason) =>
+        Command(gathering, me => new Flag(me, seq, Shape.Short(reason)), inside: true);
+
+    public Task<IHubAnswer> DismissFlags(string? gathering, long seq) =>
+        Command(gathering, me => new DismissFlags(me, seq));
+
+    public Task<IHubAnswer> Appeal(string? gathering, long seq, string? text) =>
+        Command(gathering, me => new Appeal(me, seq, Shape.Short(text)));
+
     public Task<IHubAnswer> DecideAppeal(string? gathering, long seq, bool restore, string? note) =>
         Command(gathering, me => new DecideAppeal(me, seq, restore, Shape.Short(note)));
-    public Task<IHubAnswer> RaiseHand(string? gathering, bool order) => Command(gathering, me => new RaiseHand(me, order), inside: true);
-    public Task<IHubAnswer> LowerHand(string? gathering, string? member) => Command(gathering, me => new LowerHand(me, Shape.Short(member)));
-    public Task<IHubAnswer> GiveFloor(string? gathering, string? member) => Command(gathering, me => new GiveFloor(me, Shape.Short(member)));
+
+    public Task<IHubAnswer> RaiseHand(string? gathering, bool order) =>
+        Command(gathering, me => new RaiseHand(me, order), inside: true);
+
+    public Task<IHubAnswer> LowerHand(string? gathering, string? member) =>
+        Command(gathering, me => new LowerHand(me, Shape.Short(member)));
+
+    public Task<IHubAnswer> GiveFloor(string? gathering, string? member) =>
+        Command(gathering, me => new GiveFloor(me, Shape.Short(member)));
+
     public Task<IHubAnswer> ClearQueue(string? gathering) => Command(gathering, static me => new LowerAllHands(me));
+
     public Task<IHubAnswer> EndFloor(string? gathering) => Command(gathering, static me => new EndFloor(me));
+
     public Task<IHubAnswer> PauseFloor(string? gathering, bool on) => Command(gathering, me => new PauseFloor(me, on));
-    public Task<IHubAnswer> FloorRules(string? gathering, bool fair, int seconds) => Command(gathering, me => new SetFloorRules(me, fair, seconds));
+
+    public Task<IHubAnswer> FloorRules(string? gathering, bool fair, int seconds) =>
+        Command(gathering, me => new SetFloorRules(me, fair, seconds));
+
     public Task<IHubAnswer> Ask(string? gathering, string? clientId, string? text) =>
         Once(gathering, clientId, (me, id) => new AskQuestion(me, id, Shape.Short(text)), inside: true);
-    public Task<IHubAnswer> MergeQuestion(string? gathering, long seq, long into) => Command(gathering, me => new MergeQuestion(me, seq, into));
-    public Task<IHubAnswer> AnswerQuestion(string? gathering, long seq, string? text) => Command(gathering, me => new AnswerQuestion(me, seq, Shape.Short(text)));
+
+    public Task<IHubAnswer> MergeQuestion(string? gathering, long seq, long into) =>
+        Command(gathering, me => new MergeQuestion(me, seq, into));
+
+    public Task<IHubAnswer> AnswerQuestion(string? gathering, long seq, string? text) =>
+        Command(gathering, me => new AnswerQuestion(me, seq, Shape.Short(text)));
 
     public async Task<IHubAnswer> WatchRoster(string? gathering, bool on)
     {
@@ -271,19 +389,36 @@ public sealed class ActivityHub(
 
     public async Task<IHubAnswer> Replay(string? gathering, long after, int count)
     {
-        if (!Shape.Id(gathering) || Me().Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
+        if (
+            !Shape.Id(gathering)
+            || Me().Seats.Find(gathering) is not { } seat
+            || relays.Find(gathering) is not { } relay
+        )
         {
             return new Replayed { Refusal = GatheringRefusals.NotInside };
         }
 
-        return await relay.Replay(seat, after, Math.Clamp(count, 1, ReplayMost)) ?? new Replayed { Refusal = Rulebook.NotFound };
+        return await relay.Replay(seat, after, Math.Clamp(count, 1, ReplayMost))
+            ?? new Replayed { Refusal = Rulebook.NotFound };
     }
 
     /// <summary>A command that its sender named, so that sent again it is done once.</summary>
-    private Task<IHubAnswer> Once(string? gathering, string? clientId, Func<Actor, string, RoomCommand> command, bool inside = false) =>
-        Shape.ClientId(clientId) ? Command(gathering, me => command(me, clientId), clientId, inside) : Task.FromResult<IHubAnswer>(new Ack(PostRefusals.ClientId, ClientId: clientId));
+    private Task<IHubAnswer> Once(
+        string? gathering,
+        string? clientId,
+        Func<Actor, string, RoomCommand> command,
+        bool inside = false
+    ) =>
+        Shape.ClientId(clientId)
+            ? Command(gathering, me => command(me, clientId), clientId, inside)
+            : Task.FromResult<IHubAnswer>(new Ack(PostRefusals.ClientId, ClientId: clientId));
 
-    private async Task<IHubAnswer> Command(string? gathering, Func<Actor, RoomCommand> command, string? clientId = null, bool inside = false)
+    private async Task<IHubAnswer> Command(
+        string? gathering,
+        Func<Actor, RoomCommand> command,
+        string? clientId = null,
+        bool inside = false
+    )
     {
         var me = Me();
         if (!Shape.Id(gathering))
@@ -300,7 +435,11 @@ public sealed class ActivityHub(
         using var activity = LiveMeter.Source.StartActivity("command");
         var asked = command(await actors.Of(me));
         var answer = await relays.Gate(gathering).Submit(asked);
-        activity?.SetTag("gathering", gathering).SetTag("command", asked.GetType().Name).SetTag("seq", answer.Seq).SetTag("refusal", answer.Refusal?.Rule);
+        activity
+            ?.SetTag("gathering", gathering)
+            .SetTag("command", asked.GetType().Name)
+            .SetTag("seq", answer.Seq)
+            .SetTag("refusal", answer.Refusal?.Rule);
         return Ack.Of(answer, clientId);
     }
 

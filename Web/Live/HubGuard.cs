@@ -10,7 +10,10 @@ namespace Web.Live;
 /// </summary>
 public sealed partial class HubGuard(HubConnections connections, LiveMeter meter, ILogger<HubGuard> logger) : IHubFilter
 {
-    public async ValueTask<object?> InvokeMethodAsync(HubInvocationContext invocationContext, Func<HubInvocationContext, ValueTask<object?>> next)
+    public async ValueTask<object?> InvokeMethodAsync(
+        HubInvocationContext invocationContext,
+        Func<HubInvocationContext, ValueTask<object?>> next
+    )
     {
         object? answer;
         try

@@ -1,10 +1,14 @@
 namespace Web.Live;
 
-/// <summary>Settings of the live path. Limits that a client must hold to are constants beside the code that enforces them.</summary>
+/// <summary>
+/// Settings of the live path. Limits that a client must hold to are constants beside the code that enforces them.
+/// </summary>
 [Section("Live", Applies.AtOnce)]
 public sealed class LiveOptions
 {
-    /// <summary>Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.</summary>
+    /// <summary>
+    /// Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.
+    /// </summary>
     public string Node { get; internal set; } = $"w-{Guid.NewGuid():N}";
 
     /// <summary>
@@ -40,10 +44,15 @@ public sealed class LiveOptions
     /// </summary>
     public int WholeRoomMost { get; set; } = 2_000;
 
-    /// <summary>Messages shown live within any second to a room larger than <see cref="WholeRoomMost"/>. Default 10; 0 shows none.</summary>
+    /// <summary>
+    /// Messages shown live within any second to a room larger than <see cref="WholeRoomMost"/>. Default 10; 0 shows
+    /// none.
+    /// </summary>
     public int ShownASecond { get; set; } = 10;
 
-    /// <summary>How long a stopping node waits for those whom it sends away to go by themselves. Default 2 s; at most 10.</summary>
+    /// <summary>
+    /// How long a stopping node waits for those whom it sends away to go by themselves. Default 2 s; at most 10.
+    /// </summary>
     [Between(0, 10)]
     public TimeSpan DrainWait { get; set; } = TimeSpan.FromSeconds(2);
 }

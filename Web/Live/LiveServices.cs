@@ -20,12 +20,16 @@ public static class LiveServices
     public static readonly TimeSpan HandshakeMost = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan SilenceMost = TimeSpan.FromSeconds(30);
+
     /// <summary>A socket that asks for nothing is closed after this; also between two requests.</summary>
     public static readonly TimeSpan SilentMost = TimeSpan.FromSeconds(12);
+
     /// <summary>A request's headers are whole within this.</summary>
     public static readonly TimeSpan HeadersWithin = TimeSpan.FromSeconds(10);
+
     /// <summary>Calls of one client that run at once: one that waits for a commit does not hold up a Replay.</summary>
     public const int CallsAtOnce = 4;
+
     /// <summary>Bytes that may wait for a slow socket before a write counts as busy.</summary>
     public const int OutboundWaiting = 64 * 1024;
 
@@ -40,7 +44,9 @@ public static class LiveServices
         services.AddMetrics();
         services.AddSingleton<LiveMeter>(static p => new LiveMeter(p.GetRequiredService<IMeterFactory>()));
         services.AddSingleton(static p => new Pace(p.GetRequiredService<TimeProvider>(), Environment.ProcessorCount));
-        services.AddSingleton(static p => ActivatorUtilities.CreateInstance<RelayServices>(p, p.GetRequiredService<LiveOptions>().Node));
+        services.AddSingleton(static p =>
+            ActivatorUtilities.CreateInstance<RelayServices>(p, p.GetRequiredService<LiveOptions>().Node)
+        );
         services.AddSingleton<RelayDirectory>();
         services.AddSingleton<ActorReader>();
         services.AddSingleton<IRecentActors>(static provider => provider.GetRequiredService<ActorReader>());
@@ -67,27 +73,31 @@ public static class LiveServices
         // A frame is sent by the thread that wrote it: handing it to another costs more than sending it. Whatever runs
         // on a connection must therefore not block, which holds for all that hangs on a hub.
         services.Configure<SocketTransportOptions>(static sockets => sockets.UnsafePreferInlineScheduling = true);
-        services.AddSignalR(static hub =>
-        {
-            hub.EnableDetailedErrors = false;
-            hub.HandshakeTimeout = HandshakeMost;
-            hub.KeepAliveInterval = KeepAlive;
-            hub.ClientTimeoutInterval = SilenceMost;
-            hub.MaximumReceiveMessageSize = InboundFrameMost;
-            hub.MaximumParallelInvocationsPerClient = CallsAtOnce;
-            hub.StreamBufferCapacity = 1;
-            hub.DisableImplicitFromServicesParameters = true;
-        })
-        .AddHubOptions<ActivityHub>(static hub => hub.AddFilter<HubGuard>())
-        .AddJsonProtocol(static json =>
-        {
-            json.PayloadSerializerOptions.Converters.Add(new HubAnswerConverter());
-            json.PayloadSerializerOptions.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
-        });
+        services
+            .AddSignalR(static hub =>
+            {
+                hub.EnableDetailedErrors = false;
+                hub.HandshakeTimeout = HandshakeMost;
+                hub.KeepAliveInterval = KeepAlive;
+                hub.ClientTimeoutInterval = SilenceMost;
+                hub.MaximumReceiveMessageSize = InboundFrameMost;
+                hub.MaximumParallelInvocationsPerClient = CallsAtOnce;
+                hub.StreamBufferCapacity = 1;
+                hub.DisableImplicitFromServicesParameters = true;
+            })
+            .AddHubOptions<ActivityHub>(static hub => hub.AddFilter<HubGuard>())
+            .AddJsonProtocol(static json =>
+            {
+                json.PayloadSerializerOptions.Converters.Add(new HubAnswerConverter());
+                json.PayloadSerializerOptions.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull;
+            });
         return services;
     }
 
-    /// <summary>Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs <see cref="SocketHandover.Offer"/>.</summary>
+    /// <summary>
+    /// Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs
+    /// <see cref="SocketHandover.Offer"/>.
+    /// </summary>
     public static IEndpointConventionBuilder MapHubLive(this IEndpointRouteBuilder endpoints, string path = "/hub")
     {
         var sockets = endpoints.CreateApplicationBuilder();

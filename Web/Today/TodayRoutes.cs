@@ -14,7 +14,10 @@ using Web.Registry;
 
 namespace Web.Today;
 
-/// <summary>今天 in two requests instead of nine, because everybody opens it in the same lunch break. Each part also has a route of its own.</summary>
+/// <summary>
+/// 今天 in two requests instead of nine, because everybody opens it in the same lunch break. Each part also has a route
+/// of its own.
+/// </summary>
 [Tags("Today")]
 public sealed class TodayRoutes : IRoutes
 {
@@ -25,19 +28,48 @@ public sealed class TodayRoutes : IRoutes
     }
 
     private static async Task<Answer<TodayView>> Page(
-        Acting by, Readership study, OwnGatherings gatherings, OwnChats chats, CensusService censuses, CancellationToken cancellation) =>
-        await gatherings.Read(by, cancellation) is not { } now ? Rulebook.NotFound : new TodayView(
-            now, await study.Week(by, null, cancellation), await chats.Read(by.Actor.Member, cancellation), await censuses.Own(by.Actor.Member, cancellation));
+        Acting by,
+        Readership study,
+        OwnGatherings gatherings,
+        OwnChats chats,
+        CensusService censuses,
+        CancellationToken cancellation
+    ) =>
+        await gatherings.Read(by, cancellation) is not { } now
+            ? Rulebook.NotFound
+            : new TodayView(
+                now,
+                await study.Week(by, null, cancellation),
+                await chats.Read(by.Actor.Member, cancellation),
+                await censuses.Own(by.Actor.Member, cancellation)
+            );
 
     private static async Task<Answer<TodayCardsView>> Cards(
-        Acting by, IGrainFactory grains, OwnNotices notices, OwnConsultations consultations, OwnTransfers transfers, DuesService dues, CancellationToken cancellation) =>
+        Acting by,
+        IGrainFactory grains,
+        OwnNotices notices,
+        OwnConsultations consultations,
+        OwnTransfers transfers,
+        DuesService dues,
+        CancellationToken cancellation
+    ) =>
         new TodayCardsView(
-            OwnStateView.Of(await grains.Known<IOwnStateGrain>(by.Actor.Member).Read()), await notices.Read(by, cancellation),
-            await consultations.Read(by.Actor.Member, cancellation), await transfers.Read(by, cancellation), await dues.Own(by));
+            OwnStateView.Of(await grains.Known<IOwnStateGrain>(by.Actor.Member).Read()),
+            await notices.Read(by, cancellation),
+            await consultations.Read(by.Actor.Member, cancellation),
+            await transfers.Read(by, cancellation),
+            await dues.Own(by)
+        );
 }
 
 /// <summary>What 今天 shows first.</summary>
 public sealed record TodayView(NowView Now, StudyWeek Study, ChatsView Chats, OwnCensus[] Censuses);
 
 /// <summary>What 今天 reads once the live connection is open, so that it misses no change.</summary>
-public sealed record TodayCardsView(OwnStateView Own, NoticesView Notices, OwnConsultationsView Consultations, OwnTransfersView Transfers, DuesView Dues);
+public sealed record TodayCardsView(
+    OwnStateView Own,
+    NoticesView Notices,
+    OwnConsultationsView Consultations,
+    OwnTransfersView Transfers,
+    DuesView Dues
+);

@@ -5,25 +5,29 @@ using System.Text.Json;
 
 namespace Bench.Fanout.Nodes;
 
-/// <summary>An <see cref="Audience"/> in a process of its own, which has its own limit of open files and its own address.</summary>
+/// <summary>
+/// An <see cref="Audience"/> in a process of its own, which has its own limit of open files and its own address.
+/// </summary>
 internal sealed class AudienceProcess(int nth) : IAsyncDisposable
 {
     private const string Name = "audience";
 
-    private readonly Process _process = Process.Start(new ProcessStartInfo("dotnet", [Assembly.GetExecutingAssembly().Location, Name, $"{nth}"])
-    {
-        RedirectStandardInput = true,
-        RedirectStandardOutput = true,
-        // The load shares its cores with what it measures: no spinning, no second thread for a frame, and few collections.
-        Environment =
+    private readonly Process _process = Process.Start(
+        new ProcessStartInfo("dotnet", [Assembly.GetExecutingAssembly().Location, Name, $"{nth}"])
         {
-            ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
-            ["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1",
-            ["DOTNET_SYSTEM_NET_SOCKETS_THREAD_COUNT"] = "1",
-            ["DOTNET_TieredPGO"] = "0",
-            ["DOTNET_GCgen0size"] = "8000000",
-        },
-    })!;
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            // The load shares its cores with what it measures: no spinning, no second thread for a frame, and few collections.
+            Environment =
+            {
+                ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
+                ["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1",
+                ["DOTNET_SYSTEM_NET_SOCKETS_THREAD_COUNT"] = "1",
+                ["DOTNET_TieredPGO"] = "0",
+                ["DOTNET_GCgen0size"] = "8000000",
+            },
+        }
+    )!;
 
     /// <summary>The other side: takes an order a line and answers it with a line, until its input ends.</summary>
     public static Command Create()
@@ -81,7 +85,13 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
         }
 
         // The console reads only by blocking, and the pool's few threads are needed for the sockets.
-        static Task<string?> ReadAsync() => Task.Factory.StartNew(Console.ReadLine, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        static Task<string?> ReadAsync() =>
+            Task.Factory.StartNew(
+                Console.ReadLine,
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            );
 
         static void Answer(object answer) => Console.WriteLine(JsonSerializer.Serialize(answer));
     }
@@ -89,7 +99,10 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
     private async Task<T> AskAsync<T>(object order)
     {
         await _process.StandardInput.WriteLineAsync(JsonSerializer.Serialize(order));
-        return JsonSerializer.Deserialize<T>(await _process.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException($"Load process {nth + 1} has given up."))!;
+        return JsonSerializer.Deserialize<T>(
+            await _process.StandardOutput.ReadLineAsync()
+                ?? throw new InvalidOperationException($"Load process {nth + 1} has given up.")
+        )!;
     }
 
     private sealed record Order(string? Gathering = null, int? Rate = null, int Seconds = 0, long? Last = null);

@@ -1,7 +1,13 @@
 namespace Bench.Faults.Cluster;
 
 /// <summary>One process of a cluster. It comes back at the ports that it had.</summary>
-internal sealed class ClusterNode(string hub, string folder, string database, string roles, IReadOnlyDictionary<string, string> settings) : IAsyncDisposable
+internal sealed class ClusterNode(
+    string hub,
+    string folder,
+    string database,
+    string roles,
+    IReadOnlyDictionary<string, string> settings
+) : IAsyncDisposable
 {
     private readonly int[] _ports = [FreePort.Find(), FreePort.Find(), FreePort.Find()];
     private ServerProcess? _process;
@@ -17,11 +23,28 @@ internal sealed class ClusterNode(string hub, string folder, string database, st
     /// <summary>The build that it starts next.</summary>
     public string Hub { get; set; } = hub;
 
-    public async Task StartAsync() => _process = await ServerProcess.StartAsync(
-        Hub,
-        ["run", "--cluster-join", "--roles", roles, "--port", $"{_ports[0]}", "--cluster-silo-port", $"{SiloPort}",
-            "--cluster-gateway-port", $"{GatewayPort}", "--data", folder, "--log", "Critical"],
-        new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database }, anywhere: true);
+    public async Task StartAsync() =>
+        _process = await ServerProcess.StartAsync(
+            Hub,
+            [
+                "run",
+                "--cluster-join",
+                "--roles",
+                roles,
+                "--port",
+                $"{_ports[0]}",
+                "--cluster-silo-port",
+                $"{SiloPort}",
+                "--cluster-gateway-port",
+                $"{GatewayPort}",
+                "--data",
+                folder,
+                "--log",
+                "Critical",
+            ],
+            new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database },
+            anywhere: true
+        );
 
     public async Task KillAsync()
     {

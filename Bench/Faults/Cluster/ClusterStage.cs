@@ -23,9 +23,16 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     public PostgresServer Postgres => _postgres!;
 
     /// <param name="roles">Of each process, such as <c>silo,web</c>.</param>
-    /// <param name="older">A build to start instead of the plan's. It also makes the schema and takes the roster in.</param>
-    public static Task<ClusterStage> SetAsync(FaultPlan plan, int members, string[] roles, CancellationToken cancellation, string? older = null) =>
-        SetAsync(older ?? plan.Hub, roles, Stage.Lifted, async stage =>
+    /// <param name="older">
+    /// A build to start instead of the plan's. It also makes the schema and takes the roster in.
+    /// </param>
+    public static Task<ClusterStage> SetAsync(
+        FaultPlan plan,
+        int members,
+        string[] roles,
+        CancellationToken cancellation,
+        string? older = null
+    ) => SetAsync(older ?? plan.Hub, roles, Stage.Lifted, async stage =>
         {
             (var branch, stage.Tokens) = older is null
                 ? (Provision.Node, await Provision.FillAsync(stage.Storage, members))
@@ -35,10 +42,16 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         });
 
     /// <summary>An empty database and processes that wait for <see cref="StartAsync"/>.</summary>
-    public static Task<ClusterStage> SetAsync(string hub, string[] roles, IReadOnlyDictionary<string, string> settings) =>
-        SetAsync(hub, roles, settings, static _ => Task.CompletedTask);
+    public static Task<ClusterStage> SetAsync(
+        string hub,
+        string[] roles,
+        IReadOnlyDictionary<string, string> settings
+    ) => SetAsync(hub, roles, settings, static _ => Task.CompletedTask);
 
-    /// <summary>As on any database that has run for a day. The planner would otherwise guess, and learn better in the middle of a measurement.</summary>
+    /// <summary>
+    /// As on any database that has run for a day. The planner would otherwise guess, and learn better in the middle of
+    /// a measurement.
+    /// </summary>
     public async Task AnalyseAsync(CancellationToken cancellation)
     {
         await using var database = await HubDatabase.OpenAsync(Storage, cancellation);
@@ -53,7 +66,12 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         }
     }
 
-    private static async Task<ClusterStage> SetAsync(string hub, string[] roles, IReadOnlyDictionary<string, string> settings, Func<ClusterStage, Task> dress)
+    private static async Task<ClusterStage> SetAsync(
+        string hub,
+        string[] roles,
+        IReadOnlyDictionary<string, string> settings,
+        Func<ClusterStage, Task> dress
+    )
     {
         var stage = new ClusterStage();
         try
@@ -88,7 +106,8 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     }
 
     /// <summary>The process in which the gathering lives now, as the cluster itself says it.</summary>
-    public Task<ClusterNode> HostAsync(CancellationToken cancellation) => HostAsync(grains => grains.GetGrain<IGatheringGrain>(Gathering), cancellation);
+    public Task<ClusterNode> HostAsync(CancellationToken cancellation) =>
+        HostAsync(grains => grains.GetGrain<IGatheringGrain>(Gathering), cancellation);
 
     /// <summary>The process in which another grain lives now.</summary>
     public async Task<ClusterNode> HostAsync(Func<IGrainFactory, IAddressable> grain, CancellationToken cancellation)
@@ -96,10 +115,16 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         await using var database = await HubDatabase.OpenAsync(Storage, cancellation);
         var seal = await ClusterSeal.OpenAsync(database, cancellation);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
-        builder.UseOrleansClient(client => client
-            .UseStaticClustering([.. Nodes.Where(static n => n.IsSilo).Select(static n => new IPEndPoint(IPAddress.Loopback, n.GatewayPort))])
-            .UseTls(seal.Apply)
-            .Configure<ClusterOptions>(static options => (options.ClusterId, options.ServiceId) = (Name, Name)));
+        builder.UseOrleansClient(client =>
+            client
+                .UseStaticClustering([
+                    .. Nodes
+                        .Where(static n => n.IsSilo)
+                        .Select(static n => new IPEndPoint(IPAddress.Loopback, n.GatewayPort)),
+                ])
+                .UseTls(seal.Apply)
+                .Configure<ClusterOptions>(static options => (options.ClusterId, options.ServiceId) = (Name, Name))
+        );
         using var host = builder.Build();
         await host.StartAsync(cancellation);
         var grains = host.Services.GetRequiredService<IGrainFactory>();
@@ -125,18 +150,37 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     }
 
     // This build's own statements may name columns that the older schema lacks.
-    private async Task<(string Branch, string[] Tokens)> ImportAsync(string older, int members, CancellationToken cancellation)
+    private async Task<(string Branch, string[] Tokens)> ImportAsync(
+        string older,
+        int members,
+        CancellationToken cancellation
+    )
     {
         var (tree, people) = (Path.Combine(_folder, "tree.csv"), Path.Combine(_folder, "people.csv"));
-        await File.WriteAllTextAsync(tree, "组织路径,组织类别,地区代码\n党委,党委,110108\n党委/压测支部,党支部,\n", cancellation);
+        await File.WriteAllTextAsync(
+            tree,
+            "组织路径,组织类别,地区代码\n党委,党委,110108\n党委/压测支部,党支部,\n",
+            cancellation
+        );
         await File.WriteAllLinesAsync(
             people,
-            ["组织路径,姓名,类别,入党日期,职务", .. Enumerable.Range(0, members).Select(static i => $"党委/压测支部,成员{(char)('一' + i)},正式党员,2020-01-01,{(i == 0 ? "书记" : "")}")],
-            cancellation);
+            [
+                "组织路径,姓名,类别,入党日期,职务",
+                .. Enumerable
+                    .Range(0, members)
+                    .Select(static i =>
+                        $"党委/压测支部,成员{(char)('一' + i)},正式党员,2020-01-01,{(i == 0 ? "书记" : "")}"
+                    ),
+            ],
+            cancellation
+        );
         await Province.ProvinceImport.RunAsync(older, _folder, Storage.Postgres, tree, people, cancellation);
         await using var database = await HubDatabase.OpenAsIsAsync(Storage, cancellation);
         await database.Execute($"update credential set must_change = 0", cancellation);
-        var roster = await database.Query<(string Id, string Node)>($"select m.id, m.node from member m left join office o on o.member = m.id order by o.role nulls last", cancellation);
+        var roster = await database.Query<(string Id, string Node)>(
+            $"select m.id, m.node from member m left join office o on o.member = m.id order by o.role nulls last",
+            cancellation
+        );
         return (roster[0].Node, await Provision.SignInAsync(database, [.. roster.Select(static it => it.Id)]));
     }
 }

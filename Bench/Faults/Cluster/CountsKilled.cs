@@ -22,7 +22,12 @@ internal static class CountsKilled
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
         var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
-        await using var stage = await ClusterStage.SetAsync(plan, members, ["silo", "silo", "web", "web"], cancellation);
+        await using var stage = await ClusterStage.SetAsync(
+            plan,
+            members,
+            ["silo", "silo", "web", "web"],
+            cancellation
+        );
         using var http = new HttpClient();
         var founded = new List<string>();
         var (back, read) = (0.0, 0.0);
@@ -31,7 +36,9 @@ internal static class CountsKilled
             await FoundAsync(stage, http, founded, Burst, cancellation);
             await CountedAsync(stage, http, founded.Count, cancellation);
             var host = await stage.HostAsync(
-                static grains => grains.GetGrain<ICountsGrain>(ICountsGrain.Key), cancellation);
+                static grains => grains.GetGrain<ICountsGrain>(ICountsGrain.Key),
+                cancellation
+            );
             var clock = Stopwatch.StartNew();
             await host.KillAsync();
             await FoundAsync(stage, http, founded, 1, cancellation);
@@ -45,16 +52,32 @@ internal static class CountsKilled
         var there = await CountedAsync(stage, http, founded.Count, cancellation);
         var (lost, doubled) = (founded.Except(there).Count(), there.Length - founded.Count);
         var differences = await RecountAsync(stage, http, cancellation);
-        return new Finding("R22", $"{rounds} deaths of the silo of the counts or of the tree, 2 silos, 2 web nodes", founded.Count, lost, doubled, 0, back,
-            $"counted again after {read:F1} s at most; a recount found {differences} figures wrong", lost == 0 && doubled == 0 && differences == 0 && back <= BackMost);
+        return new Finding(
+            "R22",
+            $"{rounds} deaths of the silo of the counts or of the tree, 2 silos, 2 web nodes",
+            founded.Count,
+            lost,
+            doubled,
+            0,
+            back,
+            $"counted again after {read:F1} s at most; a recount found {differences} figures wrong",
+            lost == 0 && doubled == 0 && differences == 0 && back <= BackMost
+        );
     }
 
     // Until it is acknowledged, the same command again: by another node each time.
-    private static async Task FoundAsync(ClusterStage stage, HttpClient http, List<string> founded, int count, CancellationToken cancellation)
+    private static async Task FoundAsync(
+        ClusterStage stage,
+        HttpClient http,
+        List<string> founded,
+        int count,
+        CancellationToken cancellation
+    )
     {
         for (var i = 0; i < count; i++)
         {
-            var body = $$"""{"requestId":"r-{{Guid.NewGuid():N}}","kind":"group","name":"第{{founded.Count + 1}}党小组","parent":"{{Provision.Node}}"}""";
+            var body =
+                $$"""{"requestId":"r-{{Guid.NewGuid():N}}","kind":"group","name":"第{{founded.Count + 1}}党小组","parent":"{{Provision.Node}}"}""";
             for (var attempt = 0; ; attempt++)
             {
                 if (await AskAsync(stage, http, attempt, "/api/org/nodes", body, cancellation) is { } done)
@@ -67,13 +90,29 @@ internal static class CountsKilled
     }
 
     /// <summary>The groups that the counts know, once there are at least as many as have been acknowledged.</summary>
-    private static async Task<string[]> CountedAsync(ClusterStage stage, HttpClient http, int count, CancellationToken cancellation)
+    private static async Task<string[]> CountedAsync(
+        ClusterStage stage,
+        HttpClient http,
+        int count,
+        CancellationToken cancellation
+    )
     {
         string[] groups = [];
-        for (var (clock, attempt) = (Stopwatch.StartNew(), 0); clock.Elapsed < CaughtUpMost && groups.Length < count; attempt++)
+        for (
+            var (clock, attempt) = (Stopwatch.StartNew(), 0);
+            clock.Elapsed < CaughtUpMost && groups.Length < count;
+            attempt++
+        )
         {
-            groups = await AskAsync(stage, http, attempt, $"/api/nodes/{Provision.Node}/counts", null, cancellation) is { } counts
-                ? [.. counts.GetProperty("children").EnumerateArray().Select(static child => child.GetProperty("id").GetString()!)]
+            groups = await AskAsync(stage, http, attempt, $"/api/nodes/{Provision.Node}/counts", null, cancellation)
+                is { } counts
+                ?
+                [
+                    .. counts
+                        .GetProperty("children")
+                        .EnumerateArray()
+                        .Select(static child => child.GetProperty("id").GetString()!),
+                ]
                 : groups;
         }
 
@@ -93,7 +132,14 @@ internal static class CountsKilled
     }
 
     /// <summary>The answer; null, after a pause, where the node says that it cannot answer now.</summary>
-    private static async Task<JsonElement?> AskAsync(ClusterStage stage, HttpClient http, int attempt, string path, string? body, CancellationToken cancellation)
+    private static async Task<JsonElement?> AskAsync(
+        ClusterStage stage,
+        HttpClient http,
+        int attempt,
+        string path,
+        string? body,
+        CancellationToken cancellation
+    )
     {
         var url = stage.UrlOf(attempt);
         using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, url + path);

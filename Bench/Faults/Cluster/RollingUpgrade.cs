@@ -17,7 +17,13 @@ internal static class RollingUpgrade
     {
         var older = plan.From ?? throw new ArgumentException("Name the older build with --from.");
         var members = Math.Min(plan.Members, MembersMost);
-        await using var stage = await ClusterStage.SetAsync(plan, members, ["silo", "silo,web", "web"], cancellation, older);
+        await using var stage = await ClusterStage.SetAsync(
+            plan,
+            members,
+            ["silo", "silo,web", "web"],
+            cancellation,
+            older
+        );
         await using var database = await HubDatabase.OpenAsIsAsync(stage.Storage, cancellation);
         var upgrade = await UpgradePlan.MakeAsync(database, cancellation);
         await using var crowd = await Crowd.EnterAsync(stage, members, plan.Rate, cancellation);
@@ -31,13 +37,18 @@ internal static class RollingUpgrade
             await node.StartAsync();
             await crowd.AllInsideAsync(cancellation);
             await crowd.MoreAsync(Burst, cancellation);
-            say($"{node.Roles} runs the {(hub == older ? "older" : "new")} build; longest pause so far {crowd.Acknowledged.LongestPause.TotalSeconds:F1} s");
+            say(
+                $"{node.Roles} runs the {(hub == older ? "older" : "new")} build; longest pause so far {crowd.Acknowledged.LongestPause.TotalSeconds:F1} s"
+            );
         }
 
         var (pause, slowest) = (crowd.Acknowledged.LongestPause, crowd.Acknowledged.SlowestMs);
         return (await crowd.ReckonAsync(stage, cancellation)).Find(
-            "UPGRADE", $"schema {upgrade.Schema} to {upgrade.Program}, three processes, {members} clients, {plan.Rate} posts/s", pause.TotalSeconds,
+            "UPGRADE",
+            $"schema {upgrade.Schema} to {upgrade.Program}, three processes, {members} clients, {plan.Rate} posts/s",
+            pause.TotalSeconds,
             $"longest pause {pause.TotalSeconds:F1} s; longest wait for an answer {slowest} ms; the older build restarted twice on the newer schema",
-            upgrade.SideBySide && pause <= PauseMost);
+            upgrade.SideBySide && pause <= PauseMost
+        );
     }
 }

@@ -11,6 +11,7 @@ internal static class SiloKilled
     private const int MembersMost = 500;
     private const int RoundsMost = 5;
     private const int Burst = 60;
+
     /// <summary>More than what may have been under way when the silo died.</summary>
     private const int Anew = 20;
     private const double BackMost = 20;
@@ -19,7 +20,12 @@ internal static class SiloKilled
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
         var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
-        await using var stage = await ClusterStage.SetAsync(plan, members, ["silo", "silo", "web", "web"], cancellation);
+        await using var stage = await ClusterStage.SetAsync(
+            plan,
+            members,
+            ["silo", "silo", "web", "web"],
+            cancellation
+        );
         await using var crowd = await Crowd.EnterAsync(stage, members, plan.Rate, cancellation);
         var back = 0.0;
         for (var round = 1; round <= rounds; round++)
@@ -31,14 +37,18 @@ internal static class SiloKilled
             await (freeze ? host.FreezeAsync() : host.KillAsync());
             await crowd.MoreAsync(Anew, cancellation);
             back = Math.Max(back, clock.Elapsed.TotalSeconds);
-            say($"round {round} of {rounds}, {(freeze ? "frozen" : "killed")}: acknowledging again after {clock.Elapsed.TotalSeconds:F1} s");
+            say(
+                $"round {round} of {rounds}, {(freeze ? "frozen" : "killed")}: acknowledging again after {clock.Elapsed.TotalSeconds:F1} s"
+            );
             if (freeze)
             {
                 clock.Restart();
                 using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
                 patience.CancelAfter(EndMost);
                 await host.ThawAsync(patience.Token);
-                say($"round {round} of {rounds}: the silo that was declared dead ended by itself after {clock.Elapsed.TotalSeconds:F1} s");
+                say(
+                    $"round {round} of {rounds}: the silo that was declared dead ended by itself after {clock.Elapsed.TotalSeconds:F1} s"
+                );
             }
 
             await host.StartAsync();
@@ -47,7 +57,12 @@ internal static class SiloKilled
 
         await crowd.MoreAsync(Burst, cancellation);
         var reckoning = await crowd.ReckonAsync(stage, cancellation);
-        return reckoning.Find("R1C", $"{rounds} deaths of the gathering's silo, 2 silos, 2 web nodes, {members} clients, {plan.Rate} posts/s", back,
-            $"{crowd.Acknowledged.Refused} posts were refused meanwhile; {reckoning.Snapshots} clients had to take a snapshot", back <= BackMost);
+        return reckoning.Find(
+            "R1C",
+            $"{rounds} deaths of the gathering's silo, 2 silos, 2 web nodes, {members} clients, {plan.Rate} posts/s",
+            back,
+            $"{crowd.Acknowledged.Refused} posts were refused meanwhile; {reckoning.Snapshots} clients had to take a snapshot",
+            back <= BackMost
+        );
     }
 }

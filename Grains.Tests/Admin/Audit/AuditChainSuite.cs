@@ -39,13 +39,19 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var fact = new AuditFact(Scene.Noon, "m-1", "room.close", gathering.Charter.Id, "引号\"，换行\n，表情🙂");
         Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts(audit)));
         Assert.Equal(Commit.Done, await journal.AppendAsync(new RelationFacts { Audit = audit }));
-        Assert.Equal(Commit.Done, await journal.AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1)) with { Audit = [fact] }));
+        Assert.Equal(
+            Commit.Done,
+            await journal.AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1)) with { Audit = [fact] })
+        );
 
         var verdict = await VerifyAsync();
         Assert.Null(verdict.Break);
         Assert.Equal(await scene.ScalarAsync<long>("select count(*) from audit"), verdict.Count);
         Assert.Equal(verdict.Head, await scene.ScalarAsync<string>("select hash from audit order by id desc limit 1"));
-        Assert.Equal(gathering.Charter.Node, await scene.ScalarAsync<string>("select place from audit where subject = @Id", new { gathering.Charter.Id }));
+        Assert.Equal(
+            gathering.Charter.Node,
+            await scene.ScalarAsync<string>("select place from audit where subject = @Id", new { gathering.Charter.Id })
+        );
         Assert.Equal(verdict.Count, (await VerifyAsync(AuditHash.Zero)).Count);
     }
 
@@ -56,10 +62,17 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         await using var one = Journal(fixture.Database);
         await using var two = Journal(other);
         const int each = 150;
-        var outcomes = await Task.WhenAll(Enumerable.Range(0, each).SelectMany(n => new[]
-        {
-            one.AppendAsync(new AuditFacts([Fact(n), Fact(n)])), two.AppendAsync(new RelationFacts { Audit = [Fact(n)] }),
-        }));
+        var outcomes = await Task.WhenAll(
+            Enumerable
+                .Range(0, each)
+                .SelectMany(n =>
+                    new[]
+                    {
+                        one.AppendAsync(new AuditFacts([Fact(n), Fact(n)])),
+                        two.AppendAsync(new RelationFacts { Audit = [Fact(n)] }),
+                    }
+                )
+        );
 
         Assert.All(outcomes, static outcome => Assert.Equal(Commit.Done, outcome));
         var verdict = await VerifyAsync();
@@ -71,15 +84,24 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_set_keeps_its_order_and_each_entry_its_own_place_and_salt()
     {
         var scene = new Scene(fixture.Database);
-        var (one, other) = (await scene.GatheringAsync(await scene.NodeAsync()), await scene.GatheringAsync(await scene.NodeAsync()));
+        var (one, other) = (
+            await scene.GatheringAsync(await scene.NodeAsync()),
+            await scene.GatheringAsync(await scene.NodeAsync())
+        );
         string[] subjects = [one.Charter.Id, "nowhere", other.Charter.Node, other.Charter.Id, one.Charter.Id];
         await using var journal = Journal(fixture.Database);
         await journal.AppendAsync(new AuditFacts([.. subjects.Select(subject => Fact(1) with { Subject = subject })]));
 
         var rows = await fixture.Database.QueryAsync<(string Subject, string Place, string Salt)>(
-            "select subject, place, salt from audit where action = 'test.did' order by id", null, Scene.None);
+            "select subject, place, salt from audit where action = 'test.did' order by id",
+            null,
+            Scene.None
+        );
         Assert.Equal(subjects, rows.Select(static row => row.Subject));
-        Assert.Equal([one.Charter.Node, "", other.Charter.Node, other.Charter.Node, one.Charter.Node], rows.Select(static row => row.Place));
+        Assert.Equal(
+            [one.Charter.Node, "", other.Charter.Node, other.Charter.Node, one.Charter.Node],
+            rows.Select(static row => row.Place)
+        );
         Assert.Equal(subjects.Length, rows.DistinctBy(static row => row.Salt).Count());
         Assert.Null((await VerifyAsync()).Break);
     }
@@ -92,10 +114,17 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         await Migrator.RunAsync(old, Migration.All, Scene.None);
         await using var journal = Journal(old);
         const int each = 10;
-        await Task.WhenAll(Enumerable.Range(0, each).SelectMany(n => new[]
-        {
-            journal.AppendAsync(new AuditFacts([Fact(n), Fact(n)])), ThroughViewAsync(old, Fact(n), Fact(n)),
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, each)
+                .SelectMany(n =>
+                    new[]
+                    {
+                        journal.AppendAsync(new AuditFacts([Fact(n), Fact(n)])),
+                        ThroughViewAsync(old, Fact(n), Fact(n)),
+                    }
+                )
+        );
 
         var verdict = await new AuditVerifier(old).RunAsync();
         Assert.Null(verdict.Break);
@@ -147,12 +176,28 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     [InlineData("delete from audit where id = 5", 5, "missing")]
     [InlineData("delete from audit where id = 1", 1, "missing")]
     [InlineData("delete from audit where id > 9", 10, "tail")]
-    [InlineData("delete from audit where id = 5; update audit set id = -id where id > 5; update audit set id = -id - 1 where id < 0", 5, "link")]
-    [InlineData("update audit set id = 0 where id = 4; update audit set id = 4 where id = 5; update audit set id = 5 where id = 0", 4, "link")]
-    [InlineData("update audit set id = -id where id > 5; update audit set id = 1 - id where id < 0; insert into audit select 6, at, actor, action, subject, detail, place, salt, digest, hash from audit where id = 5", 6, "link")]
+    [InlineData(
+        "delete from audit where id = 5; update audit set id = -id where id > 5; update audit set id = -id - 1 where id < 0",
+        5,
+        "link"
+    )]
+    [InlineData(
+        "update audit set id = 0 where id = 4; update audit set id = 4 where id = 5; update audit set id = 5 where id = 0",
+        4,
+        "link"
+    )]
+    [InlineData(
+        "update audit set id = -id where id > 5; update audit set id = 1 - id where id < 0; insert into audit select 6, at, actor, action, subject, detail, place, salt, digest, hash from audit where id = 5",
+        6,
+        "link"
+    )]
     [InlineData("update audit set actor = '', subject = '', detail = '', salt = '' where id = 5", 5, "removed")]
     [InlineData("update audit_head set hash = 'x'", 12, "head")]
-    public async Task Whoever_gets_round_the_database_is_found_at_the_first_row_that_is_wrong(string sql, long position, string kind)
+    public async Task Whoever_gets_round_the_database_is_found_at_the_first_row_that_is_wrong(
+        string sql,
+        long position,
+        string kind
+    )
     {
         await FillAsync();
         await TamperAsync(sql);
@@ -164,7 +209,9 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_cut_tail_whose_head_was_forged_too_is_found_by_the_head_noted_before()
     {
         var head = await FillAsync();
-        await TamperAsync("delete from audit where id > 9; update audit_head set id = 9, hash = (select hash from audit where id = 9)");
+        await TamperAsync(
+            "delete from audit where id > 9; update audit_head set id = 9, hash = (select hash from audit where id = 9)"
+        );
 
         Assert.Null((await VerifyAsync()).Break);
         Assert.Equal(new AuditBreak(10, "tail"), (await VerifyAsync(head)).Break);
@@ -199,11 +246,14 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var (old, now) = (_clock.GetUtcNow().AddDays(-40), _clock.GetUtcNow());
         await using (var journal = Journal(fixture.Database))
         {
-            await journal.AppendAsync(new AuditFacts(
-            [
-                new(old, "m-1", "roster.look", "g-1", "all"), new(old, "m-1", "roster.export", "g-1", "csv"),
-                new(now, "m-1", "roster.look", "g-1", "all"), new(old, "m-1", "message.hide", "g-1", "4"),
-            ]));
+            await journal.AppendAsync(
+                new AuditFacts([
+                    new(old, "m-1", "roster.look", "g-1", "all"),
+                    new(old, "m-1", "roster.export", "g-1", "csv"),
+                    new(now, "m-1", "roster.look", "g-1", "all"),
+                    new(old, "m-1", "message.hide", "g-1", "4"),
+                ])
+            );
         }
 
         Assert.Equal(0, await retention.ApplyAsync());
@@ -215,7 +265,10 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var verdict = await VerifyAsync();
         Assert.Null(verdict.Break);
         Assert.Equal((7, 1), (verdict.Count, verdict.Removed));
-        Assert.Equal([new AuditPolicy("roster", 30), new AuditPolicy("roster.export", 365)], await retention.PoliciesAsync());
+        Assert.Equal(
+            [new AuditPolicy("roster", 30), new AuditPolicy("roster.export", 365)],
+            await retention.PoliciesAsync()
+        );
         await Assert.ThrowsAsync<ArgumentException>(() => retention.SetAsync("m-0", "audit.policy", 30));
         await TamperAsync("update audit set actor = '', subject = '', detail = '', salt = '' where id = 3");
         Assert.Equal(new AuditBreak(3, "removed"), (await VerifyAsync()).Break);
@@ -226,8 +279,11 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         await using var old = await BeforeAsync("_unnamed_flags");
         await ThroughViewAsync(
-            old, new(Scene.Noon, "m-1", "message.hide", "g-1", "4"), new(Scene.Noon, "m-witness", "message.flag", "g-1", "4"),
-            new(_clock.GetUtcNow(), "m-witness", "message.flag", "g-1", "5"));
+            old,
+            new(Scene.Noon, "m-1", "message.hide", "g-1", "4"),
+            new(Scene.Noon, "m-witness", "message.flag", "g-1", "4"),
+            new(_clock.GetUtcNow(), "m-witness", "message.flag", "g-1", "5")
+        );
 
         await Migrator.RunAsync(old, Migration.All, Scene.None);
 
@@ -236,8 +292,15 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal((4, 2), (verdict.Count, verdict.Removed));
         Assert.Equal(
             ["m-1 message.hide", " message.flag", " message.flag", "hub audit.retain"],
-            await old.QueryAsync<string>("select actor || ' ' || action from audit order by id", null, Scene.None));
-        Assert.Empty(await old.QueryAsync<long>("select id from audit where actor || subject || detail like '%witness%'", null, Scene.None));
+            await old.QueryAsync<string>("select actor || ' ' || action from audit order by id", null, Scene.None)
+        );
+        Assert.Empty(
+            await old.QueryAsync<long>(
+                "select id from audit where actor || subject || detail like '%witness%'",
+                null,
+                Scene.None
+            )
+        );
     }
 
     [Fact]
@@ -246,9 +309,11 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         await using var old = await BeforeAsync("_audit");
         using (var lease = await old.WriteAsync(Scene.None))
         {
-            await lease.Connection.ExecuteAsync("""
+            await lease.Connection.ExecuteAsync(
+                """
                 insert into audit (at, actor, action, subject, detail) values (1, 'm-1', 'room.close', 'g-1', ''), (2, 'm-2', 'roster.look', 'g-1', 'all')
-                """);
+                """
+            );
         }
 
         await Migrator.RunAsync(old, Migration.All, Scene.None);
@@ -263,7 +328,11 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var old = IsSqlite
             ? SqliteDatabase.Create(Directory.CreateTempSubdirectory("hub-db-").FullName)
             : (HubDatabase)PostgresDatabase.Create(await (await PostgresServer.SharedAsync()).CreateDatabaseAsync());
-        await Migrator.RunAsync(old, [.. Migration.All.TakeWhile(step => !step.Name.EndsWith(migration, StringComparison.Ordinal))], Scene.None);
+        await Migrator.RunAsync(
+            old,
+            [.. Migration.All.TakeWhile(step => !step.Name.EndsWith(migration, StringComparison.Ordinal))],
+            Scene.None
+        );
         return old;
     }
 
@@ -278,19 +347,30 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
 
     private static JournalWriter Journal(HubDatabase database) => new(database, NullLogger<JournalWriter>.Instance);
 
-    private static AuditFact Fact(int n) => new(Scene.Noon.AddSeconds(n), $"m-{n}", "test.did", $"g-{n}", $"detail {n}");
+    private static AuditFact Fact(int n) =>
+        new(Scene.Noon.AddSeconds(n), $"m-{n}", "test.did", $"g-{n}", $"detail {n}");
 
-    private Task<AuditVerdict> VerifyAsync(string? expected = null) => new AuditVerifier(fixture.Database).RunAsync(expected);
+    private Task<AuditVerdict> VerifyAsync(string? expected = null) =>
+        new AuditVerifier(fixture.Database).RunAsync(expected);
 
     private async Task<string> FillAsync()
     {
         await using var journal = Journal(fixture.Database);
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts([.. Enumerable.Range(1, Rows).Select(Fact)])));
+        Assert.Equal(
+            Commit.Done,
+            await journal.AppendAsync(new AuditFacts([.. Enumerable.Range(1, Rows).Select(Fact)]))
+        );
         return (await VerifyAsync()).Head;
     }
 
-    private Task TamperAsync(string sql) => RunAsync(
-        (IsSqlite ? "drop trigger audit_stays; drop trigger audit_unchanged;" : "drop trigger audit_stays on audit; drop trigger audit_whole on audit;") + sql);
+    private Task TamperAsync(string sql) =>
+        RunAsync(
+            (
+                IsSqlite
+                    ? "drop trigger audit_stays; drop trigger audit_unchanged;"
+                    : "drop trigger audit_stays on audit; drop trigger audit_whole on audit;"
+            ) + sql
+        );
 
     private async Task RunAsync(string sql)
     {

@@ -17,13 +17,19 @@ public abstract partial class CaseSuite
         var id = await AppealAsync(DecisionKind.Appraisal);
 
         var filed = await ViewAsync(id);
-        Assert.Equal(("机关", "钱纪检", EndOf(10, 13), EndOf(11, 29)), (filed.Summary.NodeName, filed.Summary.Officer, filed.Summary.NextAt, filed.DueAt));
+        Assert.Equal(
+            ("机关", "钱纪检", EndOf(10, 13), EndOf(11, 29)),
+            (filed.Summary.NodeName, filed.Summary.Officer, filed.Summary.NextAt, filed.DueAt)
+        );
         Assert.Null(await _cases.Open(CaseCaller.Of(_secretary), id));
         Assert.Equal(CaseRefusals.Taken, await TryAsync(_above, id, CaseStep.Accept));
 
         MoveTo(10, 12);
         await TakeAsync(_inspector, id, CaseStep.Accept);
-        Assert.True((await ViewAsync(id, _secretary)).Summary is { IsMine: true, Parts: [var part] } && part.DueAt == EndOf(10, 19));
+        Assert.True(
+            (await ViewAsync(id, _secretary)).Summary is { IsMine: true, Parts: [var part] }
+                && part.DueAt == EndOf(10, 19)
+        );
         await TakeAsync(_secretary, id, CaseStep.Write, "支委会讨论过");
         await TakeAsync(_member, id, CaseStep.Write, "没有听我说");
 
@@ -42,26 +48,46 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_secretarys_audit_shows_nothing_of_a_members_appeal_against_that_secretary()
     {
-        var (below, atRoot) = (await AppealAsync(DecisionKind.Sanction), await AppealAsync(DecisionKind.Sanction, _root));
+        var (below, atRoot) = (
+            await AppealAsync(DecisionKind.Sanction),
+            await AppealAsync(DecisionKind.Sanction, _root)
+        );
         await AnswerAsync(_inspector, below, "upheld");
         await AnswerAsync(_topDeputy, atRoot, "upheld");
 
-        Assert.Equal(0, await hub.Database.First<long>($"select count(*) from audit where place = {_branch.Id} and (action like 'case.%' or actor = {_member.Member})"));
-        Assert.Contains(await AuditAsync(_inspector, _committee), it => it.Detail.StartsWith(below, StringComparison.Ordinal));
+        Assert.Equal(
+            0,
+            await hub.Database.First<long>(
+                $"select count(*) from audit where place = {_branch.Id} and (action like 'case.%' or actor = {_member.Member})"
+            )
+        );
+        Assert.Contains(await AuditAsync(_inspector, _committee), it =>
+            it.Detail.StartsWith(below, StringComparison.Ordinal)
+        );
         // The first has not come up to the root's secretary, who is the decider of the second.
         Assert.Empty(await AuditAsync(_top, _root));
-        Assert.Contains(await AuditAsync(_topDeputy, _root), it => it.Detail.StartsWith(atRoot, StringComparison.Ordinal));
+        Assert.Contains(await AuditAsync(_topDeputy, _root), it =>
+            it.Detail.StartsWith(atRoot, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task Who_took_part_or_is_named_does_not_review_and_without_anybody_else_the_outside_body_is_named()
     {
-        await WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(_deputy.Member, Role.CommitteeMember, _committee.Id)] });
+        await WriteAsync(
+            RosterPlan.Empty with
+            {
+                Offices = [new RosterOffice(_deputy.Member, Role.CommitteeMember, _committee.Id)],
+            }
+        );
 
         var id = await AppealAsync(DecisionKind.Other, names: "钱纪检");
 
         Assert.Equal(["赵书记"], (await ViewAsync(id)).Officers.Select(static it => it.Name));
-        Assert.Equal(CaseRefusals.NoDesk, (await Appeals.File(_member, Typed(DecisionKind.Other, _root, "吴副书记"))).Refusal);
+        Assert.Equal(
+            CaseRefusals.NoDesk,
+            (await Appeals.File(_member, Typed(DecisionKind.Other, _root, "吴副书记"))).Refusal
+        );
     }
 
     [Theory]
@@ -81,7 +107,10 @@ public abstract partial class CaseSuite
     [InlineData("钱主任", false)]
     [InlineData("钱委员", false)]
     [InlineData("钱书记", true)]
-    public async Task A_surname_with_a_title_bars_unless_the_title_is_a_post_that_its_bearer_never_held(string typed, bool sees)
+    public async Task A_surname_with_a_title_bars_unless_the_title_is_a_post_that_its_bearer_never_held(
+        string typed,
+        bool sees
+    )
     {
         var id = await AppealAsync(DecisionKind.Other, names: typed);
 
@@ -105,7 +134,12 @@ public abstract partial class CaseSuite
         var id = await AppealAsync(DecisionKind.Other, names: "欧阳书记");
 
         await EndOfficeAsync(_top, deputy);
-        await WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(deputy.Member, Role.CommitteeMember, _committee.Id)] });
+        await WriteAsync(
+            RosterPlan.Empty with
+            {
+                Offices = [new RosterOffice(deputy.Member, Role.CommitteeMember, _committee.Id)],
+            }
+        );
 
         Assert.False(await SeesAsync(deputy, id));
     }
@@ -114,8 +148,20 @@ public abstract partial class CaseSuite
     public async Task An_exclusion_from_the_voting_base_is_appealed_with_one_tap_above_whoever_consented()
     {
         var exclusions = Get<Exclusions>();
-        Assert.Null(await exclusions.Ask(_secretary, _branch.Id, new AskExclusion(NewId, _member.Member, ExclusionGround.Abroad)));
-        Assert.Null(await exclusions.Decide(_above, (await exclusions.Of(_branch.Id))[0].Id, new DecideExclusion(NewId, ExclusionState.Consented)));
+        Assert.Null(
+            await exclusions.Ask(
+                _secretary,
+                _branch.Id,
+                new AskExclusion(NewId, _member.Member, ExclusionGround.Abroad)
+            )
+        );
+        Assert.Null(
+            await exclusions.Decide(
+                _above,
+                (await exclusions.Of(_branch.Id))[0].Id,
+                new DecideExclusion(NewId, ExclusionState.Consented)
+            )
+        );
         Assert.Equal("集团", Assert.Single((await Appeals.Choices(_member)).Decisions).Readership!.NodeName);
 
         Assert.Equal([DecisionKind.Exclusion], await hub.AnnulAllAsync(_member));
@@ -128,9 +174,11 @@ public abstract partial class CaseSuite
     {
         var (declarations, id) = (Get<DeclarationService>(), Scene.Id("d-"));
         await hub.Database.Execute($"update member set relation = {Relation.Pocket} where id = {_member.Member}");
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into declaration (id, member, name, category, place, employer, note, node, at, state) values ({id}, {_member.Member}, '王小明', 'Full', '东湖', '', '', {_committee.Id}, 1, 'Waiting')
-            """);
+            """
+        );
         Assert.Null(await declarations.Answer(_above, id, new AnswerDeclaration(NewId, "不归这里管")));
 
         Assert.Equal([DecisionKind.Declaration], await hub.AnnulAllAsync(_member));
@@ -148,7 +196,10 @@ public abstract partial class CaseSuite
         Assert.Equal((false, true), (await SeesAsync(_inspector, id), await SeesAsync(_above, id)));
 
         await TakeAsync(_member, id, CaseStep.Write, "还有赵书记");
-        Assert.Equal((false, true, due), (await SeesAsync(_above, id), await SeesAsync(_top, id), (await ViewAsync(id)).DueAt));
+        Assert.Equal(
+            (false, true, due),
+            (await SeesAsync(_above, id), await SeesAsync(_top, id), (await ViewAsync(id)).DueAt)
+        );
         Assert.Equal(CaseRefusals.NoDesk, await TryAsync(_member, id, CaseStep.Write, "孙书记和吴副书记也一样"));
     }
 
@@ -156,10 +207,20 @@ public abstract partial class CaseSuite
     public async Task An_officer_whom_a_dispute_names_neither_sees_nor_decides_it()
     {
         var corrections = Get<CorrectionService>();
-        var id = IdOf(await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "李 书记故意少记", "2026/lesson")));
+        var id = IdOf(
+            await corrections.File(
+                _member.Member,
+                new FileCorrection(NewId, CorrectionField.Hours, null, "李 书记故意少记", "2026/lesson")
+            )
+        );
 
-        Assert.False(CorrectionService.Shows(_secretary, (await corrections.Below(_branch.Path, open: true, default)).Single()));
-        Assert.Equal(CorrectionRefusals.Named, (await corrections.Decide(_secretary, id, new DecideCorrection(NewId, false, "没有记录", null))).Refusal);
+        Assert.False(
+            CorrectionService.Shows(_secretary, (await corrections.Below(_branch.Path, open: true, default)).Single())
+        );
+        Assert.Equal(
+            CorrectionRefusals.Named,
+            (await corrections.Decide(_secretary, id, new DecideCorrection(NewId, false, "没有记录", null))).Refusal
+        );
         IdOf(await corrections.Decide(_deputy, id, new DecideCorrection(NewId, false, "没有记录", null)));
     }
 
@@ -167,8 +228,13 @@ public abstract partial class CaseSuite
     public async Task A_dispute_is_taken_up_above_whoever_refused_it_and_they_learn_nothing_of_it()
     {
         var corrections = Get<CorrectionService>();
-        Task<CommandOutcome> DisputeAsync() => corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson"));
-        Task<CommandOutcome> RefuseAsync(Actor by, string id) => corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
+        Task<CommandOutcome> DisputeAsync() =>
+            corrections.File(
+                _member.Member,
+                new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson")
+            );
+        Task<CommandOutcome> RefuseAsync(Actor by, string id) =>
+            corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
         var colleague = (await PeopleAsync(("郑副书记", _committee, Role.Deputy)))[0];
         IdOf(await RefuseAsync(_above, IdOf(await DisputeAsync())));
         var before = (await AuditAsync(_above, _committee, "correction")).Count;
@@ -176,11 +242,20 @@ public abstract partial class CaseSuite
         var again = IdOf(await DisputeAsync());
 
         var line = (await corrections.Below(_root.Path, open: true, default)).Single();
-        Assert.Equal([_top], new[] { _secretary, _above, colleague, _top }.Where(it => CorrectionService.Shows(it, line)));
+        Assert.Equal(
+            [_top],
+            new[] { _secretary, _above, colleague, _top }.Where(it => CorrectionService.Shows(it, line))
+        );
         Assert.Equal(RightRefusals.CorrectionAbove, (await RefuseAsync(colleague, again)).Refusal);
         Assert.Contains(await ((IDesk)corrections).Waits(_top, Now, default), it => it.Id == again);
         IdOf(await RefuseAsync(_top, again));
-        Assert.Equal((before, before), ((await AuditAsync(colleague, _committee, "correction")).Count, (await AuditAsync(_above, _root, "correction")).Count));
+        Assert.Equal(
+            (before, before),
+            (
+                (await AuditAsync(colleague, _committee, "correction")).Count,
+                (await AuditAsync(_above, _root, "correction")).Count
+            )
+        );
         Assert.Equal(before + 2, (await AuditAsync(_top, _root, "correction")).Count);
     }
 
@@ -195,8 +270,14 @@ public abstract partial class CaseSuite
         Assert.Null(await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "需要外调")));
 
         Assert.Equal(AppealRefusals.Extend, await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "再延")));
-        Assert.Equal(AppealRefusals.Extend, await Appeals.Extend(_inspector, sanction, new AppealOrder(NewId, "需要外调")));
-        Assert.Equal((EndOf(12, 30), EndOf(12, 29)), ((await ViewAsync(sanction)).DueAt, (await ViewAsync(other)).DueAt));
+        Assert.Equal(
+            AppealRefusals.Extend,
+            await Appeals.Extend(_inspector, sanction, new AppealOrder(NewId, "需要外调"))
+        );
+        Assert.Equal(
+            (EndOf(12, 30), EndOf(12, 29)),
+            ((await ViewAsync(sanction)).DueAt, (await ViewAsync(other)).DueAt)
+        );
     }
 
     [Fact]
@@ -220,16 +301,32 @@ public abstract partial class CaseSuite
     {
         var id = await AppealDismissalAsync();
         await TakeAsync(_top, id, CaseStep.Accept);
-        var annul = new TakeCaseStep(NewId, CaseStep.Answer, null, null, null, Written with { Outcome = AppealKind.Annulled });
+        var annul = new TakeCaseStep(
+            NewId,
+            CaseStep.Answer,
+            null,
+            null,
+            null,
+            Written with
+            {
+                Outcome = AppealKind.Annulled,
+            }
+        );
 
         hub.Commits.BreakBefore();
         Assert.NotNull(await _cases.Take(CaseCaller.Of(_top), id, annul));
         await hub.UpAsync();
-        Assert.Equal((0, 0), ((await AnewAsync(_deputy)).Offices.Length, (await ViewAsync(id, _deputy)).Answers.Length));
+        Assert.Equal(
+            (0, 0),
+            ((await AnewAsync(_deputy)).Offices.Length, (await ViewAsync(id, _deputy)).Answers.Length)
+        );
 
         Assert.Null(await _cases.Take(CaseCaller.Of(_top), id, annul));
         Assert.Equal(Role.Deputy, Assert.Single((await AnewAsync(_deputy)).Offices).Role);
-        Assert.Equal(AppealRefusals.Annulled, await TryAsync(_top, id, CaseStep.Answer, answer: Written with { Outcome = "upheld" }));
+        Assert.Equal(
+            AppealRefusals.Annulled,
+            await TryAsync(_top, id, CaseStep.Answer, answer: Written with { Outcome = "upheld" })
+        );
     }
 
     [Fact]
@@ -251,9 +348,19 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task Annulling_a_refusal_opens_the_request_again()
     {
-        var (corrections, cards, card, host) = (Get<CorrectionService>(), Get<CardService>(), Scene.Id("c-"), Node(_committee, "财务", NodeKind.Branch));
+        var (corrections, cards, card, host) = (
+            Get<CorrectionService>(),
+            Get<CardService>(),
+            Scene.Id("c-"),
+            Node(_committee, "财务", NodeKind.Branch)
+        );
         await WriteAsync(RosterPlan.Empty with { Nodes = [host] });
-        var correction = IdOf(await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Name, "王晓明", "写错了", null)));
+        var correction = IdOf(
+            await corrections.File(
+                _member.Member,
+                new FileCorrection(NewId, CorrectionField.Name, "王晓明", "写错了", null)
+            )
+        );
         IdOf(await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "没有证明", null)));
         Assert.Null(await cards.Ask(_member, new AskCard(NewId, card, host.Id, new DateOnly(2026, 12, 1), null)));
         Assert.Null(await cards.End(_deputy, card, new EndCard(NewId, "人手不够")));
@@ -261,7 +368,12 @@ public abstract partial class CaseSuite
         Assert.Equal([DecisionKind.Card, DecisionKind.Correction], await hub.AnnulAllAsync(_member));
 
         Assert.Equal(CardState.Requested, (await cards.OfMember(_member.Member)).Single().State);
-        Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "还是不行", null))).Refusal);
+        Assert.Equal(
+            CorrectionRefusals.Entered,
+            (
+                await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "还是不行", null))
+            ).Refusal
+        );
         IdOf(await corrections.Decide(_deputy, correction, new DecideCorrection(NewId, true, null, null)));
     }
 
@@ -269,21 +381,41 @@ public abstract partial class CaseSuite
     public async Task Annulling_takes_back_a_grade_and_the_refusal_of_a_lesson()
     {
         var (evaluation, lesson) = (Scene.Id("ev-"), Scene.Id("y-"));
-        await hub.Database.Execute($"insert into evaluation (id, node, year, on_paper, stage, at, review_ends_at) values ({evaluation}, {_branch.Id}, 2025, 1, 'Announced', 1, 2)");
-        await hub.Database.Execute($"insert into evaluation_grade (member, year, evaluation, place, grade, reason) values ({_member.Member}, 2025, {evaluation}, 0, 'Unqualified', '缺席')");
-        await hub.Database.Execute($"insert into lesson (id, member, node, title, media, at) values ({lesson}, {_member.Member}, {_branch.Id}, '交接班', '', 1)");
-        await hub.Database.Execute($"insert into lesson_review (lesson, node, state, at) values ({lesson}, {_branch.Id}, 'Declined', 1)");
+        await hub.Database.Execute(
+            $"insert into evaluation (id, node, year, on_paper, stage, at, review_ends_at) values ({evaluation}, {_branch.Id}, 2025, 1, 'Announced', 1, 2)"
+        );
+        await hub.Database.Execute(
+            $"insert into evaluation_grade (member, year, evaluation, place, grade, reason) values ({_member.Member}, 2025, {evaluation}, 0, 'Unqualified', '缺席')"
+        );
+        await hub.Database.Execute(
+            $"insert into lesson (id, member, node, title, media, at) values ({lesson}, {_member.Member}, {_branch.Id}, '交接班', '', 1)"
+        );
+        await hub.Database.Execute(
+            $"insert into lesson_review (lesson, node, state, at) values ({lesson}, {_branch.Id}, 'Declined', 1)"
+        );
 
         Assert.Equal([DecisionKind.Grade, DecisionKind.Lesson], await hub.AnnulAllAsync(_member));
 
-        Assert.Null(await hub.Database.First<string>($"select grade from evaluation_grade where evaluation = {evaluation}"));
-        Assert.Equal("Waiting", await hub.Database.First<string>($"select state from lesson_review where lesson = {lesson}"));
+        Assert.Null(
+            await hub.Database.First<string>($"select grade from evaluation_grade where evaluation = {evaluation}")
+        );
+        Assert.Equal(
+            "Waiting",
+            await hub.Database.First<string>($"select state from lesson_review where lesson = {lesson}")
+        );
     }
 
     private FileAppeal Typed(DecisionKind kind, RosterNode? body = null, string? names = null) =>
-        new(NewId, null, new TypedDecision(kind, (body ?? _branch).Id, new DateOnly(2009, 5, 4), names), "对决定不服", "事实不清");
+        new(
+            NewId,
+            null,
+            new TypedDecision(kind, (body ?? _branch).Id, new DateOnly(2009, 5, 4), names),
+            "对决定不服",
+            "事实不清"
+        );
 
-    private async Task<string> AppealAsync(DecisionKind kind, RosterNode? body = null, string? names = null) => IdOf(await Appeals.File(_member, Typed(kind, body, names)));
+    private async Task<string> AppealAsync(DecisionKind kind, RosterNode? body = null, string? names = null) =>
+        IdOf(await Appeals.File(_member, Typed(kind, body, names)));
 
     /// <summary>机关 dismisses the deputy of 人事, who taps twice.</summary>
     private async Task<string> AppealDismissalAsync()
@@ -293,7 +425,11 @@ public abstract partial class CaseSuite
         MoveTo(9, 30, 11);
         var listed = Assert.Single((await Appeals.Choices(_deputy)).Decisions);
         Assert.Equal(("机关", "集团"), (listed.BodyName, listed.Readership!.NodeName));
-        var taps = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Appeals.File(_deputy, new FileAppeal(NewId, listed.Decision.Key, null, null, null))));
+        var taps = await Task.WhenAll(
+            Enumerable
+                .Range(0, 2)
+                .Select(_ => Appeals.File(_deputy, new FileAppeal(NewId, listed.Decision.Key, null, null, null)))
+        );
         return Assert.Single(taps.Select(IdOf).Distinct());
     }
 }

@@ -24,7 +24,10 @@ public abstract partial class CaseSuite
         Start(KnownCalendar.Days);
         await _clock.RecountDeadlines();
 
-        Assert.Equal((EndOf(11, 9), EndOf(11, 10)), ((await ViewAsync(running)).DueAt, (await ViewAsync(paused)).DueAt));
+        Assert.Equal(
+            (EndOf(11, 9), EndOf(11, 10)),
+            ((await ViewAsync(running)).DueAt, (await ViewAsync(paused)).DueAt)
+        );
         Assert.Equal(EndOf(11, 18), (await ViewAsync(answered)).Summary.NextAt);
         await WakeAsync(11, 9, 23);
         Assert.False(await SeesAsync(_above, running));

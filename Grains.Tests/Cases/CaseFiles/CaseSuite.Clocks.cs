@@ -76,8 +76,14 @@ public abstract partial class CaseSuite
 
         Assert.Equal("机关", Assert.Single((await ViewAsync(id)).Entries, static it => it.Step == CaseStep.Late).Word);
         Assert.Single(await AuditAsync(_above, _committee, CaseActions.Late));
-        Assert.Equal((true, true, false), (await SeesAsync(_secretary, id), await SeesAsync(_inspector, id), await SeesAsync(_top, id)));
-        Assert.Equal((0, 1), ((await _desk.List(_secretary, false, null)).LateBelow, (await _desk.List(_top, false, null)).LateBelow));
+        Assert.Equal(
+            (true, true, false),
+            (await SeesAsync(_secretary, id), await SeesAsync(_inspector, id), await SeesAsync(_top, id))
+        );
+        Assert.Equal(
+            (0, 1),
+            ((await _desk.List(_secretary, false, null)).LateBelow, (await _desk.List(_top, false, null)).LateBelow)
+        );
         await AnswerAsync(_above, id);
         Assert.Equal("机关", (await ViewAsync(id)).Answers[0].NodeName);
     }
@@ -128,12 +134,21 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_new_version_of_a_limit_holds_for_cases_filed_from_its_start()
     {
-        var (limits, asked) = (Get<CaseLimits>(), new SetCaseLimit(NewId, CaseLimit.Mediation, 45, new DateOnly(2026, 10, 1), "党委会决定"));
+        var (limits, asked) = (
+            Get<CaseLimits>(),
+            new SetCaseLimit(NewId, CaseLimit.Mediation, 45, new DateOnly(2026, 10, 1), "党委会决定")
+        );
 
         Assert.Equal(RightRefusals.PolicyOnly, await limits.Set(_above, asked));
-        Assert.Equal(CaseRefusals.LimitValues, await limits.Set(_top, asked with { Starts = new DateOnly(2026, 9, 30) }));
+        Assert.Equal(
+            CaseRefusals.LimitValues,
+            await limits.Set(_top, asked with { Starts = new DateOnly(2026, 9, 30) })
+        );
         Assert.Null(await limits.Set(_top, asked));
 
-        Assert.Equal((Limit.CalendarDays(90), Limit.CalendarDays(45)), (await limits.Of(CaseLimit.Mediation, Now), await limits.Of(CaseLimit.Mediation, Now.AddDays(1))));
+        Assert.Equal(
+            (Limit.CalendarDays(90), Limit.CalendarDays(45)),
+            (await limits.Of(CaseLimit.Mediation, Now), await limits.Of(CaseLimit.Mediation, Now.AddDays(1)))
+        );
     }
 }

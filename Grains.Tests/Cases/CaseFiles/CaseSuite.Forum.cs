@@ -15,7 +15,10 @@ public abstract partial class CaseSuite
         var wide = IdOf(await Topics.Open(outsider, new OpenTopic(NewId, _committee.Id, "班车", "改到七点半好不好")));
         MoveTo(9, 30, 10);
         var narrow = IdOf(await Topics.Open(_member, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排")));
-        Assert.Equal(Rulebook.NotFound, (await Topics.Open(outsider, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排"))).Refusal);
+        Assert.Equal(
+            Rulebook.NotFound,
+            (await Topics.Open(outsider, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排"))).Refusal
+        );
         Assert.Equal(Rulebook.NotFound, await JudgeAsync(narrow, new Post(outsider, NewId, "我来", null, null)));
         Assert.Equal([wide], (await Topics.List(outsider, null)).Items.Select(static it => it.Id));
         Assert.Equal([narrow, wide], (await Topics.List(_member, null)).Items.Select(static it => it.Id));
@@ -23,13 +26,24 @@ public abstract partial class CaseSuite
         for (var to = 1; to <= 5; to++)
         {
             MoveTo(9, 30, 11, to);
-            Assert.Equal(to == 5 ? PostRefusals.Depth : null, await JudgeAsync(wide, new Post(_member, NewId, "七点半正好赶上送孩子上学，冬天路滑也不用摸黑出门，我们组都赞成", to, null)));
+            Assert.Equal(
+                to == 5 ? PostRefusals.Depth : null,
+                await JudgeAsync(
+                    wide,
+                    new Post(_member, NewId, "七点半正好赶上送孩子上学，冬天路滑也不用摸黑出门，我们组都赞成", to, null)
+                )
+            );
         }
 
         MoveTo(9, 30, 12);
         Assert.Null(await JudgeAsync(narrow, new Flag(_deputy, 1, "不妥")));
-        Assert.Equal([(wide, 4), (narrow, 0)], (await Topics.List(_member, null)).Items.Select(static it => (it.Id, it.Replies)));
-        Assert.All((await Get<Reflections>().Page(_member, wide))!.Own, static it => Assert.Equal(Worth.Nothing, it.Worth));
+        Assert.Equal(
+            [(wide, 4), (narrow, 0)],
+            (await Topics.List(_member, null)).Items.Select(static it => (it.Id, it.Replies))
+        );
+        Assert.All((await Get<Reflections>().Page(_member, wide))!.Own, static it =>
+            Assert.Equal(Worth.Nothing, it.Worth)
+        );
     }
 
     [Fact]
@@ -46,7 +60,10 @@ public abstract partial class CaseSuite
         Assert.Single(await Get<ModerationNoticeSource>().Hidden(_member.Member, Now.AddDays(-1), default));
 
         Assert.Null(await JudgeAsync(id, new Appeal(_member, 1, "就是支部的事")));
-        Assert.Equal(ModerationRefusals.AppealSameOfficer, await JudgeAsync(id, new DecideAppeal(_secretary, 1, true, "")));
+        Assert.Equal(
+            ModerationRefusals.AppealSameOfficer,
+            await JudgeAsync(id, new DecideAppeal(_secretary, 1, true, ""))
+        );
         Assert.True(await WaitsAsync(_deputy));
         MoveTo(11, 6);
         await Get<LateAppeals>().Wake(hub.Grains, Now, default);
@@ -55,8 +72,10 @@ public abstract partial class CaseSuite
         Assert.Null(await JudgeAsync(id, new DecideAppeal(_above, 1, true, "")));
         Assert.Equal("值班表", Assert.Single((await Topics.List(_deputy, null)).Items).Title);
 
-        async Task<bool> WaitsAsync(Actor officer) => (await ((IDesk)Topics).Waits(officer, Now, default)).Any(it => it.Id == id);
+        async Task<bool> WaitsAsync(Actor officer) =>
+            (await ((IDesk)Topics).Waits(officer, Now, default)).Any(it => it.Id == id);
     }
 
-    private async Task<Refusal?> JudgeAsync(string topic, RoomCommand command) => (await hub.Grains.GetGrain<IReflectionsGrain>(topic).Submit("w-1", [command]))[0].Refusal;
+    private async Task<Refusal?> JudgeAsync(string topic, RoomCommand command) =>
+        (await hub.Grains.GetGrain<IReflectionsGrain>(topic).Submit("w-1", [command]))[0].Refusal;
 }

@@ -12,7 +12,10 @@ public abstract partial class CaseSuite
     public async Task Secretaries_are_sorted_by_match_then_level_then_cluster_then_name()
     {
         var cluster = Node(_root, "园区", NodeKind.Cluster);
-        RosterNode[] nodes = [.. "ABCDE".Select(it => Node(it is 'C' or 'E' ? cluster : _committee, $"{it}", NodeKind.Branch))];
+        RosterNode[] nodes =
+        [
+            .. "ABCDE".Select(it => Node(it is 'C' or 'E' ? cluster : _committee, $"{it}", NodeKind.Branch)),
+        ];
         await WriteAsync(RosterPlan.Empty with { Nodes = [cluster, .. nodes] });
         var people = await PeopleAsync([.. nodes.Select(static it => (it.Name, it, (Role?)Role.Secretary))]);
         var (reader, industry) = (people[4], Guid.NewGuid().ToString("N")[..12]);
@@ -29,8 +32,18 @@ public abstract partial class CaseSuite
         await CardAsync(_secretary, new PeerCard(PeerLevel.Branch, industry, [], []));
         await EndOfficeAsync(_above, _secretary);
 
-        Assert.Equal(["D", "赵书记", "C", "A", "B", "孙书记"], (await Get<PeerCards>().List(reader, industry, 0))!.Items.Select(static it => it.Name));
-        Assert.Equal(PeerRefusals.CardFields, await Get<PeerCards>().Set(reader, new SetPeerCard(NewId, new PeerCard(PeerLevel.Branch, "物流", ["1", "2", "3", "4", "5", "6"], []))));
+        Assert.Equal(
+            ["D", "赵书记", "C", "A", "B", "孙书记"],
+            (await Get<PeerCards>().List(reader, industry, 0))!.Items.Select(static it => it.Name)
+        );
+        Assert.Equal(
+            PeerRefusals.CardFields,
+            await Get<PeerCards>()
+                .Set(
+                    reader,
+                    new SetPeerCard(NewId, new PeerCard(PeerLevel.Branch, "物流", ["1", "2", "3", "4", "5", "6"], []))
+                )
+        );
         Assert.Equal(PeerRefusals.SecretaryOnly, await Get<PeerCards>().Set(_deputy, new SetPeerCard(NewId, null)));
     }
 
@@ -46,7 +59,13 @@ public abstract partial class CaseSuite
         await WakeAsync(10, 14);
 
         Assert.Equal(CaseEnding.Lapsed, (await ViewAsync(unanswered, _secretary)).Summary.Ending);
-        Assert.True(await ViewAsync(accepted, _above) is { Summary.State: CaseState.Accepted, Parties: [{ Role: PartyRole.Owner }, { Role: PartyRole.Owner }] });
+        Assert.True(
+            await ViewAsync(accepted, _above)
+                is {
+                    Summary.State: CaseState.Accepted,
+                    Parties: [{ Role: PartyRole.Owner }, { Role: PartyRole.Owner }]
+                }
+        );
         Assert.False(await SeesAsync(_top, refused) || await SeesAsync(_deputy, accepted));
         Assert.Empty(await AuditAsync(_top, _root));
     }
@@ -78,11 +97,15 @@ public abstract partial class CaseSuite
             Assert.Null(nth == 1 ? null : await JointAsync(_secretary, id, JointStep.Helpful));
 
             var totals = (await Get<PeerCards>().List(_top, null, 0))!;
-            Assert.Equal((CaseEnding.Agreed, nth == 5 ? 5 : null, null), ((await ViewAsync(id, _above)).Summary.Ending, (int?)totals.Joint, (int?)totals.Helpful));
+            Assert.Equal(
+                (CaseEnding.Agreed, nth == 5 ? 5 : null, null),
+                ((await ViewAsync(id, _above)).Summary.Ending, (int?)totals.Joint, (int?)totals.Helpful)
+            );
         }
     }
 
-    private async Task CardAsync(Actor by, PeerCard card) => Assert.Null(await Get<PeerCards>().Set(by, new SetPeerCard(NewId, card)));
+    private async Task CardAsync(Actor by, PeerCard card) =>
+        Assert.Null(await Get<PeerCards>().Set(by, new SetPeerCard(NewId, card)));
 
     private async Task<string> AskPeerAsync()
     {
@@ -91,5 +114,6 @@ public abstract partial class CaseSuite
         return IdOf(await Joint.Ask(_secretary, new AskPeer(NewId, _above.Member, "借用仓库", "")));
     }
 
-    private Task<Refusal?> JointAsync(Actor by, string id, JointStep step) => Joint.Take(by, id, new TakeJointStep(NewId, step, "借用两个月", 1));
+    private Task<Refusal?> JointAsync(Actor by, string id, JointStep step) =>
+        Joint.Take(by, id, new TakeJointStep(NewId, step, "借用两个月", 1));
 }

@@ -26,7 +26,10 @@ public abstract partial class CaseSuite
         Assert.Null(await SayAsync(bodies[2], id, PartAnswer.Yes));
         Assert.Null(await DecideAsync(id));
 
-        Assert.Equal((2, 3), await Broker.Read(CaseCaller.Of(_member), id) is { } read ? (read.AnsweredOn, read.Days) : default);
+        Assert.Equal(
+            (2, 3),
+            await Broker.Read(CaseCaller.Of(_member), id) is { } read ? (read.AnsweredOn, read.Days) : default
+        );
         Assert.Equal("同意办理\n消防：喷淋头不得遮挡", (await RequestAsync(id)).Answers.Single().Decision);
         Assert.Empty((await Get<AgencyParts>().Of(bodies[0])).Parts);
         Assert.Equal(CaseRefusals.MovedOn, await SayAsync(bodies[0], id, PartAnswer.No, "改主意了"));
@@ -40,9 +43,18 @@ public abstract partial class CaseSuite
         Assert.Null(await SayAsync(bodies[0], id, null, "几点进场？"));
         Assert.Null(await StepAsync(_above, id, CaseStep.Write, "晚上七点", bodies[0].Agency));
         Assert.Null(await StepAsync(_member, id, CaseStep.Write, "谢谢", Readers.All));
-        Assert.Equal(ServiceRefusals.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王小明", bodies[0].Agency));
-        Assert.Equal(ServiceRefusals.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王 小明", bodies[0].Agency));
-        Assert.Equal(ServiceRefusals.PartNamed, await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸")));
+        Assert.Equal(
+            ServiceRefusals.PartNamed,
+            await StepAsync(_above, id, CaseStep.Write, "请联系王小明", bodies[0].Agency)
+        );
+        Assert.Equal(
+            ServiceRefusals.PartNamed,
+            await StepAsync(_above, id, CaseStep.Write, "请联系王 小明", bodies[0].Agency)
+        );
+        Assert.Equal(
+            ServiceRefusals.PartNamed,
+            await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸"))
+        );
 
         var part = Assert.Single((await Get<AgencyParts>().Of(bodies[0])).Parts);
         Assert.Equal(["三层加隔断", "几点进场？", "晚上七点"], part.Texts.Select(static it => it.Text));
@@ -68,11 +80,27 @@ public abstract partial class CaseSuite
         Assert.Equal(ServiceRefusals.PartRefused, await SayAsync(bodies[1], id, PartAnswer.NotOurs, "找街道"));
         Assert.Equal(ServiceRefusals.PartsDisagree, await DecideAsync(id));
 
-        var call = new EnterPartAnswer(NewId, bodies[1].Agency, PartAnswer.Yes, null, "杨科长", Now.ToUnixTimeMilliseconds());
+        var call = new EnterPartAnswer(
+            NewId,
+            bodies[1].Agency,
+            PartAnswer.Yes,
+            null,
+            "杨科长",
+            Now.ToUnixTimeMilliseconds()
+        );
         Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { Who = " " }));
-        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() }));
-        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() }));
-        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddSeconds(-50).ToUnixTimeMilliseconds() }));
+        Assert.Equal(
+            ServiceRefusals.PartCall,
+            await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() })
+        );
+        Assert.Equal(
+            ServiceRefusals.PartCall,
+            await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() })
+        );
+        Assert.Equal(
+            ServiceRefusals.PartCall,
+            await Broker.Enter(_above, id, call with { At = Now.AddSeconds(-50).ToUnixTimeMilliseconds() })
+        );
         Assert.Null(await Broker.Enter(_above, id, call));
         Assert.Contains((await RequestAsync(id)).Entries, static it => it.Text == "消防 杨科长，2026-09-30 09:10");
         Assert.Null(await DecideAsync(id));
@@ -100,8 +128,24 @@ public abstract partial class CaseSuite
     {
         var (id, bodies) = await BrokerPermitAsync();
         Assert.Null(await SayAsync(bodies[1], id, PartAnswer.No, "通道太窄"));
-        Task<Refusal?> InformAsync(string decision) => Get<CaseService>().Take(
-            CaseCaller.Of(_above), id, new TakeCaseStep(NewId, CaseStep.Answer, null, null, null, Written with { Outcome = "informed", Decision = decision }));
+        Task<Refusal?> InformAsync(string decision) =>
+            Get<CaseService>()
+                .Take(
+                    CaseCaller.Of(_above),
+                    id,
+                    new TakeCaseStep(
+                        NewId,
+                        CaseStep.Answer,
+                        null,
+                        null,
+                        null,
+                        Written with
+                        {
+                            Outcome = "informed",
+                            Decision = decision,
+                        }
+                    )
+                );
 
         foreach (var approval in new[] { "同意", "「同 意」", "经研究，原则同意施工", "材料齐全\n予以批准" })
         {
@@ -122,7 +166,10 @@ public abstract partial class CaseSuite
 
         async Task<Refusal?> ApproveUnaskedAsync(AgencyKind kind)
         {
-            var filed = IdOf(await Get<ServiceRequests>().File(_member, Asking(await OfferAsync(await ListAsync($"{kind}", kind), "登记"))));
+            var filed = IdOf(
+                await Get<ServiceRequests>()
+                    .File(_member, Asking(await OfferAsync(await ListAsync($"{kind}", kind), "登记")))
+            );
             Assert.Null(await StepAsync(_above, filed, CaseStep.Accept, null, null));
             return await DecideAsync(filed);
         }
@@ -135,10 +182,18 @@ public abstract partial class CaseSuite
         var more = new List<string>();
         while (more.Count < 14)
         {
-            more.Add(IdOf(await Get<AgencyService>().Add(_above, new AddAgency(NewId, _committee.Id, AgencyKind.Agency, $"部门{more.Count}"))));
+            more.Add(
+                IdOf(
+                    await Get<AgencyService>()
+                        .Add(_above, new AddAgency(NewId, _committee.Id, AgencyKind.Agency, $"部门{more.Count}"))
+                )
+            );
         }
 
-        Assert.Equal(ServiceRefusals.PartAgencies, await Broker.Send(_above, id, new SendParts(NewId, [.. more], "请审核")));
+        Assert.Equal(
+            ServiceRefusals.PartAgencies,
+            await Broker.Send(_above, id, new SendParts(NewId, [.. more], "请审核"))
+        );
         Assert.Equal(CaseRefusals.Taken, await Broker.Send(_inspector, id, new SendParts(NewId, [more[0]], "请审核")));
         Assert.Null(await Broker.Send(_above, id, new SendParts(NewId, [.. more.Skip(1)], "请审核")));
         LinkedContact[] all = [.. bodies, .. more.Skip(1).Select(agency => bodies[0] with { Agency = agency })];
@@ -151,7 +206,10 @@ public abstract partial class CaseSuite
     {
         var (body, agencies, links) = (await ListAsync("物业"), Get<AgencyService>(), Get<AgencyLinks>());
         var (first, second) = (NewId, NewId);
-        Assert.Equal(AgencyRefusals.Keeper, await agencies.Link(_secretary, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
+        Assert.Equal(
+            AgencyRefusals.Keeper,
+            await agencies.Link(_secretary, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first))
+        );
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
         Assert.Equal(body with { LinkedBy = _above.Member }, await links.Find(first));
         Assert.Null((await Get<AgencyDirectory>().For(_member)).Agencies[0].Contacts[0].LinkedAt);
@@ -162,7 +220,9 @@ public abstract partial class CaseSuite
         Assert.Null(await links.Find(second));
 
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
-        Assert.Null(await agencies.SetContact(_above, body.Agency, new SetAgencyContact(NewId, body.Id, "继任者", "", false)));
+        Assert.Null(
+            await agencies.SetContact(_above, body.Agency, new SetAgencyContact(NewId, body.Id, "继任者", "", false))
+        );
         Assert.Null(await links.Find(first));
     }
 
@@ -170,7 +230,10 @@ public abstract partial class CaseSuite
     public async Task The_counter_files_for_somebody_without_an_account_and_the_code_opens_that_one_case()
     {
         var code = NewId;
-        var asked = Asking(await OfferAsync(await ListAsync("公安"), "居住证")) with { Visitor = new CounterVisitor("陈先生", "13800000000", null) { Secret = CaseCaller.SecretOf(code) } };
+        var asked = Asking(await OfferAsync(await ListAsync("公安"), "居住证")) with
+        {
+            Visitor = new CounterVisitor("陈先生", "13800000000", null) { Secret = CaseCaller.SecretOf(code) },
+        };
         Assert.Equal(ServiceRefusals.Counter, (await Get<ServiceRequests>().File(_member, asked)).Refusal);
 
         var id = IdOf(await Get<ServiceRequests>().File(_above, asked));
@@ -186,9 +249,14 @@ public abstract partial class CaseSuite
         var service = await OfferAsync(await ListAsync("讲师团", AgencyKind.Unit), "党课");
         Assert.Empty((await Get<AgencyDirectory>().For(_member)).Agencies);
         Assert.Equal(Rulebook.NotFound, (await Get<ServiceRequests>().File(_top, Asking(service))).Refusal);
-        Assert.Equal(ServiceRefusals.Unit, (await Get<ServiceRequests>().File(_secretary, Asking(service) with { Unit = _root.Id })).Refusal);
+        Assert.Equal(
+            ServiceRefusals.Unit,
+            (await Get<ServiceRequests>().File(_secretary, Asking(service) with { Unit = _root.Id })).Refusal
+        );
 
-        var summary = (await RequestAsync(IdOf(await Get<ServiceRequests>().File(_secretary, Asking(service))), _above)).Summary;
+        var summary = (
+            await RequestAsync(IdOf(await Get<ServiceRequests>().File(_secretary, Asking(service))), _above)
+        ).Summary;
         Assert.Equal(("党课 · 人事", "机关"), (summary.Subject, summary.NodeName));
     }
 
@@ -197,7 +265,9 @@ public abstract partial class CaseSuite
     {
         var service = await OfferAsync(await ListAsync("公安"), "居住证");
         var people = await PeopleAsync([.. Enumerable.Range(0, 5).Select(nth => ($"住户{nth}", _branch, (Role?)null))]);
-        var filed = await Task.WhenAll(people.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service)))));
+        var filed = await Task.WhenAll(
+            people.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service))))
+        );
         Assert.Single(await Get<Pools>().Of(_above));
         await TakeAsync(people[0], filed[0], CaseStep.Withdraw);
         Assert.Empty(await Get<Pools>().Of(_above));
@@ -226,43 +296,80 @@ public abstract partial class CaseSuite
         MoveTo(10, 31, 0, 0);
         Assert.Null(await AskedByAsync());
 
-        Task AskAsync(params Actor[] some) => Task.WhenAll(some.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service)))));
+        Task AskAsync(params Actor[] some) =>
+            Task.WhenAll(some.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service)))));
         async Task<int?> AskedByAsync() => (await Get<AgencyDirectory>().For(_member)).Agencies[0].Services[0].AskedBy;
     }
 
-    private static FileServiceRequest Asking(string? service) => new(NewId, service, "其他", "想在三层加隔断", false, null, null, null);
+    private static FileServiceRequest Asking(string? service) =>
+        new(NewId, service, "其他", "想在三层加隔断", false, null, null, null);
 
     private async Task<LinkedContact> ListAsync(string name, AgencyKind kind = AgencyKind.Agency)
     {
         var id = IdOf(await Get<AgencyService>().Add(_above, new AddAgency(NewId, _committee.Id, kind, name)));
-        Assert.Null(await Get<AgencyService>().SetContact(_above, id, new SetAgencyContact(NewId, null, "杨科长", "010-5555", false)));
-        return new LinkedContact((await Get<AgencyDirectory>().For(_above)).Agencies.Single(it => it.Id == id).Contacts[0].Id, "杨科长", id, name, _committee.Id);
+        Assert.Null(
+            await Get<AgencyService>()
+                .SetContact(_above, id, new SetAgencyContact(NewId, null, "杨科长", "010-5555", false))
+        );
+        return new LinkedContact(
+            (await Get<AgencyDirectory>().For(_above)).Agencies.Single(it => it.Id == id).Contacts[0].Id,
+            "杨科长",
+            id,
+            name,
+            _committee.Id
+        );
     }
 
     private async Task<string> OfferAsync(LinkedContact body, string name, params string[] partners)
     {
-        Assert.Null(await Get<AgencyService>().SetService(_above, body.Agency, new SetAgencyService(NewId, null, name, ["租赁合同", "图纸"], 3, partners, false)));
+        Assert.Null(
+            await Get<AgencyService>()
+                .SetService(
+                    _above,
+                    body.Agency,
+                    new SetAgencyService(NewId, null, name, ["租赁合同", "图纸"], 3, partners, false)
+                )
+        );
         return (await Get<AgencyDirectory>().For(_above)).Agencies.Single(it => it.Id == body.Agency).Services[0].Id;
     }
 
-    /// <summary>The member asks for the permit, and the broker sends it to the agencies that the service names.</summary>
+    /// <summary>
+    /// The member asks for the permit, and the broker sends it to the agencies that the service names.
+    /// </summary>
     private async Task<(string Id, LinkedContact[] Bodies)> BrokerPermitAsync()
     {
         LinkedContact[] bodies = [await ListAsync("物业"), await ListAsync("消防"), await ListAsync("管理部门")];
-        var id = IdOf(await Get<ServiceRequests>().File(_member, Asking(await OfferAsync(bodies[2], "装修许可", bodies[0].Agency, bodies[1].Agency))));
-        Assert.Null(await Broker.Send(_above, id, new SendParts(NewId, (await Broker.Read(CaseCaller.Of(_above), id))!.Broker!.Usual, "三层加隔断")));
+        var id = IdOf(
+            await Get<ServiceRequests>()
+                .File(_member, Asking(await OfferAsync(bodies[2], "装修许可", bodies[0].Agency, bodies[1].Agency)))
+        );
+        Assert.Null(
+            await Broker.Send(
+                _above,
+                id,
+                new SendParts(NewId, (await Broker.Read(CaseCaller.Of(_above), id))!.Broker!.Usual, "三层加隔断")
+            )
+        );
         return (id, bodies);
     }
 
-    private Task<Refusal?> SayAsync(LinkedContact body, string id, PartAnswer? answer, string? text = null) => Get<AgencyParts>().Answer(body, new AnswerPart(NewId, id, text, answer));
+    private Task<Refusal?> SayAsync(LinkedContact body, string id, PartAnswer? answer, string? text = null) =>
+        Get<AgencyParts>().Answer(body, new AnswerPart(NewId, id, text, answer));
 
-    private Task<Refusal?> DropAsync(string id, LinkedContact body, string reason = "联系不上") => Broker.Drop(_above, id, new DropPart(NewId, body.Agency, reason));
+    private Task<Refusal?> DropAsync(string id, LinkedContact body, string reason = "联系不上") =>
+        Broker.Drop(_above, id, new DropPart(NewId, body.Agency, reason));
 
     private Task<Refusal?> DecideAsync(string id) => StepAsync(_above, id, CaseStep.Answer, null, null);
 
     /// <summary>With the hub's own kinds.</summary>
     private Task<Refusal?> StepAsync(Actor by, string id, CaseStep step, string? text, string? readers) =>
-        Get<CaseService>().Take(CaseCaller.Of(by), id, new TakeCaseStep(NewId, step, text, readers, null, Written with { Outcome = ServiceKind.Approved }));
+        Get<CaseService>()
+            .Take(
+                CaseCaller.Of(by),
+                id,
+                new TakeCaseStep(NewId, step, text, readers, null, Written with { Outcome = ServiceKind.Approved })
+            );
 
-    private async Task<CaseView> RequestAsync(string id, Actor? by = null) => CaseView.Of((await Get<CaseService>().Open(CaseCaller.Of(by ?? _member), id))!);
+    private async Task<CaseView> RequestAsync(string id, Actor? by = null) =>
+        CaseView.Of((await Get<CaseService>().Open(CaseCaller.Of(by ?? _member), id))!);
 }

@@ -12,13 +12,19 @@ public abstract partial class CaseSuite
         var id = await FileAsync();
         Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_secretary, id, CaseStep.Answer));
         await TakeAsync(_secretary, id, CaseStep.Accept);
-        Assert.Equal(CaseRefusals.Answer, await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Rule = " " }));
+        Assert.Equal(
+            CaseRefusals.Answer,
+            await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Rule = " " })
+        );
         Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_member, id, CaseStep.Answer));
 
         await AnswerAsync(_secretary, id);
         Assert.Null(await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Decision = "下周一办理" }));
 
-        Assert.Equal([(1, "同意办理", "李书记"), (2, "下周一办理", "李书记")], (await ViewAsync(id)).Answers.Select(static it => (it.Version, it.Decision, it.OfficerName)));
+        Assert.Equal(
+            [(1, "同意办理", "李书记"), (2, "下周一办理", "李书记")],
+            (await ViewAsync(id)).Answers.Select(static it => (it.Version, it.Decision, it.OfficerName))
+        );
         Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_member, id, CaseStep.Withdraw));
         Assert.Equal(CaseRefusals.FilerOnly, await TryAsync(_secretary, id, CaseStep.Solved));
         await TakeAsync(_member, id, CaseStep.Solved);
@@ -31,11 +37,21 @@ public abstract partial class CaseSuite
         var id = await FileAsync();
 
         Assert.Equal(CaseRefusals.Decline, await TryAsync(_secretary, id, CaseStep.Decline));
-        Assert.Equal(CaseRefusals.Decline, await _cases.Take(CaseCaller.Of(_secretary), id, new TakeCaseStep(NewId, CaseStep.Decline, "不归我们管", null, null, null)));
+        Assert.Equal(
+            CaseRefusals.Decline,
+            await _cases.Take(
+                CaseCaller.Of(_secretary),
+                id,
+                new TakeCaseStep(NewId, CaseStep.Decline, "不归我们管", null, null, null)
+            )
+        );
         await TakeAsync(_secretary, id, CaseStep.Decline, "不归我们管");
 
         var view = await ViewAsync(id);
-        Assert.Equal((CaseEnding.Declined, "街道办", "不归我们管"), (view.Summary.Ending, view.Entries[^1].Word, view.Entries[^1].Text));
+        Assert.Equal(
+            (CaseEnding.Declined, "街道办", "不归我们管"),
+            (view.Summary.Ending, view.Entries[^1].Word, view.Entries[^1].Text)
+        );
     }
 
     [Fact]
@@ -52,7 +68,14 @@ public abstract partial class CaseSuite
             seen.Add((summary.State, summary.NodeName, summary.Ending));
         }
 
-        Assert.Equal([(CaseState.Accepted, "人事", null), (CaseState.Filed, "机关", null), (CaseState.Closed, "机关", CaseEnding.Unsolved)], seen);
+        Assert.Equal(
+            [
+                (CaseState.Accepted, "人事", null),
+                (CaseState.Filed, "机关", null),
+                (CaseState.Closed, "机关", CaseEnding.Unsolved),
+            ],
+            seen
+        );
     }
 
     [Fact]
@@ -60,7 +83,10 @@ public abstract partial class CaseSuite
     {
         var id = await FileAsync();
 
-        var refusals = await Task.WhenAll(TryAsync(_secretary, id, CaseStep.Accept), TryAsync(_deputy, id, CaseStep.Accept));
+        var refusals = await Task.WhenAll(
+            TryAsync(_secretary, id, CaseStep.Accept),
+            TryAsync(_deputy, id, CaseStep.Accept)
+        );
 
         Assert.Equal(CaseRefusals.Taken, Assert.Single(refusals, static it => it is not null));
         var view = await ViewAsync(id);
@@ -110,11 +136,17 @@ public abstract partial class CaseSuite
     public async Task A_retry_gives_one_case_and_a_person_has_at_most_5_open_ones_of_a_kind()
     {
         var request = NewId;
-        var twice = await Task.WhenAll(TryFileAsync(Filing(), request: request), TryFileAsync(Filing(), request: request));
+        var twice = await Task.WhenAll(
+            TryFileAsync(Filing(), request: request),
+            TryFileAsync(Filing(), request: request)
+        );
         var more = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => TryFileAsync(Filing())));
 
         Assert.Equal(IdOf(twice[0]), IdOf(twice[1]));
-        Assert.Equal((4, 4), (more.Count(static it => it.Refusal is null), more.Count(static it => it.Refusal == CaseRefusals.CasesOpen)));
+        Assert.Equal(
+            (4, 4),
+            (more.Count(static it => it.Refusal is null), more.Count(static it => it.Refusal == CaseRefusals.CasesOpen))
+        );
         await TakeAsync(_member, twice[0].Result, CaseStep.Withdraw);
         Assert.Equal(CaseRefusals.Text, (await TryFileAsync(Filing(text: new string('长', 4_001)))).Refusal);
         await FileAsync(Filing(text: new string('长', 4_000)));
@@ -123,37 +155,61 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task Every_text_is_read_by_its_readers_alone()
     {
-        var other = new CaseParty("employer", PartyRole.Party, "氪空间") { Secret = CaseCaller.SecretOf(NewId + "code") };
+        var other = new CaseParty("employer", PartyRole.Party, "氪空间")
+        {
+            Secret = CaseCaller.SecretOf(NewId + "code"),
+        };
         var id = await FileAsync(Filing() with { Parties = [CaseParty.Of(_member) with { IsUnnamed = true }, other] });
         Assert.Null(await _cases.Act(CaseCaller.Of(_secretary), id, NewId, "send", static file =>
-        {
-            var refusal = file.Handle();
-            file.Assign(new CaseParty("fire", PartyRole.Consulted, "消防"), Limit.WorkingDays(2), "给消防");
-            return Task.FromResult(refusal ?? new Changes());
-        }));
+            {
+                var refusal = file.Handle();
+                file.Assign(new CaseParty("fire", PartyRole.Consulted, "消防"), Limit.WorkingDays(2), "给消防");
+                return Task.FromResult(refusal ?? new Changes());
+            }));
         await TakeAsync(_member, id, CaseStep.Write, "背靠背", CaseParty.Filer);
         await TakeAsync(_secretary, id, CaseStep.Write, "内部", Readers.Desk);
         await TakeAsync(_secretary, id, CaseStep.Write, "给企业", other.Side);
         Assert.Equal(CaseRefusals.Readers, await TryAsync(_member, id, CaseStep.Write, "冒充", other.Side));
         await AnswerAsync(_secretary, id);
 
-        var (employer, agency) = (CaseView.Of((await _cases.Open(CaseCaller.For(other.Side), id))!), CaseView.Of((await _cases.Open(CaseCaller.For("fire"), id))!));
+        var (employer, agency) = (
+            CaseView.Of((await _cases.Open(CaseCaller.For(other.Side), id))!),
+            CaseView.Of((await _cases.Open(CaseCaller.For("fire"), id))!)
+        );
 
         Assert.Equal(["想办装修许可", "给消防", "背靠背", "内部", "给企业"], Texts(await ViewAsync(id, _secretary)));
         Assert.Equal(["想办装修许可", "背靠背"], Texts(await ViewAsync(id)));
         Assert.Equal(["想办装修许可", "给企业"], Texts(employer));
         Assert.Equal(["给消防"], Texts(agency));
-        Assert.DoesNotContain("王小明", new[] { employer, agency }.SelectMany(static it => it.Entries.Select(static entry => entry.Author).Concat(it.Parties.Select(static party => party.Name))));
-        Assert.Equal(("", 0, EndOf(10, 9)), (agency.Summary.Subject, agency.Answers.Length, Assert.Single(agency.Summary.Parts).DueAt));
+        Assert.DoesNotContain(
+            "王小明",
+            new[] { employer, agency }.SelectMany(static it =>
+                it.Entries.Select(static entry => entry.Author).Concat(it.Parties.Select(static party => party.Name))
+            )
+        );
+        Assert.Equal(
+            ("", 0, EndOf(10, 9)),
+            (agency.Summary.Subject, agency.Answers.Length, Assert.Single(agency.Summary.Parts).DueAt)
+        );
 
-        static IEnumerable<string> Texts(CaseView view) => view.Entries.Select(static it => it.Text).Where(static it => it.Length > 0);
+        static IEnumerable<string> Texts(CaseView view) =>
+            view.Entries.Select(static it => it.Text).Where(static it => it.Length > 0);
     }
 
     [Fact]
     public async Task Somebody_without_an_account_takes_part_by_code()
     {
         var code = NewId;
-        var id = await FileAsync(Filing() with { Parties = [new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCaller.SecretOf(code) }] }, _secretary);
+        var id = await FileAsync(
+            Filing() with
+            {
+                Parties =
+                [
+                    new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCaller.SecretOf(code) },
+                ],
+            },
+            _secretary
+        );
         await AnswerAsync(_secretary, id);
 
         var (found, by) = (await _cases.ByCode(code))!;
@@ -166,9 +222,22 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task The_desks_list_has_the_earliest_deadline_first()
     {
-        string[] ids = [await FileAsync(Filing() with { Limit = Limit.Months(1) }), await FileAsync(), await FileAsync(Filing() with { Limit = Limit.CalendarDays(2) })];
+        string[] ids =
+        [
+            await FileAsync(Filing() with { Limit = Limit.Months(1) }),
+            await FileAsync(),
+            await FileAsync(Filing() with { Limit = Limit.CalendarDays(2) }),
+        ];
 
-        Assert.Equal([ids[2], ids[1], ids[0]], (await _desk.List(_secretary, false, null)).Items.Select(static it => it.Id));
-        Assert.Equal([ids[0]], (await _desk.List(_secretary, false, $"{EndOf(10, 10).ToUnixTimeMilliseconds()}.{ids[1]}")).Items.Select(static it => it.Id));
+        Assert.Equal(
+            [ids[2], ids[1], ids[0]],
+            (await _desk.List(_secretary, false, null)).Items.Select(static it => it.Id)
+        );
+        Assert.Equal(
+            [ids[0]],
+            (await _desk.List(_secretary, false, $"{EndOf(10, 10).ToUnixTimeMilliseconds()}.{ids[1]}")).Items.Select(
+                static it => it.Id
+            )
+        );
     }
 }

@@ -13,17 +13,34 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_follower_reads_the_promised_day_in_each_version_of_the_answer()
     {
-        var (id, follower) = (await SuggestAsync(_member, "车棚加一排充电插座"), (await PeopleAsync(("陈三", _branch, null)))[0]);
+        var (id, follower) = (
+            await SuggestAsync(_member, "车棚加一排充电插座"),
+            (await PeopleAsync(("陈三", _branch, null)))[0]
+        );
         Assert.Null(await Suggestions.Follow(follower, id, new FollowSuggestion(NewId, true)));
         await TakeAsync(_deputy, id, CaseStep.Accept);
         foreach (var day in new[] { 20, 27 })
         {
-            Assert.Null(await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned", Day = new DateOnly(2026, 11, day) }));
+            Assert.Null(
+                await TryAsync(
+                    _deputy,
+                    id,
+                    CaseStep.Answer,
+                    answer: Written with
+                    {
+                        Outcome = "planned",
+                        Day = new DateOnly(2026, 11, day),
+                    }
+                )
+            );
         }
 
         await AnswerAsync(_deputy, id, "done");
 
-        Assert.Equal("2026-11-20,2026-11-27,", string.Join(',', (await ViewAsync(id, follower)).Answers.Select(static it => it.Day)));
+        Assert.Equal(
+            "2026-11-20,2026-11-27,",
+            string.Join(',', (await ViewAsync(id, follower)).Answers.Select(static it => it.Day))
+        );
     }
 
     [Fact]
@@ -32,9 +49,26 @@ public abstract partial class CaseSuite
         var id = await SuggestAsync(_member, "食堂晚上多开半小时");
         Assert.Equal(("周副书记", EndOf(10, 27)), ((await ViewAsync(id)).Summary.Officer, (await ViewAsync(id)).DueAt));
         await TakeAsync(_deputy, id, CaseStep.Accept);
-        Assert.Equal(CaseRefusals.Answer, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "declined", Findings = "" }));
-        Assert.Equal(CaseRefusals.Promise, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned" }));
-        Assert.Null(await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned", Day = new DateOnly(2026, 11, 20) }));
+        Assert.Equal(
+            CaseRefusals.Answer,
+            await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "declined", Findings = "" })
+        );
+        Assert.Equal(
+            CaseRefusals.Promise,
+            await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned" })
+        );
+        Assert.Null(
+            await TryAsync(
+                _deputy,
+                id,
+                CaseStep.Answer,
+                answer: Written with
+                {
+                    Outcome = "planned",
+                    Day = new DateOnly(2026, 11, 20),
+                }
+            )
+        );
 
         await WakeAsync(11, 20);
         Assert.True((await _desk.List(_deputy, false, null)).Items is [{ IsLate: false, IsMine: true }]);
@@ -48,21 +82,39 @@ public abstract partial class CaseSuite
     public async Task Suggestions_from_before_the_engine_keep_their_owners_followers_and_answers()
     {
         var (open, done, follower) = (Scene.Id("s-"), Scene.Id("s-"), (await PeopleAsync(("陈一", _branch, null)))[0]);
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into suggestion (id, chat, seq, member, text, at, owner, node, state, due_at, answer, answered_at) values
-                ({open}, {open}, 1, {_member.Member}, '食堂晚点关门', {Now}, {_deputy.Member}, {_branch.Id}, 'Open', {EndOf(10, 27)}, '', null),
-                ({done}, {done}, 1, {_member.Member}, '换一盏灯', {Now}, {_deputy.Member}, {_branch.Id}, 'Done', {EndOf(10, 27)}, '已换好', {Now})
-            """);
-        await hub.Database.Execute($"insert into suggestion_follower (member, suggestion, at) values ({follower.Member}, {done}, {Now})");
+                ({open}, {open}, 1, {_member.Member}, '食堂晚点关门', {Now}, {_deputy.Member}, {_branch.Id}, 'Open', {EndOf(
+                10,
+                27
+            )}, '', null),
+                ({done}, {done}, 1, {_member.Member}, '换一盏灯', {Now}, {_deputy.Member}, {_branch.Id}, 'Done', {EndOf(
+                10,
+                27
+            )}, '已换好', {Now})
+            """
+        );
+        await hub.Database.Execute(
+            $"insert into suggestion_follower (member, suggestion, at) values ({follower.Member}, {done}, {Now})"
+        );
 
-        foreach (var copy in Migration.All.Single(static it => it.Name == "0092_talk").Shared.Split(";\n").Where(static it => it.TrimStart().StartsWith("insert", StringComparison.Ordinal)))
+        foreach (
+            var copy in Migration
+                .All.Single(static it => it.Name == "0092_talk")
+                .Shared.Split(";\n")
+                .Where(static it => it.TrimStart().StartsWith("insert", StringComparison.Ordinal))
+        )
         {
             using var lease = await hub.Database.WriteAsync(default);
             await lease.Connection.ExecuteAsync(copy);
         }
 
         var answered = (await _cases.Open(CaseCaller.Of(_member), $"cs-{done[2..]}"))!;
-        Assert.Equal(("已换好", PartyRole.Follower), (answered.Answers.Single().Decision, answered.Party(follower.Member)!.Role));
+        Assert.Equal(
+            ("已换好", PartyRole.Follower),
+            (answered.Answers.Single().Decision, answered.Party(follower.Member)!.Role)
+        );
         Assert.True((await _desk.List(_deputy, false, null)).Items is [{ IsMine: true, Subject: "食堂晚点关门" }]);
         await TakeAsync(_deputy, $"cs-{open[2..]}", CaseStep.Accept);
         await AnswerAsync(_deputy, $"cs-{open[2..]}", "done");
@@ -75,7 +127,10 @@ public abstract partial class CaseSuite
         MoveTo(10, 9);
         var later = await SuggestAsync((await PeopleAsync(("陈一", _branch, null)))[0], "站点门口装两个充电柜");
         Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));
-        Assert.Equal("陈一：站点门口装两个充电柜", (await ViewAsync(earlier)).Entries.Single(static it => it.Word == "merged").Text);
+        Assert.Equal(
+            "陈一：站点门口装两个充电柜",
+            (await ViewAsync(earlier)).Entries.Single(static it => it.Word == "merged").Text
+        );
     }
 
     [Fact]
@@ -93,8 +148,14 @@ public abstract partial class CaseSuite
         Assert.Null(await Suggestions.Follow(follower, later, new FollowSuggestion(NewId, true)));
         Assert.Null(await Suggestions.Follow(_deputy, later, new FollowSuggestion(NewId, true)));
 
-        Assert.Equal(CaseRefusals.DeskOnly, await Suggestions.Merge(second, later, new MergeSuggestion(NewId, earlier)));
-        Assert.Equal(SuggestionRefusals.Merge, await Suggestions.Merge(_deputy, earlier, new MergeSuggestion(NewId, later)));
+        Assert.Equal(
+            CaseRefusals.DeskOnly,
+            await Suggestions.Merge(second, later, new MergeSuggestion(NewId, earlier))
+        );
+        Assert.Equal(
+            SuggestionRefusals.Merge,
+            await Suggestions.Merge(_deputy, earlier, new MergeSuggestion(NewId, later))
+        );
         Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));
         Assert.DoesNotContain(CaseStep.Withdraw, (await ViewAsync(earlier, _member)).May);
         Assert.Equal(SuggestionRefusals.Shared, await TryAsync(_member, earlier, CaseStep.Withdraw));
@@ -102,12 +163,19 @@ public abstract partial class CaseSuite
 
         Assert.Equal(CaseEnding.Merged, (await ViewAsync(later, second)).Summary.Ending);
         Assert.Contains(CaseStep.Solved, (await ViewAsync(earlier, second)).May);
-        Assert.True(await ViewAsync(earlier, follower) is { Answers: [{ Outcome: "done" }], May: [], Parties: [{ Name: "陈二" }] });
+        Assert.True(
+            await ViewAsync(earlier, follower)
+                is { Answers: [{ Outcome: "done" }], May: [], Parties: [{ Name: "陈二" }] }
+        );
         Assert.Equal([earlier], await SimilarAsync(follower));
 
         async Task<IEnumerable<string>> SimilarAsync(Actor by) =>
-            (await Get<SuggestionQueries>().Draft(by, new MakeSuggestion(null, null, "站点门口装一个充电柜吧", null, null)))!.Similar.Select(static it => it.Id);
+            (
+                await Get<SuggestionQueries>()
+                    .Draft(by, new MakeSuggestion(null, null, "站点门口装一个充电柜吧", null, null))
+            )!.Similar.Select(static it => it.Id);
     }
 
-    private async Task<string> SuggestAsync(Actor by, string text) => IdOf(await Suggestions.Make(by, new MakeSuggestion(NewId, _deputy.Member, text, null, null)));
+    private async Task<string> SuggestAsync(Actor by, string text) =>
+        IdOf(await Suggestions.Make(by, new MakeSuggestion(NewId, _deputy.Member, text, null, null)));
 }

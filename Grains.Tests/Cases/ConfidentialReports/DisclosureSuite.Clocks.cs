@@ -34,7 +34,10 @@ public abstract partial class DisclosureSuite
         _clock.Set(TimeSpan.FromDays(-33));
         await Database.Execute($"update office set since = 0");
         var report = await OpenAsync(_organsReader, await FileAsync());
-        Assert.Equal((new DateOnly(2026, 9, 30), new DateOnly(2026, 10, 13), new DateOnly(2026, 10, 27)), (report.Day, report.PassOnBy, report.DecideBy));
+        Assert.Equal(
+            (new DateOnly(2026, 9, 30), new DateOnly(2026, 10, 13), new DateOnly(2026, 10, 27)),
+            (report.Day, report.PassOnBy, report.DecideBy)
+        );
     }
 
     [Fact]
@@ -102,9 +105,17 @@ public abstract partial class DisclosureSuite
         _clock.Advance(TimeSpan.FromMinutes(1));
         await rounds.Tick();
         Assert.Null(await Box.Open(code));
-        Assert.Equal(0, await Database.First<long>($"select (select count(*) from disclosure_key where disclosure = {id}) + (select count(*) from disclosure_picture)"));
+        Assert.Equal(
+            0,
+            await Database.First<long>(
+                $"select (select count(*) from disclosure_key where disclosure = {id}) + (select count(*) from disclosure_picture)"
+            )
+        );
         Assert.Contains(new QuarterCount("2026-Q4", 5), await rounds.Quarters());
-        Assert.Equal(_clock.GetUtcNow().AddHours(2), await Database.First<DateTimeOffset>($"select next from disclosure_round"));
+        Assert.Equal(
+            _clock.GetUtcNow().AddHours(2),
+            await Database.First<DateTimeOffset>($"select next from disclosure_round")
+        );
     }
 
     [Fact]
@@ -115,7 +126,14 @@ public abstract partial class DisclosureSuite
         Assert.Equal(MatterKind.Passphrase, Assert.Single(await WaitsAsync(keyless)).Kind);
     }
 
-    private async Task<Refusal?> DoAsync(string id, DeskAct act, string? text = null, string? node = null, string? body = null, string? request = null)
+    private async Task<Refusal?> DoAsync(
+        string id,
+        DeskAct act,
+        string? text = null,
+        string? node = null,
+        string? body = null,
+        string? request = null
+    )
     {
         using var reading = await UnlockAsync(_organsReader);
         return await Desk.Do(reading, id, new DeskStep(request ?? Scene.Id("r-"), act, text, node, body));

@@ -10,11 +10,18 @@ using Storage;
 
 namespace Grains.Tests.Cases;
 
-public sealed class SqliteDisclosureTests(SqliteFixture fixture) : DisclosureSuite(fixture), IClassFixture<SqliteFixture>;
+public sealed class SqliteDisclosureTests(SqliteFixture fixture)
+    : DisclosureSuite(fixture),
+        IClassFixture<SqliteFixture>;
 
-public sealed class PostgresDisclosureTests(PostgresFixture fixture) : DisclosureSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresDisclosureTests(PostgresFixture fixture)
+    : DisclosureSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
-/// <summary>/集团/机关/人事, with 财务 beside 人事 and 工厂 beside 机关. No silo runs: a call of any grain, which Orleans would count, fails the test.</summary>
+/// <summary>
+/// /集团/机关/人事, with 财务 beside 人事 and 工厂 beside 机关. No silo runs: a call of any grain, which Orleans would count, fails
+/// the test.
+/// </summary>
 public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncLifetime
 {
     private const string Passphrase = "lantern walnut harbour";
@@ -24,8 +31,14 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     // Monday, 10:20 in Beijing.
     private readonly FakeClock _clock = new(new DateTimeOffset(2026, 11, 2, 2, 20, 0, TimeSpan.Zero));
     private ServiceProvider _services = null!;
-    private RosterNode _group = null!, _organs = null!, _personnel = null!, _finance = null!, _factory = null!;
-    private RosterMember _accused = null!, _groupReader = null!, _organsReader = null!;
+    private RosterNode _group = null!,
+        _organs = null!,
+        _personnel = null!,
+        _finance = null!,
+        _factory = null!;
+    private RosterMember _accused = null!,
+        _groupReader = null!,
+        _organsReader = null!;
 
     private HubDatabase Database => fixture.Database;
 
@@ -35,11 +48,26 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
 
     public async Task InitializeAsync()
     {
-        _services = new ServiceCollection().AddSingleton<TimeProvider>(_clock).AddSingleton(DispatchProxy.Create<IGrainFactory, HubServices.NoGrains>())
-            .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build()).AddLogging().Configure<PasswordHasherOptions>(static it => it.IterationCount = 10)
-            .AddHubStorage(Database).AddHubGrains().BuildServiceProvider();
+        _services = new ServiceCollection()
+            .AddSingleton<TimeProvider>(_clock)
+            .AddSingleton(DispatchProxy.Create<IGrainFactory, HubServices.NoGrains>())
+            .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
+            .AddLogging()
+            .Configure<PasswordHasherOptions>(static it => it.IterationCount = 10)
+            .AddHubStorage(Database)
+            .AddHubGrains()
+            .BuildServiceProvider();
         await Database.Execute($"update disclosure_round set next = 0");
-        foreach (var table in new[] { "disclosure", "disclosure_key", "disclosure_picture", "disclosure_quarter", "disclosure_policy" })
+        foreach (
+            var table in new[]
+            {
+                "disclosure",
+                "disclosure_key",
+                "disclosure_picture",
+                "disclosure_quarter",
+                "disclosure_policy",
+            }
+        )
         {
             await Database.Execute($"delete from {Sql.Names(table)}");
         }
@@ -114,7 +142,10 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         Assert.Null(await SendAsync(Code(), _personnel.Id, ["贾正经"]));
         await Get<DisclosureRounds>().Tick();
 
-        Assert.Equal(0, new FileInfo(Path.Combine(fixture.Options.Data, "hub.db-wal")) is { Exists: true } log ? log.Length : 0);
+        Assert.Equal(
+            0,
+            new FileInfo(Path.Combine(fixture.Options.Data, "hub.db-wal")) is { Exists: true } log ? log.Length : 0
+        );
     }
 
     [Fact]
@@ -134,7 +165,12 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     public async Task A_reader_whose_surname_and_title_stand_in_the_text_does_not_read_it()
     {
         var colleague = await ReaderAsync("严三", _finance, _organs);
-        Assert.Null(await Box.File(Code(), new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}严委员和纪书记都知道。", "", "")));
+        Assert.Null(
+            await Box.File(
+                Code(),
+                new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}严委员和纪书记都知道。", "", "")
+            )
+        );
         _clock.Advance(TimeSpan.FromHours(1));
 
         await SeesNothingAsync(colleague);
@@ -146,18 +182,31 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     public async Task A_copy_of_the_database_shows_of_a_report_only_what_is_documented()
     {
         await FileAsync();
-        Sql tables = $"select * from disclosure d join disclosure_key k on k.disclosure = d.id left join disclosure_picture p on p.disclosure = d.id";
+        Sql tables =
+            $"select * from disclosure d join disclosure_key k on k.disclosure = d.id left join disclosure_picture p on p.disclosure = d.id";
 
         Assert.Equal(
-            "id desk quarter arrived waiting unread due destroy_on receipt_seal file disclosure member node home wrapped seal".Split(' '),
-            ((IDictionary<string, object>)(await Database.First<object>(tables))!).Keys.Distinct());
-        Assert.Empty(await Database.Query<string>($"select id from disclosure where desk = {_personnel.Id} union select member from disclosure_key where home = {_personnel.Id}"));
+            "id desk quarter arrived waiting unread due destroy_on receipt_seal file disclosure member node home wrapped seal".Split(
+                ' '
+            ),
+            ((IDictionary<string, object>)(await Database.First<object>(tables))!).Keys.Distinct()
+        );
+        Assert.Empty(
+            await Database.Query<string>(
+                $"select id from disclosure where desk = {_personnel.Id} union select member from disclosure_key where home = {_personnel.Id}"
+            )
+        );
     }
 
     [Fact]
     public async Task A_reader_whose_name_stands_in_the_text_does_not_read_it()
     {
-        Assert.Null(await Box.File(Code(), new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}纪 二也收了钱。", "", "")));
+        Assert.Null(
+            await Box.File(
+                Code(),
+                new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}纪 二也收了钱。", "", "")
+            )
+        );
         _clock.Advance(TimeSpan.FromHours(1));
 
         await SeesNothingAsync(_organsReader);
@@ -189,7 +238,10 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
 
         var above = await ListAsync(_groupReader);
         Assert.Empty(above.Own);
-        Assert.Equal([(DeskAct.Open, "纪二", null), (DeskAct.Look, "纪二", "贾正经")], above.Below[0].Register!.Select(static it => (it.Act, it.Reader, it.About)));
+        Assert.Equal(
+            [(DeskAct.Open, "纪二", null), (DeskAct.Look, "纪二", "贾正经")],
+            above.Below[0].Register!.Select(static it => (it.Act, it.Reader, it.About))
+        );
         using var overseeing = await UnlockAsync(_groupReader);
         Assert.Equal(Rulebook.NotFound, (await Desk.Open(overseeing, id)).Item1);
         Assert.Empty(await WaitsAsync(_groupReader));
@@ -206,7 +258,10 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), null, ["甄书记"]));
         Assert.Contains("12388", DisclosureRefusals.NoReader.Zh, StringComparison.Ordinal);
         Assert.Equal(0, await Database.First<long>($"select count(*) from disclosure"));
-        Assert.Equal(DisclosureRefusals.Whom, await SendAsync(Code(), _personnel.Id, ["一", "二", "三", "四", "五", "六"]));
+        Assert.Equal(
+            DisclosureRefusals.Whom,
+            await SendAsync(Code(), _personnel.Id, ["一", "二", "三", "四", "五", "六"])
+        );
     }
 
     [Fact]
@@ -219,11 +274,15 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         await SeesNothingAsync(under, _organsReader);
 
         var id = Scene.Id("v-");
-        await Database.Execute($"insert into node (id, kind, name, path, created_at) values ({id}, 'Virtual', '夜跑', '/' || {id} || '/', 0)");
-        await Database.Execute($"""
+        await Database.Execute(
+            $"insert into node (id, kind, name, path, created_at) values ({id}, 'Virtual', '夜跑', '/' || {id} || '/', 0)"
+        );
+        await Database.Execute(
+            $"""
             insert into virtual_branch (node, founder, founded_at, topic, about, county, state, open_joining, member_summons, members, version, seen_at)
             values ({id}, {_accused.Id}, 0, '', '', {_organs.Id}, 'Active', 1, 1, 1, 1, 0)
-            """);
+            """
+        );
         await FileAsync(id);
         Assert.Single((await ListAsync(_organsReader)).Own);
     }
@@ -254,7 +313,9 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     {
         await FileAsync();
         await Database.Execute($"update node set dissolved_at = 1 where id = {_personnel.Id}");
-        await Database.Execute($"insert into organisation_change (at, kind, subject, version, cause, source, actor) values (1, 'Node', {_personnel.Id}, 1, 'merged', {_finance.Id}, '')");
+        await Database.Execute(
+            $"insert into organisation_change (at, kind, subject, version, cause, source, actor) values (1, 'Node', {_personnel.Id}, 1, 'merged', {_finance.Id}, '')"
+        );
         Assert.Empty((await ListAsync(_organsReader)).Own);
         Assert.Single((await ListAsync(_groupReader)).Own);
     }
@@ -317,7 +378,10 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     public async Task The_same_code_gives_one_report_however_often_it_is_sent_and_a_report_takes_20_pictures()
     {
         var code = Code();
-        Assert.All(await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => SendAsync(code, _personnel.Id, []))), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => SendAsync(code, _personnel.Id, []))),
+            Assert.Null
+        );
         Assert.Equal(1, await Database.First<long>($"select count(*) from disclosure"));
         for (byte nth = 0; nth < 20; nth++)
         {
@@ -345,10 +409,20 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
             Assert.Equal(open, reading is not null);
         }
 
-        Assert.Equal(DisclosureRefusals.Passphrase, (await keys.Set(reader.Member, "s", "another", Code(), false)).Item1);
-        using var recovered = await keys.Resume(reader, "s", (await keys.Set(reader.Member, "s", "another", recovery, false)).Item2!.Token);
+        Assert.Equal(
+            DisclosureRefusals.Passphrase,
+            (await keys.Set(reader.Member, "s", "another", Code(), false)).Item1
+        );
+        using var recovered = await keys.Resume(
+            reader,
+            "s",
+            (await keys.Set(reader.Member, "s", "another", recovery, false)).Item2!.Token
+        );
         Assert.NotNull((await Desk.Open(recovered!, id)).Item2);
-        Assert.Equal(DisclosureRefusals.Passphrase, (await keys.Set(reader.Member, "s", "a third", recovery, false)).Item1);
+        Assert.Equal(
+            DisclosureRefusals.Passphrase,
+            (await keys.Set(reader.Member, "s", "a third", recovery, false)).Item1
+        );
 
         Assert.Null((await keys.Set(reader.Member, "s", Passphrase, null, anew: true)).Item1);
         await SeesNothingAsync(_organsReader);
@@ -374,9 +448,15 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
             Assert.Single(await Database.Query<long>($"select distinct length(file) from disclosure"));
             if (Database.Product == "postgres")
             {
-                Assert.Single(await Database.Query<string>($"select cast(xmin as text) from disclosure union select cast(xmin as text) from disclosure_key"));
+                Assert.Single(
+                    await Database.Query<string>(
+                        $"select cast(xmin as text) from disclosure union select cast(xmin as text) from disclosure_key"
+                    )
+                );
                 // New rows fill the gaps of old ones, so only those of one page stand in the order of their ids.
-                Assert.True(ids.Zip(ids.Skip(1)).Count(static it => string.CompareOrdinal(it.First, it.Second) > 0) <= 2);
+                Assert.True(
+                    ids.Zip(ids.Skip(1)).Count(static it => string.CompareOrdinal(it.First, it.Second) > 0) <= 2
+                );
             }
             else
             {
@@ -398,14 +478,22 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
 
     private Task WriteAsync(RosterPlan plan) => new RosterWriter(Database, _clock).ImportAsync(plan);
 
-    private Task PostAsync(RosterMember member, RosterNode node, Role role) => WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(member.Id, role, node.Id)] });
+    private Task PostAsync(RosterMember member, RosterNode node, Role role) =>
+        WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(member.Id, role, node.Id)] });
 
-    private Task<int> LeaveAsync(RosterMember member) => Database.Execute($"update office set until = {_clock.GetUtcNow()} where member = {member.Id}");
+    private Task<int> LeaveAsync(RosterMember member) =>
+        Database.Execute($"update office set until = {_clock.GetUtcNow()} where member = {member.Id}");
 
     private async Task<RosterMember> OfficerAsync(string name, RosterNode home, RosterNode node, Role role)
     {
         var member = Scene.Person(home.Id, name);
-        await WriteAsync(RosterPlan.Empty with { Members = [member], Offices = [new RosterOffice(member.Id, role, node.Id)] });
+        await WriteAsync(
+            RosterPlan.Empty with
+            {
+                Members = [member],
+                Offices = [new RosterOffice(member.Id, role, node.Id)],
+            }
+        );
         return member;
     }
 
@@ -416,9 +504,11 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         return member;
     }
 
-    private async Task<Actor> ActorAsync(RosterMember member) => (await Get<IOrganisationStore>().Actor(member.Id, Scene.None))!;
+    private async Task<Actor> ActorAsync(RosterMember member) =>
+        (await Get<IOrganisationStore>().Actor(member.Id, Scene.None))!;
 
-    private Task<Refusal?> SendAsync(string code, string? unit, string[] names) => Box.File(code, new FileDisclosure(null, unit, "某单位", names, Said, "郝仁", "13900139000"));
+    private Task<Refusal?> SendAsync(string code, string? unit, string[] names) =>
+        Box.File(code, new FileDisclosure(null, unit, "某单位", names, Said, "郝仁", "13900139000"));
 
     /// <summary>Sends one and waits for its hour.</summary>
     private async Task<string> FileAsync(string? unit = null, string[]? names = null, string? code = null)
@@ -429,7 +519,14 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     }
 
     private async Task<OpenReaderKey> UnlockAsync(RosterMember member) =>
-        (await Get<ReaderKeys>().Resume(await ActorAsync(member), member.Id, (await Get<ReaderKeys>().Unlock(member.Id, member.Id, Passphrase))!.Token))!;
+        (
+            await Get<ReaderKeys>()
+                .Resume(
+                    await ActorAsync(member),
+                    member.Id,
+                    (await Get<ReaderKeys>().Unlock(member.Id, member.Id, Passphrase))!.Token
+                )
+        )!;
 
     private async Task<DisclosureList> ListAsync(RosterMember member)
     {
@@ -443,7 +540,8 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         return (await Desk.Open(reading, id)).Item2!;
     }
 
-    private async Task<IEnumerable<Matter>> WaitsAsync(RosterMember member) => await Get<DisclosureMatters>().Waits(await ActorAsync(member), _clock.GetUtcNow(), Scene.None);
+    private async Task<IEnumerable<Matter>> WaitsAsync(RosterMember member) =>
+        await Get<DisclosureMatters>().Waits(await ActorAsync(member), _clock.GetUtcNow(), Scene.None);
 
     private async Task SeesNothingAsync(params RosterMember[] members)
     {

@@ -21,13 +21,19 @@ public abstract partial class CaseSuite
         Assert.Equal(ConsultationRefusals.Officer, await SubmitAsync(id, new HandOver(_secretary, newcomer.Member)));
         Assert.Null(await SubmitAsync(id, new Say(_member, NewId, "还有一事", null)));
         await device.HeardNothingAsync();
-        Assert.Equal(newcomer.Member, Assert.Single((await Questions.Parties((await Questions.Find(id))!, Now)).Newcomers).Member);
+        Assert.Equal(
+            newcomer.Member,
+            Assert.Single((await Questions.Parties((await Questions.Find(id))!, Now)).Newcomers).Member
+        );
 
         var sharing = Get<ConsultationSharing>();
         Assert.Equal(ConsultationRefusals.MemberOnly, await sharing.Share(_secretary, id, new(NewId, newcomer.Member)));
         Assert.Equal(ConsultationRefusals.Reader, await sharing.Share(_member, id, new(NewId, _above.Member)));
         Assert.Null(await sharing.Share(_member, id, new(NewId, newcomer.Member)));
-        Assert.Equal((true, false), (await ReadsQuestionAsync(newcomer, id), await ReadsQuestionAsync(newcomer, other)));
+        Assert.Equal(
+            (true, false),
+            (await ReadsQuestionAsync(newcomer, id), await ReadsQuestionAsync(newcomer, other))
+        );
         Assert.True(await ReadsQuestionAsync(newcomer, await QuestionAsync()));
 
         await NewCodeAsync(newcomer, _above);
@@ -41,14 +47,19 @@ public abstract partial class CaseSuite
         var invented = await ImportedAsync(_branch, Role.Discipline);
         var (later, filed) = (await QuestionAsync(), await FileAsync());
         Assert.Equal((false, false, false), await OpensAsync());
-        var (refusal, _) = await Get<ReaderKeys>().Set(invented.Member, "session", "a long enough passphrase", null, anew: false);
+        var (refusal, _) = await Get<ReaderKeys>()
+            .Set(invented.Member, "session", "a long enough passphrase", null, anew: false);
         Assert.Equal(DisclosureRefusals.Unconfirmed, refusal);
 
         await ConfirmAccountAsync(invented, _secretary);
         Assert.Equal((false, true, true), await OpensAsync());
 
         async Task<(bool, bool, bool)> OpensAsync() =>
-            (await ReadsQuestionAsync(invented, earlier), await ReadsQuestionAsync(invented, later), await SeesAsync(invented, filed));
+            (
+                await ReadsQuestionAsync(invented, earlier),
+                await ReadsQuestionAsync(invented, later),
+                await SeesAsync(invented, filed)
+            );
     }
 
     [Fact]
@@ -66,7 +77,9 @@ public abstract partial class CaseSuite
 
         await NewCodeAsync(secretary, _above);
         Assert.Equal(
-            (false, false), (await ReadsQuestionAsync(secretary, id), await ReadsQuestionAsync(secretary, await QuestionAsync())));
+            (false, false),
+            (await ReadsQuestionAsync(secretary, id), await ReadsQuestionAsync(secretary, await QuestionAsync()))
+        );
     }
 
     [Fact]
@@ -81,22 +94,31 @@ public abstract partial class CaseSuite
         await ConfirmAccountAsync(_member, _deputy);
         Assert.Equal((true, true, 1), await OpensAsync());
 
-        async Task<(bool, bool, int)> OpensAsync() => (
-            await ReadsQuestionAsync(_member, question), await _cases.Open(CaseCaller.Of(_member), filed) is not null,
-            await Get<MyDataQueries>().ReadAsync(
-                Get<MyDataQueries>().Parts.Single(static it => it.Key == "caseTexts"), _member.Member).CountAsync() - 1);
+        async Task<(bool, bool, int)> OpensAsync() =>
+            (
+                await ReadsQuestionAsync(_member, question),
+                await _cases.Open(CaseCaller.Of(_member), filed) is not null,
+                await Get<MyDataQueries>()
+                    .ReadAsync(Get<MyDataQueries>().Parts.Single(static it => it.Key == "caseTexts"), _member.Member)
+                    .CountAsync() - 1
+            );
     }
 
     [Fact]
     public async Task An_officer_gains_nothing_by_appointing_somebody_whose_declaration_they_accepted()
     {
         var declared = (await PeopleAsync(("郑委员", _branch, null)))[0];
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into organisation_change (at, kind, subject, version, cause, source, actor, to_node, to_category, to_relation)
             values ({Now}, 'Standing', {declared.Member}, 0, 'declared', '', {_above.Member}, {_branch.Id}, 'Full', 'Registered')
-            """);
+            """
+        );
         MoveTo(9, 30, 11);
-        Assert.Null(await Get<OfficeService>().Appoint(_above, _branch.Id, new(NewId, declared.Member, Role.Deputy, 3, "届中调整")));
+        Assert.Null(
+            await Get<OfficeService>()
+                .Appoint(_above, _branch.Id, new(NewId, declared.Member, Role.Deputy, 3, "届中调整"))
+        );
         Assert.False(await ReadsQuestionAsync(await AnewAsync(declared), await QuestionAsync()));
     }
 
@@ -108,23 +130,36 @@ public abstract partial class CaseSuite
         await NewCodeAsync(_member, _above);
 
         var program = typeof(global::Storage.HubDatabase).Assembly;
-        var name = program.GetManifestResourceNames().Single(static it => it.EndsWith("_thread_readers.sql", StringComparison.Ordinal));
+        var name = program
+            .GetManifestResourceNames()
+            .Single(static it => it.EndsWith("_thread_readers.sql", StringComparison.Ordinal));
         using var migration = new StreamReader(program.GetManifestResourceStream(name)!);
         using (var lease = await hub.Database.WriteAsync(default))
         {
-            await Dapper.SqlMapper.ExecuteAsync(lease.Connection, $"drop table thread_reader; {await migration.ReadToEndAsync()}");
+            await Dapper.SqlMapper.ExecuteAsync(
+                lease.Connection,
+                $"drop table thread_reader; {await migration.ReadToEndAsync()}"
+            );
         }
 
         Assert.Equal(
             (true, true, true),
-            (await ReadsQuestionAsync(officer, question), await SeesAsync(officer, filed), await ReadsQuestionAsync(_member, question)));
+            (
+                await ReadsQuestionAsync(officer, question),
+                await SeesAsync(officer, filed),
+                await ReadsQuestionAsync(_member, question)
+            )
+        );
     }
 
     private async Task<bool> ReadsQuestionAsync(Actor reader, string id)
     {
         var opens = await Questions.Open(reader, id, default) is not null;
-        var listed =
-            await (reader == _member ? Questions.OfMember(reader.Member) : Questions.OfDesk([_branch.Id], reader.Member, closed: false));
+        var listed = await (
+            reader == _member
+                ? Questions.OfMember(reader.Member)
+                : Questions.OfDesk([_branch.Id], reader.Member, closed: false)
+        );
         Assert.Equal(opens, listed.Any(it => it.Id == id));
         return opens;
     }
@@ -135,7 +170,9 @@ public abstract partial class CaseSuite
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         var person = Scene.Person(node.Id, "郑某") with { CredentialHash = "code", MustChange = true };
         await new RosterWriter(hub.Database, hub.Clock).ImportAsync(
-            new([], [person, .. along], [new(person.Id, role, node.Id)]), new RosterAct(_above.Member));
+            new([], [person, .. along], [new(person.Id, role, node.Id)]),
+            new RosterAct(_above.Member)
+        );
         await Get<AccountService>().Change(person.Id, "code", "password", "", default);
         return (await Get<IOrganisationStore>().Actor(person.Id, default))!;
     }
@@ -143,8 +180,8 @@ public abstract partial class CaseSuite
     private async Task NewCodeAsync(Actor account, Actor issuer)
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
-        await Get<AccountService>().Reset(
-            account.Member, "code", new(Now, issuer.Member, AccountActions.Code, account.Member, ""), default);
+        await Get<AccountService>()
+            .Reset(account.Member, "code", new(Now, issuer.Member, AccountActions.Code, account.Member, ""), default);
         await Get<AccountService>().Change(account.Member, "code", "password", "", default);
     }
 
@@ -152,7 +189,9 @@ public abstract partial class CaseSuite
     private async Task ConfirmAccountAsync(Actor account, Actor by)
     {
         Assert.Single(await ((IDesk)Get<DuesDesk>()).Waits(by, Now, default));
-        var check = (await Get<DuesDesk>().Read(by, _branch.Id, null))!.Worklist.Requests.Single(it => it.Member == account.Member);
+        var check = (await Get<DuesDesk>().Read(by, _branch.Id, null))!.Worklist.Requests.Single(it =>
+            it.Member == account.Member
+        );
         Assert.Equal(Rulebook.NotFound, await Get<DuesRequests>().Decide(_above, check.Id, new(NewId, true)));
         Assert.Null(await Get<DuesRequests>().Decide(by, check.Id, new(NewId, true)));
     }

@@ -8,9 +8,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Cases;
 
-public sealed class SqliteConsultationGrainTests(SqliteGrains hub) : ConsultationGrainSuite(hub), IClassFixture<SqliteGrains>;
+public sealed class SqliteConsultationGrainTests(SqliteGrains hub)
+    : ConsultationGrainSuite(hub),
+        IClassFixture<SqliteGrains>;
 
-public sealed class PostgresConsultationGrainTests(PostgresGrains hub) : ConsultationGrainSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresConsultationGrainTests(PostgresGrains hub)
+    : ConsultationGrainSuite(hub),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>D10: a private thread between a member and the committee of the member's branch.</summary>
 public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLifetime
@@ -67,14 +71,23 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         Assert.False((await ItAsync(id)).Helped);
         Assert.Equal("consultation.closed", (await grain.Submit(new Say(_asker, "c-4", "等等", null))).Refusal?.Rule);
         await Done(grain, new Reopen(_asker));
-        Assert.Equal((ConsultationState.Taken, _deputy.Member), ((await ItAsync(id)).State, (await ItAsync(id)).Officer));
+        Assert.Equal(
+            (ConsultationState.Taken, _deputy.Member),
+            ((await ItAsync(id)).State, (await ItAsync(id)).Officer)
+        );
         Assert.NotNull((await ItAsync(id)).WaitingSince);
         hub.Clock.Advance(TimeSpan.FromHours(8));
         Assert.True(await grain.Tick());
         await Done(grain, new ReferToServices(_secretary));
         await Done(grain, new GoOnAsRequest(_asker));
-        Assert.Equal(Enumerable.Range(1, (await LogAsync(id)).Length).Select(n => (long)n), (await LogAsync(id)).Select(e => e.Seq));
-        Assert.Equal(Enum.GetValues<ConsultationEntryKind>().Order(), (await LogAsync(id)).Select(e => e.Kind).Distinct().Order());
+        Assert.Equal(
+            Enumerable.Range(1, (await LogAsync(id)).Length).Select(n => (long)n),
+            (await LogAsync(id)).Select(e => e.Seq)
+        );
+        Assert.Equal(
+            Enum.GetValues<ConsultationEntryKind>().Order(),
+            (await LogAsync(id)).Select(e => e.Kind).Distinct().Order()
+        );
     }
 
     [Fact]
@@ -83,11 +96,18 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         var (id, grain) = await OpenAsync();
         foreach (var other in new[] { _above, _stranger })
         {
-            foreach (var command in new ConsultationCommand[]
-            {
-                new Say(other, "c-9", "偷看", null), new TakeInHand(other), new HandOver(other, other.Member), new Settle(other),
-                new Reopen(other), new Rate(other, true), new MarkRead(other, 1),
-            })
+            foreach (
+                var command in new ConsultationCommand[]
+                {
+                    new Say(other, "c-9", "偷看", null),
+                    new TakeInHand(other),
+                    new HandOver(other, other.Member),
+                    new Settle(other),
+                    new Reopen(other),
+                    new Rate(other, true),
+                    new MarkRead(other, 1),
+                }
+            )
             {
                 Assert.Equal("request.not-found", (await grain.Submit(command)).Refusal?.Rule);
             }
@@ -98,7 +118,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         Assert.Equal(2, (await LogAsync(id)).Length);
         Assert.Equal("right.officer-only", (await grain.Submit(new TakeInHand(_asker))).Refusal?.Rule);
         Assert.Equal("consultation.member-only", (await grain.Submit(new Reopen(_secretary))).Refusal?.Rule);
-        Assert.Equal("consultation.officer", (await grain.Submit(new HandOver(_secretary, _above.Member))).Refusal?.Rule);
+        Assert.Equal(
+            "consultation.officer",
+            (await grain.Submit(new HandOver(_secretary, _above.Member))).Refusal?.Rule
+        );
     }
 
     [Fact]
@@ -106,7 +129,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
     {
         var (id, grain) = await OpenAsync();
         Assert.Null((await grain.Open(Question(_asker))).Refusal);
-        Assert.Equal("request.conflict", (await grain.Open(Question(_asker) with { Subject = "另一件事" })).Refusal?.Rule);
+        Assert.Equal(
+            "request.conflict",
+            (await grain.Open(Question(_asker) with { Subject = "另一件事" })).Refusal?.Rule
+        );
         var first = await Done(grain, new Say(_asker, "c-7", "一次", null));
         var second = await Done(grain, new Say(_asker, "c-7", "一次", null));
         Assert.Equal(first.Seq, second.Seq);
@@ -135,8 +161,7 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         do
         {
             again = await grain.Submit(new Say(_asker, "c-1", "只有一次", null));
-        }
-        while (again.Refusal?.Rule is "hub.overtaken" or "hub.unavailable" or "hub.uncertain");
+        } while (again.Refusal?.Rule is "hub.overtaken" or "hub.unavailable" or "hub.uncertain");
 
         Assert.Null(again.Refusal);
         Assert.Equal(3, again.Seq);
@@ -160,7 +185,12 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         await Done(grain, new MarkRead(_asker, (await LogAsync(id)).Length));
 
         Assert.Equal(0, await WaitingAsync());
-        Assert.Equal(first, await hub.Database.First<DateTimeOffset>($"select at from inbox where place = {id} and member = {_asker.Member} and urgency = 'Soon'"));
+        Assert.Equal(
+            first,
+            await hub.Database.First<DateTimeOffset>(
+                $"select at from inbox where place = {id} and member = {_asker.Member} and urgency = 'Soon'"
+            )
+        );
 
         // Who never read one is still told of what is said on another day.
         await Done(grain, new Say(_secretary, "c-3", "我问一下", null));
@@ -169,7 +199,8 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         await Done(grain, new Say(_secretary, "c-4", "可以了", null));
         Assert.Equal(1, await WaitingAsync());
 
-        async Task<long> WaitingAsync() => await hub.Database.First<long>($"select count(*) from inbox where place = {id} and next_at is not null");
+        async Task<long> WaitingAsync() =>
+            await hub.Database.First<long>($"select count(*) from inbox where place = {id} and next_at is not null");
     }
 
     [Fact]
@@ -178,7 +209,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         var (id, grain) = await OpenAsync();
         await Done(grain, new Say(_deputy, "c-1", "带介绍信就行", null));
         Assert.Equal(_deputy.Member, (await ItAsync(id)).Officer);
-        Assert.Equal("consultation.hand", (await grain.Submit(new Say(_secretary, "c-1", "我也来", null))).Refusal?.Rule);
+        Assert.Equal(
+            "consultation.hand",
+            (await grain.Submit(new Say(_secretary, "c-1", "我也来", null))).Refusal?.Rule
+        );
     }
 
     [Fact]
@@ -190,7 +224,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         var moved = await MoveAsync(_asker, await _scene.NodeAsync(_root, "第二支部"));
 
         Assert.Equal("consultation.moved", (await grain.Submit(new Say(moved, "c-5", "新情况", null))).Refusal?.Rule);
-        Assert.Equal("consultation.moved", (await grain.Submit(new Say(_secretary, "c-5", "还在吗", null))).Refusal?.Rule);
+        Assert.Equal(
+            "consultation.moved",
+            (await grain.Submit(new Say(_secretary, "c-5", "还在吗", null))).Refusal?.Rule
+        );
         // Reading is the member's own affair; of that too the old desk hears nothing.
         await Done(grain, new MarkRead(moved, 3));
         await MoveAsync(_asker, _branch);
@@ -214,8 +251,13 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         foreach (var party in parties)
         {
             // Between silos one may overtake another; a device puts them in order by the head.
-            var heard = new[] { await party.NextAsync(), await party.NextAsync(), await party.NextAsync() }.Select(static push => push.Consultation!);
-            var pushes = heard.OrderBy(static p => p.Consultation.Head).ThenByDescending(static p => p.Entries.Length).ToArray();
+            var heard = new[] { await party.NextAsync(), await party.NextAsync(), await party.NextAsync() }.Select(
+                static push => push.Consultation!
+            );
+            var pushes = heard
+                .OrderBy(static p => p.Consultation.Head)
+                .ThenByDescending(static p => p.Entries.Length)
+                .ToArray();
             Assert.Equal([1, 1, 0], pushes.Select(p => p.Entries.Length));
             Assert.Equal([3, 4, 4], pushes.Select(p => p.Consultation.Head));
             Assert.Contains(pushes[2].Consultation.Marks, m => m.Member == _asker.Member && m.Seq == 4);
@@ -234,7 +276,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         Assert.Equal(_branch.Id, (await ItAsync(id)).Node);
         Assert.Equal("right.officer-only", (await grain.Submit(new TakeInHand(_secretary))).Refusal?.Rule);
         await Done(grain, new TakeInHand(_deputy));
-        Assert.Equal("consultation.officer", (await grain.Submit(new HandOver(_deputy, _secretary.Member))).Refusal?.Rule);
+        Assert.Equal(
+            "consultation.officer",
+            (await grain.Submit(new HandOver(_deputy, _secretary.Member))).Refusal?.Rule
+        );
     }
 
     [Fact]
@@ -257,8 +302,14 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         }
 
         Assert.Equal("consultation.too-many", (await Grain(NewId()).Open(Question(_asker))).Refusal?.Rule);
-        Assert.Equal("consultation.subject", (await Grain(NewId()).Open(Question(_stranger) with { Subject = new string('长', 101) })).Refusal?.Rule);
-        Assert.Equal("post.empty", (await Grain(NewId()).Open(Question(_stranger) with { Text = " \u202e " })).Refusal?.Rule);
+        Assert.Equal(
+            "consultation.subject",
+            (await Grain(NewId()).Open(Question(_stranger) with { Subject = new string('长', 101) })).Refusal?.Rule
+        );
+        Assert.Equal(
+            "post.empty",
+            (await Grain(NewId()).Open(Question(_stranger) with { Text = " \u202e " })).Refusal?.Rule
+        );
         var (_, grain) = await OpenAsync(_stranger);
         for (var n = 1; n < ConsultationLimits.MessagesAMinute; n++)
         {
@@ -281,13 +332,17 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         return await ActorAsync(member.Id);
     }
 
-    private async Task<Actor> ActorAsync(string member) => (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
+    private async Task<Actor> ActorAsync(string member) =>
+        (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
 
     private async Task<Actor> MoveAsync(Actor who, RosterNode node)
     {
         using (var lease = await hub.Database.WriteAsync(default))
         {
-            await lease.Connection.ExecuteAsync("update member set node = @Id where id = @Member", new { node.Id, who.Member });
+            await lease.Connection.ExecuteAsync(
+                "update member set node = @Id where id = @Member",
+                new { node.Id, who.Member }
+            );
         }
 
         return await ActorAsync(who.Member);
@@ -297,7 +352,8 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
 
     private IConsultationGrain Grain(string id) => hub.Grains.GetGrain<IConsultationGrain>(id);
 
-    private static Ask Question(Actor by) => new(by, ConsultationTopic.Dues, "党费怎么交", "c-0", "想问一下", null, null);
+    private static Ask Question(Actor by) =>
+        new(by, ConsultationTopic.Dues, "党费怎么交", "c-0", "想问一下", null, null);
 
     private async Task<(string Id, IConsultationGrain Grain)> OpenAsync(Actor? by = null)
     {

@@ -5,17 +5,27 @@ public sealed class ArchitectureTests
 {
     private static readonly SourceFile[] Sources = [.. SourceFile.Of("Grains", "Web")];
 
-    private static readonly ILookup<string, string> Types =
-        Sources.SelectMany(static file => file.Types.Select(type => (file.Area, Type: type))).ToLookup(static pair => pair.Area, static pair => pair.Type);
+    private static readonly ILookup<string, string> Types = Sources
+        .SelectMany(static file => file.Types.Select(type => (file.Area, Type: type)))
+        .ToLookup(static pair => pair.Area, static pair => pair.Type);
 
     [Fact]
     public void An_area_uses_only_the_areas_below_it()
     {
-        var listed = File.ReadAllLines(Path.Combine(Repository.Root(), "Grains.Tests", "Core", "Architecture", "exceptions.txt"))
-            .Where(static line => !line.StartsWith('#')).ToHashSet();
+        var listed = File.ReadAllLines(
+                Path.Combine(Repository.Root(), "Grains.Tests", "Core", "Architecture", "exceptions.txt")
+            )
+            .Where(static line => !line.StartsWith('#'))
+            .ToHashSet();
         var found = Sources.SelectMany(WrongWay).ToHashSet();
-        Assert.True(found.IsSubsetOf(listed), $"Move the type down, or ask through an interface:\n{string.Join('\n', found.Except(listed))}");
-        Assert.True(listed.IsSubsetOf(found), $"Remove from exceptions.txt:\n{string.Join('\n', listed.Except(found))}");
+        Assert.True(
+            found.IsSubsetOf(listed),
+            $"Move the type down, or ask through an interface:\n{string.Join('\n', found.Except(listed))}"
+        );
+        Assert.True(
+            listed.IsSubsetOf(found),
+            $"Remove from exceptions.txt:\n{string.Join('\n', listed.Except(found))}"
+        );
     }
 
     [Theory]
@@ -28,13 +38,22 @@ public sealed class ArchitectureTests
     [InlineData("Grains/Core", "var count = Cases.Count;", null)]
     [InlineData("Web/Today", "using Grains.Admin;", null)]
     public void The_check_finds_each_way_of_naming_an_area(string folder, string text, string? forbidden) =>
-        Assert.Equal(forbidden is null ? [] : [$"{folder}/A.cs uses {forbidden}"], WrongWay(new SourceFile($"{folder}/A.cs", text)));
+        Assert.Equal(
+            forbidden is null ? [] : [$"{folder}/A.cs uses {forbidden}"],
+            WrongWay(new SourceFile($"{folder}/A.cs", text))
+        );
 
     [Fact]
     public void The_namespace_is_the_area() =>
-        Assert.Empty(SourceFile.Of("Grains", "Web", "Grains.Tests", "Web.Tests")
-            .Where(static file => Areas.All.Contains(file.Area) && !file.Text.Contains($"namespace {file.Project}.{file.Area};", StringComparison.Ordinal))
-            .Select(static file => file.Name));
+        Assert.Empty(
+            SourceFile
+                .Of("Grains", "Web", "Grains.Tests", "Web.Tests")
+                .Where(static file =>
+                    Areas.All.Contains(file.Area)
+                    && !file.Text.Contains($"namespace {file.Project}.{file.Area};", StringComparison.Ordinal)
+                )
+                .Select(static file => file.Name)
+        );
 
     [Theory]
     [InlineData("Grains")]

@@ -4,7 +4,15 @@ namespace Grains.Tests.Core;
 internal static class Areas
 {
     /// <summary>Each may use those before it.</summary>
-    private static readonly string[] Base = ["Core", "Organisation", "Notifications", "Gatherings", "Cases", "Registry"];
+    private static readonly string[] Base =
+    [
+        "Core",
+        "Organisation",
+        "Notifications",
+        "Gatherings",
+        "Cases",
+        "Registry",
+    ];
 
     /// <summary>Each may use the base, but no other of these.</summary>
     private static readonly string[] Optional = ["Elections", "Study", "Dues", "Services"];
@@ -14,7 +22,8 @@ internal static class Areas
     /// <summary>Folders of <c>Web</c> that may use every area. No area uses them.</summary>
     public static readonly string[] OnTop = ["Hosting", "Live", "Today"];
 
-    public static bool MayUse(string user, string used) => user == used || OnTop.Contains(user) || Below(user).Contains(used);
+    public static bool MayUse(string user, string used) =>
+        user == used || OnTop.Contains(user) || Below(user).Contains(used);
 
     private static IEnumerable<string> Below(string area) =>
         area == "Supervision" ? [.. Base, .. Optional] : Base.TakeWhile(lower => lower != area);

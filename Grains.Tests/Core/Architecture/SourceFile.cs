@@ -14,21 +14,36 @@ internal sealed partial record SourceFile(string Name, string Text)
 
     /// <summary>The folders of a project that hold C#.</summary>
     public static IEnumerable<string> Folders(string project) =>
-        new DirectoryInfo(Path.Combine(Repository.Root(), project)).EnumerateDirectories()
-            .Where(static folder => folder.Name is not ("bin" or "obj" or "ClientApp") && folder.EnumerateFiles("*.cs", SearchOption.AllDirectories).Any())
+        new DirectoryInfo(Path.Combine(Repository.Root(), project))
+            .EnumerateDirectories()
+            .Where(static folder =>
+                folder.Name is not ("bin" or "obj" or "ClientApp")
+                && folder.EnumerateFiles("*.cs", SearchOption.AllDirectories).Any()
+            )
             .Select(static folder => folder.Name);
 
     public static IEnumerable<SourceFile> Of(params string[] projects) =>
         from project in projects
         from folder in Folders(project)
-        from path in Directory.EnumerateFiles(Path.Combine(Repository.Root(), project, folder), "*.cs", SearchOption.AllDirectories)
+        from path in Directory.EnumerateFiles(
+            Path.Combine(Repository.Root(), project, folder),
+            "*.cs",
+            SearchOption.AllDirectories
+        )
         select new SourceFile(Path.GetRelativePath(Repository.Root(), path).Replace('\\', '/'), File.ReadAllText(path));
 
     /// <summary>The areas that the file names: by their namespace, or before one of their types.</summary>
     public IEnumerable<string> AreasUsed(ILookup<string, string> typesByArea) =>
-        Namespace().Matches(Text).Where(match => typesByArea.Contains(match.Groups[1].Value))
-            .Concat(Qualified().Matches(Text).Where(match => typesByArea[match.Groups[1].Value].Contains(match.Groups[2].Value)))
-            .Select(static match => match.Groups[1].Value).Distinct();
+        Namespace()
+            .Matches(Text)
+            .Where(match => typesByArea.Contains(match.Groups[1].Value))
+            .Concat(
+                Qualified()
+                    .Matches(Text)
+                    .Where(match => typesByArea[match.Groups[1].Value].Contains(match.Groups[2].Value))
+            )
+            .Select(static match => match.Groups[1].Value)
+            .Distinct();
 
     [GeneratedRegex(@"^(?:[a-z]+ )*(?:class|record|struct|interface|enum) ([A-Z]\w*)", RegexOptions.Multiline)]
     private static partial Regex Declaration();

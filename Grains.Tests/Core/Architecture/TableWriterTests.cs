@@ -8,11 +8,12 @@ public sealed partial class TableWriterTests
     [Fact]
     public void A_table_is_written_by_one_area_unless_two_own_it_together()
     {
-        var writers = from file in SourceFile.Of("Grains", "Web")
-                      from write in Write().Matches(file.Text)
-                      group file.Area by write.Groups["table"].Value into table
-                      where table.Distinct().Count() > 1
-                      select $"{table.Key}: {string.Join(", ", table.Distinct().Order())}";
+        var writers =
+            from file in SourceFile.Of("Grains", "Web")
+            from write in Write().Matches(file.Text)
+            group file.Area by write.Groups["table"].Value into table
+            where table.Distinct().Count() > 1
+            select $"{table.Key}: {string.Join(", ", table.Distinct().Order())}";
 
         Assert.Equal(
             [
@@ -24,21 +25,28 @@ public sealed partial class TableWriterTests
                 // Core adds the lines, and Notifications delivers them.
                 "inbox: Core, Notifications",
             ],
-            writers.Order());
+            writers.Order()
+        );
     }
 
     [Fact]
     public void Only_one_class_inserts_into_the_inbox() =>
         Assert.Equal(
             ["Grains/Core/Notices/InboxLines.cs"],
-            SourceFile.Of("Grains", "Web").Where(static file => Regex.IsMatch(file.Text, @"into\s+inbox\b|""inbox \(")).Select(static file => file.Name));
+            SourceFile
+                .Of("Grains", "Web")
+                .Where(static file => Regex.IsMatch(file.Text, @"into\s+inbox\b|""inbox \("))
+                .Select(static file => file.Name)
+        );
 
     // Setting a column to itself only locks the row.
     [GeneratedRegex(
         """
-        (insert\s+into|delete\s+from)\s+(?<table>\w+)
-        | Insert\(\s*\$"(?<table>\w+)
-        | update\s+(?<table>\w+)(\s+as)?(\s+\w)?\s+set\s+(?!(?<column>\w+)\s=\s\k<column>\s+where)
-        """, RegexOptions.IgnorePatternWhitespace)]
+            (insert\s+into|delete\s+from)\s+(?<table>\w+)
+            | Insert\(\s*\$"(?<table>\w+)
+            | update\s+(?<table>\w+)(\s+as)?(\s+\w)?\s+set\s+(?!(?<column>\w+)\s=\s\k<column>\s+where)
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Write();
 }

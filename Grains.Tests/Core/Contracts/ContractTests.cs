@@ -24,7 +24,12 @@ public sealed class ContractTests
     {
         Assert.All(Contracts.Interfaces, static t => Assert.NotNull(AliasOf(t)));
         Distinct(Contracts.Interfaces, static t => AliasOf(t)!);
-        Assert.All(Contracts.Interfaces, static t => Assert.True(t.IsAssignableTo(typeof(IGrainWithStringKey)) || t.IsAssignableTo(typeof(IGrainObserver)), t.Name));
+        Assert.All(Contracts.Interfaces, static t =>
+            Assert.True(
+                t.IsAssignableTo(typeof(IGrainWithStringKey)) || t.IsAssignableTo(typeof(IGrainObserver)),
+                t.Name
+            )
+        );
     }
 
     [Fact]
@@ -39,7 +44,12 @@ public sealed class ContractTests
         Assert.All(Contracts.Methods, static m =>
         {
             var answer = m.ReturnType.IsGenericType ? m.ReturnType.GetGenericTypeDefinition() : m.ReturnType;
-            Assert.True(Answers.Contains(answer) && !m.IsGenericMethod && !m.GetParameters().Any(static p => p.ParameterType.IsByRef), $"{m.DeclaringType!.Name}.{m.Name}");
+            Assert.True(
+                Answers.Contains(answer)
+                    && !m.IsGenericMethod
+                    && !m.GetParameters().Any(static p => p.ParameterType.IsByRef),
+                $"{m.DeclaringType!.Name}.{m.Name}"
+            );
         });
     }
 
@@ -47,9 +57,13 @@ public sealed class ContractTests
     [Fact]
     public void Listeners_are_told_one_way_and_grains_are_asked()
     {
-        Assert.All(Contracts.Methods, static m => Assert.True(
-            m.IsDefined(typeof(OneWayAttribute)) == m.DeclaringType!.IsAssignableTo(typeof(IGrainObserver)) && (!m.IsDefined(typeof(OneWayAttribute)) || !m.ReturnType.IsGenericType),
-            $"{m.DeclaringType!.Name}.{m.Name}"));
+        Assert.All(Contracts.Methods, static m =>
+            Assert.True(
+                m.IsDefined(typeof(OneWayAttribute)) == m.DeclaringType!.IsAssignableTo(typeof(IGrainObserver))
+                    && (!m.IsDefined(typeof(OneWayAttribute)) || !m.ReturnType.IsGenericType),
+                $"{m.DeclaringType!.Name}.{m.Name}"
+            )
+        );
     }
 
     [Fact]
@@ -57,7 +71,10 @@ public sealed class ContractTests
     {
         Assert.All(Contracts.Messages, static t =>
         {
-            Assert.True(t.IsDefined(typeof(GenerateSerializerAttribute), inherit: false), $"{t} is sent and has no serializer");
+            Assert.True(
+                t.IsDefined(typeof(GenerateSerializerAttribute), inherit: false),
+                $"{t} is sent and has no serializer"
+            );
             Assert.True(t.IsDefined(typeof(ImmutableAttribute), inherit: false), $"{t} is not immutable");
             Assert.True(AliasOf(t) is not null, $"{t} has no alias");
             Assert.True(t.IsSealed || t.IsAbstract, $"{t} may be derived from");
@@ -76,7 +93,9 @@ public sealed class ContractTests
         Assert.All(Contracts.Messages, static t =>
         {
             var fields = Contracts.Fields(t).ToList();
-            Assert.All(fields, f => Assert.True(f.Member.IsDefined(typeof(IdAttribute)) && f.Field.IsInitOnly, $"{t}.{f.Member.Name}"));
+            Assert.All(fields, f =>
+                Assert.True(f.Member.IsDefined(typeof(IdAttribute)) && f.Field.IsInitOnly, $"{t}.{f.Member.Name}")
+            );
             Distinct(fields, static f => $"{f.Member.GetCustomAttribute<IdAttribute>()!.Id}");
         });
     }
@@ -90,9 +109,15 @@ public sealed class ContractTests
     [Fact]
     public void The_runtime_keeps_these_states_each_under_a_name_of_its_own()
     {
-        var states = Contracts.GrainClasses.SelectMany(static t => t.GetConstructors()).SelectMany(static c => c.GetParameters())
-            .Select(static p => (Grain: p.Member.DeclaringType!.Name, State: p.GetCustomAttribute<PersistentStateAttribute>()))
-            .Where(static it => it.State is not null).Select(static it => $"{it.Grain}: {it.State!.StateName}").ToList();
+        var states = Contracts
+            .GrainClasses.SelectMany(static t => t.GetConstructors())
+            .SelectMany(static c => c.GetParameters())
+            .Select(static p =>
+                (Grain: p.Member.DeclaringType!.Name, State: p.GetCustomAttribute<PersistentStateAttribute>())
+            )
+            .Where(static it => it.State is not null)
+            .Select(static it => $"{it.Grain}: {it.State!.StateName}")
+            .ToList();
         Assert.Equal(["OwnStateGrain: own", "ReadingGrain: progress"], states.Order(StringComparer.Ordinal));
         Distinct(states, static it => it.Split(": ")[1]);
     }
@@ -100,14 +125,22 @@ public sealed class ContractTests
     [Fact]
     public void Fixed_keys_are_words()
     {
-        var keys = Contracts.Interfaces.SelectMany(static t => t.GetFields()).Where(static f => f is { IsLiteral: true, Name: "Key" })
-            .Select(static f => (string)f.GetRawConstantValue()!).ToList();
+        var keys = Contracts
+            .Interfaces.SelectMany(static t => t.GetFields())
+            .Where(static f => f is { IsLiteral: true, Name: "Key" })
+            .Select(static f => (string)f.GetRawConstantValue()!)
+            .ToList();
         Assert.NotEmpty(keys);
         Assert.All(keys, static key => Assert.DoesNotMatch("^[0-9a-fA-F{(-]*$", key));
     }
 
-    private static string? AliasOf(MemberInfo member) => member.GetCustomAttributes<AliasAttribute>(inherit: false).SingleOrDefault()?.Alias;
+    private static string? AliasOf(MemberInfo member) =>
+        member.GetCustomAttributes<AliasAttribute>(inherit: false).SingleOrDefault()?.Alias;
 
     private static void Distinct<T>(IEnumerable<T> all, Func<T, string> name) =>
-        Assert.Empty(all.GroupBy(name, StringComparer.OrdinalIgnoreCase).Where(static g => g.Count() > 1).Select(static g => g.Key));
+        Assert.Empty(
+            all.GroupBy(name, StringComparer.OrdinalIgnoreCase)
+                .Where(static g => g.Count() > 1)
+                .Select(static g => g.Key)
+        );
 }

@@ -5,7 +5,9 @@ using Grains.Organisation;
 
 namespace Grains.Tests.Core;
 
-/// <summary>A silo that died is given up after seconds; a call that rightly takes longer must not be given up with it.</summary>
+/// <summary>
+/// A silo that died is given up after seconds; a call that rightly takes longer must not be given up with it.
+/// </summary>
 public sealed class LongCallTests
 {
     private static readonly string[] Long =
@@ -18,9 +20,10 @@ public sealed class LongCallTests
     [Fact]
     public void Calls_that_rewrite_thousands_of_rows_or_count_everybody_are_waited_for_and_no_others()
     {
-        var marked = Contracts.Methods
-            .Where(static m => m.IsDefined(typeof(ResponseTimeoutAttribute)))
-            .Select(static m => $"{m.DeclaringType!.Name}.{m.Name}").Order(StringComparer.Ordinal);
+        var marked = Contracts
+            .Methods.Where(static m => m.IsDefined(typeof(ResponseTimeoutAttribute)))
+            .Select(static m => $"{m.DeclaringType!.Name}.{m.Name}")
+            .Order(StringComparer.Ordinal);
         Assert.Equal(Long, marked);
     }
 
@@ -30,7 +33,10 @@ public sealed class LongCallTests
         var most = TimeSpan.Parse(LongCalls.Most, CultureInfo.InvariantCulture);
         Assert.Equal(TimeSpan.FromMinutes(1), most);
         Assert.All(
-            Contracts.Methods.Select(static m => m.GetCustomAttribute<ResponseTimeoutAttribute>()).OfType<ResponseTimeoutAttribute>(),
-            attribute => Assert.Equal(most, attribute.Timeout));
+            Contracts
+                .Methods.Select(static m => m.GetCustomAttribute<ResponseTimeoutAttribute>())
+                .OfType<ResponseTimeoutAttribute>(),
+            attribute => Assert.Equal(most, attribute.Timeout)
+        );
     }
 }

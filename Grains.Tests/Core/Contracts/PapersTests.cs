@@ -12,10 +12,17 @@ public sealed partial class PapersTests
     public void Every_test_that_the_promises_name_exists()
     {
         var root = Repository.Root();
-        var named = TestName().Matches(File.ReadAllText(Path.Combine(root, "docs", "promises.md"))).Select(m => m.Groups[1].Value).ToHashSet();
-        var source = string.Concat(new[] { "Grains.Tests", "Web.Tests" }
-            .SelectMany(folder => Directory.EnumerateFiles(Path.Combine(root, folder), "*.cs", SearchOption.AllDirectories))
-            .Select(File.ReadAllText));
+        var named = TestName()
+            .Matches(File.ReadAllText(Path.Combine(root, "docs", "promises.md")))
+            .Select(m => m.Groups[1].Value)
+            .ToHashSet();
+        var source = string.Concat(
+            new[] { "Grains.Tests", "Web.Tests" }
+                .SelectMany(folder =>
+                    Directory.EnumerateFiles(Path.Combine(root, folder), "*.cs", SearchOption.AllDirectories)
+                )
+                .Select(File.ReadAllText)
+        );
         Assert.True(named.Count > 20);
         Assert.All(named, name => Assert.Contains($" {name}(", source, StringComparison.Ordinal));
     }

@@ -3,14 +3,17 @@ using Orleans.Serialization;
 
 namespace Grains.Tests.Core;
 
-/// <summary>Every message through the serializer that a cluster sends it with, by its own type and as one of whatever kind.</summary>
+/// <summary>
+/// Every message through the serializer that a cluster sends it with, by its own type and as one of whatever kind.
+/// </summary>
 public sealed class RoundTripTests
 {
     private static readonly ServiceProvider Services = new ServiceCollection().AddSerializer().BuildServiceProvider();
 
     private static Serializer Serializer => Services.GetRequiredService<Serializer>();
 
-    public static TheoryData<string> Messages => [.. Contracts.Messages.Where(static t => !t.IsAbstract).Select(static t => t.FullName!)];
+    public static TheoryData<string> Messages =>
+        [.. Contracts.Messages.Where(static t => !t.IsAbstract).Select(static t => t.FullName!)];
 
     [Theory]
     [MemberData(nameof(Messages))]

@@ -20,20 +20,26 @@ public sealed class WireNameTests
 
         var recorded = File.ReadAllLines(Recorded);
         Assert.True(names.IsSupersetOf(recorded), $"Gone: {string.Join(", ", recorded.Except(names))}");
-        Assert.True(names.IsSubsetOf(recorded), $"Record with HUB_WRITE_GOLDEN=1: {string.Join(", ", names.Except(recorded))}");
+        Assert.True(
+            names.IsSubsetOf(recorded),
+            $"Record with HUB_WRITE_GOLDEN=1: {string.Join(", ", names.Except(recorded))}"
+        );
     }
 
     private static IEnumerable<string> Names() =>
-    [
-        .. Contracts.GrainClasses.Select(static type => $"grain {GrainTypeOf(type)}"),
-        .. Contracts.Methods.Select(static method => $"method {AliasOf(method.DeclaringType!)} {AliasOf(method)}"),
-        .. Contracts.Messages.Select(AliasOf).OfType<string>().Select(static alias => $"message {alias}"),
-        .. new[] { typeof(TransferCommand), typeof(VirtualCommand) }.SelectMany(Contracts.Concrete).Select(static type => $"command {type.Name}"),
-    ];
+        [
+            .. Contracts.GrainClasses.Select(static type => $"grain {GrainTypeOf(type)}"),
+            .. Contracts.Methods.Select(static method => $"method {AliasOf(method.DeclaringType!)} {AliasOf(method)}"),
+            .. Contracts.Messages.Select(AliasOf).OfType<string>().Select(static alias => $"message {alias}"),
+            .. new[] { typeof(TransferCommand), typeof(VirtualCommand) }
+                .SelectMany(Contracts.Concrete)
+                .Select(static type => $"command {type.Name}"),
+        ];
 
     private static GrainType GrainTypeOf(Type type) =>
         type.GetCustomAttribute<GrainTypeAttribute>()?.GetGrainType(null!, type)
         ?? GrainType.Create(type.Name.Replace("Grain", "", StringComparison.Ordinal).ToLowerInvariant());
 
-    private static string? AliasOf(MemberInfo member) => member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias;
+    private static string? AliasOf(MemberInfo member) =>
+        member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias;
 }

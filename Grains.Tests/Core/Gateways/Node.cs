@@ -8,6 +8,7 @@ namespace Grains.Tests.Core;
 internal sealed class Node : IGatewayObserver
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
     // Observers are held weakly.
     private static readonly ConcurrentBag<Node> All = [];
 
@@ -22,7 +23,9 @@ internal sealed class Node : IGatewayObserver
 
     public string Member => _member;
 
-    /// <summary>Notices for the desk come a moment after any other, so only a test that is about them hears them.</summary>
+    /// <summary>
+    /// Notices for the desk come a moment after any other, so only a test that is about them hears them.
+    /// </summary>
     public bool HearsDesk { get; set; }
 
     public static async Task<Node> UpAsync(IGrainFactory grains, string member)
@@ -50,7 +53,8 @@ internal sealed class Node : IGatewayObserver
         Assert.Equal(end, (await NextAsync()).Notice);
     }
 
-    public Task ToldEach(MemberNotice[] notices) => Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+    public Task ToldEach(MemberNotice[] notices) =>
+        Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
 
     public Task Told(string member, MemberPush push)
     {

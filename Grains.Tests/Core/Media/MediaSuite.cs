@@ -72,7 +72,8 @@ public abstract class MediaSuite(DatabaseFixture fixture)
         Assert.Contains(picture.Id, await OrphansAsync(picture.CreatedAt.AddDays(1)));
         Assert.DoesNotContain(picture.Id, await OrphansAsync(picture.CreatedAt.AddMilliseconds(-1)));
 
-        Task<IReadOnlyList<string>> OrphansAsync(DateTimeOffset before) => _store.OrphansAsync(DateTimeOffset.UnixEpoch, before, 1_000);
+        Task<IReadOnlyList<string>> OrphansAsync(DateTimeOffset before) =>
+            _store.OrphansAsync(DateTimeOffset.UnixEpoch, before, 1_000);
     }
 
     [Fact]
@@ -114,10 +115,24 @@ public abstract class MediaSuite(DatabaseFixture fixture)
 
     private static DateTimeOffset Later() => TimeProvider.System.GetUtcNow().AddMinutes(1);
 
-    private async Task<MediaRow> SaveAsync(byte[] bytes, string? original = null, string owner = "m-1", string gathering = "g-1") => await _store.SaveAsync(
-        new NewMedia(
-            owner, gathering, original is null ? MediaPurpose.Original : MediaPurpose.Thumb, original, "image/png", 640, 480),
-        new MemoryStream(bytes));
+    private async Task<MediaRow> SaveAsync(
+        byte[] bytes,
+        string? original = null,
+        string owner = "m-1",
+        string gathering = "g-1"
+    ) =>
+        await _store.SaveAsync(
+            new NewMedia(
+                owner,
+                gathering,
+                original is null ? MediaPurpose.Original : MediaPurpose.Thumb,
+                original,
+                "image/png",
+                640,
+                480
+            ),
+            new MemoryStream(bytes)
+        );
 
     private async Task<byte[]> ReadAsync(MediaRow media)
     {

@@ -26,7 +26,8 @@ public sealed class RecordingTests
     [InlineData("vp9.mp4")]
     [InlineData("hevc.mp4")]
     [InlineData("h264-444.mp4")]
-    public void What_does_not_play_on_every_phone_is_refused(string file) => Assert.Null(Probe(SampleRecordings.Read(file)));
+    public void What_does_not_play_on_every_phone_is_refused(string file) =>
+        Assert.Null(Probe(SampleRecordings.Read(file)));
 
     [Theory]
     [InlineData("android-location.mp4")]

@@ -3,7 +3,9 @@ using Grains.Tests.Gatherings;
 
 namespace Grains.Tests.Core;
 
-/// <summary>What nodes tell of themselves is kept for a while, bounded, and forgotten with a node that falls silent.</summary>
+/// <summary>
+/// What nodes tell of themselves is kept for a while, bounded, and forgotten with a node that falls silent.
+/// </summary>
 public sealed class OperationsTests(HubFixture hub) : IClassFixture<HubFixture>
 {
     [Fact]
@@ -19,7 +21,10 @@ public sealed class OperationsTests(HubFixture hub) : IClassFixture<HubFixture>
         await board.Report(Report("w-2", start.AddSeconds(100), connections: 7));
         var all = await board.Read(DateTimeOffset.MinValue);
         Assert.Equal(181, all.Samples.Length);
-        Assert.Equal(all.Samples.OrderBy(static s => s.At).Select(static s => s.At), all.Samples.Select(static s => s.At));
+        Assert.Equal(
+            all.Samples.OrderBy(static s => s.At).Select(static s => s.At),
+            all.Samples.Select(static s => s.At)
+        );
         Assert.Equal(["w-1", "w-2"], all.Rooms.Select(static r => r.Node).Order());
         Assert.Equal([199], (await board.Read(start.AddSeconds(198))).Samples.Select(static s => s.Connections));
 
@@ -30,7 +35,9 @@ public sealed class OperationsTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.All((await board.Read(DateTimeOffset.MinValue)).Samples, static s => Assert.Equal("w-2", s.Node));
     }
 
-    private static NodeReport Report(string node, DateTimeOffset at, int connections) => new(
-        new NodeSample(node, at, connections, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
-        [new RoomFigures("g-1", node, connections, 1, 0)]);
+    private static NodeReport Report(string node, DateTimeOffset at, int connections) =>
+        new(
+            new NodeSample(node, at, connections, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+            [new RoomFigures("g-1", node, connections, 1, 0)]
+        );
 }

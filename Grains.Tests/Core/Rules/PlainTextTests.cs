@@ -34,7 +34,8 @@ public sealed class PlainTextTests
     }
 
     [Fact]
-    public void A_lone_surrogate_becomes_the_replacement_character() => Assert.Equal("a\uFFFDb", PlainText.Clean("a\uD83Db"));
+    public void A_lone_surrogate_becomes_the_replacement_character() =>
+        Assert.Equal("a\uFFFDb", PlainText.Clean("a\uD83Db"));
 
     [Fact]
     public void Limits_count_code_points() => Assert.Equal(2, PlainText.CodePoints("😀党"));

@@ -30,7 +30,10 @@ public sealed class RegistrationNumberTests
             {
                 if (digit != Good[i])
                 {
-                    Assert.Same(RightRefusals.NumberCheck, RegistrationNumber.Parse(Good[..i] + digit + Good[(i + 1)..], out _));
+                    Assert.Same(
+                        RightRefusals.NumberCheck,
+                        RegistrationNumber.Parse(Good[..i] + digit + Good[(i + 1)..], out _)
+                    );
                 }
             }
         }

@@ -40,7 +40,16 @@ public sealed class RightsMatrixTests
     public void Every_command_of_the_grains_has_a_row_that_says_what_it_asks()
     {
         var listed = Commands.Select(static c => c.Command).ToList();
-        Assert.Equal("", string.Join(' ', listed.GroupBy(static name => name).Where(static same => same.Count() > 1).Select(static same => same.Key)));
+        Assert.Equal(
+            "",
+            string.Join(
+                ' ',
+                listed
+                    .GroupBy(static name => name)
+                    .Where(static same => same.Count() > 1)
+                    .Select(static same => same.Key)
+            )
+        );
         var all = Found().Distinct().Order(StringComparer.Ordinal).ToList();
         Assert.True(all.Count > 90, "The commands were not found.");
         Assert.False(all.Except(listed).Any(), $"No row for {string.Join(", ", all.Except(listed))}.");
@@ -51,24 +60,43 @@ public sealed class RightsMatrixTests
     private static IEnumerable<string> Found()
     {
         var types = typeof(RoomCommand).Assembly.GetTypes();
-        foreach (var method in types
-            .Where(static t => (t.IsInterface && t.IsAssignableTo(typeof(IGrainWithStringKey))) || (t.IsClass && t.IsAssignableTo(typeof(IFeature))))
-            .SelectMany(static t => t.GetMethods()))
+        foreach (
+            var method in types
+                .Where(static t =>
+                    (t.IsInterface && t.IsAssignableTo(typeof(IGrainWithStringKey)))
+                    || (t.IsClass && t.IsAssignableTo(typeof(IFeature)))
+                )
+                .SelectMany(static t => t.GetMethods())
+        )
         {
-            var asked = method.GetParameters().Select(static p => p.ParameterType.GetElementType() ?? p.ParameterType).ToList();
+            var asked = method
+                .GetParameters()
+                .Select(static p => p.ParameterType.GetElementType() ?? p.ParameterType)
+                .ToList();
             if (method.DeclaringType!.IsInterface && asked.Contains(typeof(Actor)))
             {
                 yield return $"{method.DeclaringType.Name}.{method.Name}";
             }
 
-            var commands = types.Where(type => !type.IsAbstract && type != typeof(Actor)
-                && asked.Any(of => of.Assembly == type.Assembly && type.IsAssignableTo(of)) && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")).ToList();
+            var commands = types
+                .Where(type =>
+                    !type.IsAbstract
+                    && type != typeof(Actor)
+                    && asked.Any(of => of.Assembly == type.Assembly && type.IsAssignableTo(of))
+                    && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")
+                )
+                .ToList();
             foreach (var command in commands)
             {
                 yield return command.Name;
             }
 
-            if (commands.Count == 0 && method.DeclaringType.IsClass && asked.Contains(typeof(Actor)) && method.ReturnType == typeof(Task<Refusal>))
+            if (
+                commands.Count == 0
+                && method.DeclaringType.IsClass
+                && asked.Contains(typeof(Actor))
+                && method.ReturnType == typeof(Task<Refusal>)
+            )
             {
                 yield return $"{method.DeclaringType.Name}.{method.Name}";
             }
@@ -78,7 +106,12 @@ public sealed class RightsMatrixTests
     [Fact]
     public void A_vote_is_never_had_beside_the_formal_relation_unless_a_policy_grants_it()
     {
-        foreach (var place in Places().Where(static p => p.Relation != Relation.Registered || p.Kind != MembershipKind.Home || p.Category != Category.Full))
+        foreach (
+            var place in Places()
+                .Where(static p =>
+                    p.Relation != Relation.Registered || p.Kind != MembershipKind.Home || p.Category != Category.Full
+                )
+        )
         {
             Right[] votes = [Right.Vote, Right.Elect, Right.Stand, Right.CountForVotes];
             var has = votes.Any(right => Rights.Ask(place, right) is null);
@@ -88,11 +121,35 @@ public sealed class RightsMatrixTests
 
     private static readonly (string Command, string Asks)[] Commands =
     [
-        .. Of("inside: a line of the roster, an officer or an instructor", typeof(Enter), typeof(Exit), typeof(Post), typeof(Edit), typeof(React),
-            typeof(AcceptRules), typeof(Flag), typeof(Appeal), typeof(RaiseHand), typeof(AskQuestion)),
-        .. Of("one's own, else Lead", typeof(ExcuseMember), typeof(WithdrawExcuse), typeof(LowerHand), typeof(EndFloor)),
+        .. Of(
+            "inside: a line of the roster, an officer or an instructor",
+            typeof(Enter),
+            typeof(Exit),
+            typeof(Post),
+            typeof(Edit),
+            typeof(React),
+            typeof(AcceptRules),
+            typeof(Flag),
+            typeof(Appeal),
+            typeof(RaiseHand),
+            typeof(AskQuestion)
+        ),
+        .. Of(
+            "one's own, else Lead",
+            typeof(ExcuseMember),
+            typeof(WithdrawExcuse),
+            typeof(LowerHand),
+            typeof(EndFloor)
+        ),
         .. Of("inside, and the electorate of the poll", typeof(Vote)),
-        .. Of("Lead", [.. typeof(RoomCommand).Assembly.GetTypes().Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder)))]),
+        .. Of(
+            "Lead",
+            [
+                .. typeof(RoomCommand)
+                    .Assembly.GetTypes()
+                    .Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder))),
+            ]
+        ),
         .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
@@ -104,7 +161,14 @@ public sealed class RightsMatrixTests
         .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
         .. Of("the member who asked", typeof(Reopen), typeof(Rate)),
         .. Of("Desk", typeof(TakeInHand), typeof(HandOver)),
-        .. Of("the committee, else Superior", typeof(CallElection), typeof(ProposeCandidates), typeof(ProposeMethod), typeof(SharePortfolios), typeof(CallPostElection)),
+        .. Of(
+            "the committee, else Superior",
+            typeof(CallElection),
+            typeof(ProposeCandidates),
+            typeof(ProposeMethod),
+            typeof(SharePortfolios),
+            typeof(CallPostElection)
+        ),
         .. Of("Superior, never a candidate", typeof(ConsentToCandidates), typeof(ConfirmElection)),
         .. Of("a Party member of the organisation", typeof(SuggestNames), typeof(VoteForPost), typeof(RateMembers)),
         .. Of("a Party member of the branch; staff by policy", typeof(NominateSelf)),
@@ -139,8 +203,16 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetContactPolicy)),
         .. Of("the contact's link", typeof(FileContract), typeof(ChooseCandidate)),
         .. Of("a secretary", typeof(FileOwnContract)),
-        .. Of("Superior, and not about oneself", typeof(AnswerContract), typeof(OpenSelection), typeof(NameExaminer), typeof(AnswerScoreDispute), typeof(DecideCandidate),
-            typeof(EndSelection), typeof(InstallChosen)),
+        .. Of(
+            "Superior, and not about oneself",
+            typeof(AnswerContract),
+            typeof(OpenSelection),
+            typeof(NameExaminer),
+            typeof(AnswerScoreDispute),
+            typeof(DecideCandidate),
+            typeof(EndSelection),
+            typeof(InstallChosen)
+        ),
         .. Of("an examiner; for a test on paper, Superior", typeof(GiveScore)),
         .. Of("anyone; to recommend, Personnel", typeof(EnterSelection)),
         .. Of("the candidate, by link or as a member", typeof(TakeCandidateStep)),
@@ -148,14 +220,33 @@ public sealed class RightsMatrixTests
         .. Of("one's own", typeof(SetPrivacy)),
         .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
         .. Of("Lead", "IGatheringGrain.Sign"),
-        .. Of("Personnel of the node above, at the root of itself; of a move and a merge on both sides", typeof(FoundNode), typeof(RenameNode), typeof(MoveNode),
-            typeof(MergeNode), typeof(DissolveNode), typeof(SetSector)),
+        .. Of(
+            "Personnel of the node above, at the root of itself; of a move and a merge on both sides",
+            typeof(FoundNode),
+            typeof(RenameNode),
+            typeof(MoveNode),
+            typeof(MergeNode),
+            typeof(DissolveNode),
+            typeof(SetSector)
+        ),
         .. Of("Personnel of the branch", typeof(LinkClub)),
         .. Of("Personnel of the branch, else the club's leader", typeof(UnlinkClub)),
-        .. Of("Personnel of the covering node", typeof(RegisterEnterprise), typeof(AmendEnterprise), typeof(CoverEnterprise), typeof(DeclareMember),
-            typeof(WithdrawMember), typeof(GrantSeat), typeof(EndSeat), typeof(EndEnterprise)),
+        .. Of(
+            "Personnel of the covering node",
+            typeof(RegisterEnterprise),
+            typeof(AmendEnterprise),
+            typeof(CoverEnterprise),
+            typeof(DeclareMember),
+            typeof(WithdrawMember),
+            typeof(GrantSeat),
+            typeof(EndSeat),
+            typeof(EndEnterprise)
+        ),
         .. Of("Personnel of the covering node", typeof(SetMassOrganisation)),
-        .. Of("Personnel of the enterprise and of the post, or the holder to whom it is offered", typeof(TieEnterprise)),
+        .. Of(
+            "Personnel of the enterprise and of the post, or the holder to whom it is offered",
+            typeof(TieEnterprise)
+        ),
         .. Of("Personnel of the enterprise or of the post", typeof(EndTie)),
         .. Of("who is tied to the enterprise, else its Personnel", typeof(RecordVisit)),
         .. Of("Personnel of the place and of the worker", typeof(SetWorker)),
@@ -166,7 +257,11 @@ public sealed class RightsMatrixTests
         .. Of("Personnel of the source's committee or above it", typeof(BeginUnit)),
         .. Of("the member who moves", typeof(SendTransfer)),
         .. Of("the member who moves; of a unit its committee, or who opened it from above", typeof(WithdrawTransfer)),
-        .. Of("Personnel of the desk or of where it was escalated to, never for oneself", typeof(AdvanceTransfer), typeof(ReturnTransfer)),
+        .. Of(
+            "Personnel of the desk or of where it was escalated to, never for oneself",
+            typeof(AdvanceTransfer),
+            typeof(ReturnTransfer)
+        ),
         .. Of("the member who moves, Personnel of the source or of the desk", typeof(PutPaper)),
         .. Of("Personnel of both sides, never for oneself", typeof(CheckPaper)),
         .. Of("Personnel of the source", typeof(ReachOut)),
@@ -174,14 +269,24 @@ public sealed class RightsMatrixTests
         .. Of("Personnel of the home branch, never for oneself", typeof(GiveCard)),
         .. Of("one's own, else Personnel of the home branch", typeof(EndCard)),
         .. Of("Personnel of the host, never for oneself", typeof(EnterCardDues)),
-        .. Of("an officer who publishes there", typeof(CallForLessons), typeof(OnPlatform), "LessonCalls.Cancel", "StudyService.AskEdit"),
+        .. Of(
+            "an officer who publishes there",
+            typeof(CallForLessons),
+            typeof(OnPlatform),
+            "LessonCalls.Cancel",
+            "StudyService.AskEdit"
+        ),
         .. Of("an officer who publishes there, never for oneself", typeof(ReviewLesson)),
         .. Of("the text's author, or an officer who publishes there", typeof(MarkScript)),
         .. Of("one's own", "LessonService.Send"),
         .. Of("one's own, else an officer who publishes there or above", typeof(WithdrawLesson)),
         .. Of("a member who may see it", typeof(ShareLesson), typeof(BookVisit), typeof(FollowSuggestion)),
         .. Of("a reader of the item who may summon in the group", typeof(StartTogether)),
-        .. Of("a party or an uninvolved officer of the desk, as the step says", typeof(TakeCaseStep), typeof(CaseCaller)),
+        .. Of(
+            "a party or an uninvolved officer of the desk, as the step says",
+            typeof(TakeCaseStep),
+            typeof(CaseCaller)
+        ),
         .. Of("the root's secretary", typeof(SetCaseLimit)),
         .. Of("one's own", typeof(FileAppeal)),
         .. Of("the reviewer", typeof(AppealOrder)),
@@ -196,39 +301,109 @@ public sealed class RightsMatrixTests
         .. Of("one of its two secretaries", typeof(TakeJointStep)),
         .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
         .. Of("Personnel", typeof(IssueForm), typeof(WithdrawForm)),
-        .. Of("Personnel of the branch itself; the level above where it has no secretary and no deputy", typeof(SendReport)),
-        .. Of("Personnel, or the node's publicity officer", typeof(DraftBulletin), typeof(WriteBulletin), typeof(WithdrawBulletin)),
+        .. Of(
+            "Personnel of the branch itself; the level above where it has no secretary and no deputy",
+            typeof(SendReport)
+        ),
+        .. Of(
+            "Personnel, or the node's publicity officer",
+            typeof(DraftBulletin),
+            typeof(WriteBulletin),
+            typeof(WithdrawBulletin)
+        ),
         .. Of("any member for their own branch; Personnel for a unit", typeof(EnterResult)),
         .. Of("the secretary or a deputy; the level above where there is neither", typeof(DecideResult)),
-        .. Of("an organiser", typeof(SaveClass), typeof(CancelClass), typeof(RemoveParticipant), typeof(SetClassPlaces), typeof(RevokeCertificate), typeof(SaveBase), typeof(AddVisit)),
+        .. Of(
+            "an organiser",
+            typeof(SaveClass),
+            typeof(CancelClass),
+            typeof(RemoveParticipant),
+            typeof(SetClassPlaces),
+            typeof(RevokeCertificate),
+            typeof(SaveBase),
+            typeof(AddVisit)
+        ),
         .. Of("an organiser, never for oneself", typeof(CheckInByName)),
         .. Of("an organiser; to enrol, leave or sit an exam, a member who may see the class", typeof(TrainingRequest)),
         .. Of("invited to the meeting", typeof(AcceptInvitation), typeof(ProposeItem)),
         .. Of("expected at the meeting and not present", typeof(CatchUpRequest)),
-        .. Of("Lead; for a kind that votes, its chair or Personnel", typeof(RepeatMeeting), typeof(DecideProposal), "PlanService.Cancel"),
-        .. Of("Lead", typeof(PairScreen), typeof(PublishDecision), "HallScreens.Pin", "HallScreens.Unpair", "MeetingPapers.Add", "MeetingPapers.Remove"),
+        .. Of(
+            "Lead; for a kind that votes, its chair or Personnel",
+            typeof(RepeatMeeting),
+            typeof(DecideProposal),
+            "PlanService.Cancel"
+        ),
+        .. Of(
+            "Lead",
+            typeof(PairScreen),
+            typeof(PublishDecision),
+            "HallScreens.Pin",
+            "HallScreens.Unpair",
+            "MeetingPapers.Add",
+            "MeetingPapers.Remove"
+        ),
         .. Of("the hub's clock", typeof(EscalateAppeal)),
         .. Of("a participant", typeof(CheckInByCode), typeof(AnswerExam)),
         .. Of("an officer of the member's branch", typeof(OfferClass), typeof(ExemptMember)),
         .. Of("the root's secretary", typeof(SetTrainingPolicy)),
-        .. Of("anybody who belongs there or sees it", typeof(ProposeActivity), typeof(JoinActivity), typeof(JoinProject), typeof(ReportStint)),
-        .. Of("who acts for the node that an activity or a project is for, or for one above", typeof(SeekHost), typeof(NameJury), typeof(AwardBid), typeof(OfferProject)),
-        .. Of("organisers and hosts; the proposer until it is taken up", typeof(ChangeActivity), typeof(ReasonedRequest)),
+        .. Of(
+            "anybody who belongs there or sees it",
+            typeof(ProposeActivity),
+            typeof(JoinActivity),
+            typeof(JoinProject),
+            typeof(ReportStint)
+        ),
+        .. Of(
+            "who acts for the node that an activity or a project is for, or for one above",
+            typeof(SeekHost),
+            typeof(NameJury),
+            typeof(AwardBid),
+            typeof(OfferProject)
+        ),
+        .. Of(
+            "organisers and hosts; the proposer until it is taken up",
+            typeof(ChangeActivity),
+            typeof(ReasonedRequest)
+        ),
         .. Of("an organiser; to leave or to withdraw a stint, the member", typeof(ActivityRequest)),
-        .. Of("who acts for the unit; organisers decline for one that was asked", typeof(UnitRequest), typeof(DeclineHosting), typeof(PlaceBid), typeof(ReportProgress)),
+        .. Of(
+            "who acts for the unit; organisers decline for one that was asked",
+            typeof(UnitRequest),
+            typeof(DeclineHosting),
+            typeof(PlaceBid),
+            typeof(ReportProgress)
+        ),
         .. Of("a juror who is not from a bidding unit", typeof(MarkBid)),
         .. Of("who acts for the host, never for their own stint", typeof(EnterStints), typeof(DecideStint)),
         .. Of("the level above the unit", typeof(DecideProject), typeof(SetQuota)),
         .. Of("the root's secretary", typeof(SetStintPolicy)),
         .. Of("anybody under the same root, for their own unit", typeof(BookVenue)),
-        .. Of("who acts for the venue's node; once it is there, also for one above", typeof(AddVenue), typeof(ChangeVenue), typeof(CloseVenue), typeof(DecideBooking)),
+        .. Of(
+            "who acts for the venue's node; once it is there, also for one above",
+            typeof(AddVenue),
+            typeof(ChangeVenue),
+            typeof(CloseVenue),
+            typeof(DecideBooking)
+        ),
         .. Of("who booked, who acts for their unit, or who keeps the venue", typeof(CancelBooking)),
         .. Of("who acts for the node or for one above", typeof(SetRegisteredPlace)),
         .. Of("the root's secretary", typeof(SetCirclePolicy)),
         .. Of("who acts for the directory's node", typeof(SetRota)),
-        .. Of("the agency's contact, or who acts for the directory's node", typeof(DutyCaller), typeof(AddDutyDay), typeof(SwapDuty), typeof(EnterNoShow)),
+        .. Of(
+            "the agency's contact, or who acts for the directory's node",
+            typeof(DutyCaller),
+            typeof(AddDutyDay),
+            typeof(SwapDuty),
+            typeof(EnterNoShow)
+        ),
         .. Of("anybody at or below the directory's node", typeof(BookSlot), typeof(WaitForSlot)),
-        .. Of("the committee of the directory's node", typeof(AddAgency), typeof(ChangeAgency), typeof(SetAgencyContact), typeof(SetAgencyService)),
+        .. Of(
+            "the committee of the directory's node",
+            typeof(AddAgency),
+            typeof(ChangeAgency),
+            typeof(SetAgencyContact),
+            typeof(SetAgencyService)
+        ),
         .. Of("the committee of the directory's node", "AgencyService.Link", "Pools.Settle"),
         .. Of("anybody with an account; for a visitor or a unit, a member of a committee", typeof(FileServiceRequest)),
         .. Of("the broker of the request", typeof(SendParts), typeof(DropPart), typeof(EnterPartAnswer)),
@@ -261,7 +436,10 @@ public sealed class RightsMatrixTests
         .. Of("Moderate", "CensusService.Open", "CensusService.Close", typeof(ApplyCensus)),
         .. Of("one's own, else Moderate of the member's node", "CensusService.Answer"),
         .. Of("one's own", typeof(FileCorrection), typeof(WithdrawCorrection)),
-        .. Of("who keeps the member's rolls, above the branch where a vote hangs on it, never for oneself", typeof(DecideCorrection)),
+        .. Of(
+            "who keeps the member's rolls, above the branch where a vote hangs on it, never for oneself",
+            typeof(DecideCorrection)
+        ),
         .. Of("Personnel", typeof(SetTarget), typeof(DropTarget)),
         .. Of("one's own; a bot, a leader of its chat", "ApiTokens.Revoke"),
         .. Of("one's own", typeof(WithdrawConsent)),
@@ -271,7 +449,10 @@ public sealed class RightsMatrixTests
         .. Of("the target's committee; a receipt, the desk that has the case", typeof(TakeLetter)),
         .. Of("an operator with the duty System", typeof(SaveSettings), typeof(UndoSettings)),
         .. Of("the root's secretary; on the sector line, Personnel of the office", typeof(SetScheme)),
-        .. Of("Superior, or Personnel of the sector office that names it; never with a post there", typeof(JudgeCriterion)),
+        .. Of(
+            "Superior, or Personnel of the sector office that names it; never with a post there",
+            typeof(JudgeCriterion)
+        ),
         .. Of("Personnel", typeof(ConfirmAssessments), typeof(OpenTaskBook)),
         .. Of("Superior", typeof(DeclineAudit), typeof(AnnounceAudit), typeof(ReplaceAuditor)),
         .. Of("the auditor; to cancel, Superior", typeof(EndAudit), typeof(RaiseFinding)),
@@ -317,11 +498,16 @@ public sealed class RightsMatrixTests
 
     private static string Write()
     {
-        var text = new StringBuilder("# Rights of members (rules §1): standing × right. + allowed, else the rule that refuses.\n");
+        var text = new StringBuilder(
+            "# Rights of members (rules §1): standing × right. + allowed, else the rule that refuses.\n"
+        );
         Line(text, "standing", Enum.GetNames<Right>());
         foreach (var place in Places())
         {
-            var name = place.Kind == MembershipKind.Home ? $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}" : $"{place.Category} at a {place.Kind}";
+            var name =
+                place.Kind == MembershipKind.Home
+                    ? $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}"
+                    : $"{place.Category} at a {place.Kind}";
             Line(text, name, Enum.GetValues<Right>().Select(right => Cell(Rights.Ask(place, right))));
         }
 
@@ -329,13 +515,18 @@ public sealed class RightsMatrixTests
         Line(text, "standing", Enum.GetNames<Electorate>());
         foreach (var place in Places().Where(static p => p.Kind == MembershipKind.Home))
         {
-            Line(text, $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}", Enum.GetValues<Electorate>().Select(e => Cell(Rights.Ask(place, e))));
+            Line(
+                text,
+                $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}",
+                Enum.GetValues<Electorate>().Select(e => Cell(Rights.Ask(place, e)))
+            );
         }
 
         text.Append("\n# What an office opens on a branch: action × role and where the office is held.\n");
-        var held = from role in Enum.GetValues<Role>()
-                   from place in new[] { ("on it", Node), ("above", "/b-root/"), ("beside", "/b-root/b-general/b-other/") }
-                   select (Name: $"{role} {place.Item1}", Actor: Holder(role, place.Item2));
+        var held =
+            from role in Enum.GetValues<Role>()
+            from place in new[] { ("on it", Node), ("above", "/b-root/"), ("beside", "/b-root/b-general/b-other/") }
+            select (Name: $"{role} {place.Item1}", Actor: Holder(role, place.Item2));
         var people = held.Prepend(("nobody", Holder(null, ""))).ToList();
         Line(text, "office", Actions.Select(static d => d.Name));
         foreach (var (name, actor) in people)
@@ -344,7 +535,9 @@ public sealed class RightsMatrixTests
         }
 
         text.Append("\n# What each command asks before it does anything.\n");
-        text.Append("# Moderate stands for Lead in a chat, and in a gathering that one called oneself unless it votes or is a 生活会. Posting rules always need Lead.\n");
+        text.Append(
+            "# Moderate stands for Lead in a chat, and in a gathering that one called oneself unless it votes or is a 生活会. Posting rules always need Lead.\n"
+        );
         foreach (var (command, asks) in Commands.OrderBy(static c => c.Command, StringComparer.Ordinal))
         {
             Line(text, command, [asks]);
@@ -366,9 +559,16 @@ public sealed class RightsMatrixTests
         ("Instruct", static a => Rights.Instructs(a, Node) ? null : Rulebook.NotFound),
     ];
 
-    private static Actor Holder(Role? role, string path) => new(
-        "m-1", "甲", Category.Full, Relation.Registered, "b-branch", Node,
-        role is { } post ? [new Office(post, path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], path)] : []);
+    private static Actor Holder(Role? role, string path) =>
+        new(
+            "m-1",
+            "甲",
+            Category.Full,
+            Relation.Registered,
+            "b-branch",
+            Node,
+            role is { } post ? [new Office(post, path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], path)] : []
+        );
 
     private static string Cell(Refusal? refusal) => refusal?.Rule ?? "+";
 

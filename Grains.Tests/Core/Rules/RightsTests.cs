@@ -8,10 +8,11 @@ public sealed class RightsTests
     [Fact]
     public void Nobody_but_a_registered_full_member_votes()
     {
-        var voters = from category in Enum.GetValues<Category>()
-                     from relation in Enum.GetValues<Relation>()
-                     where Rights.Ask(category, relation, Right.Vote) is null
-                     select (category, relation);
+        var voters =
+            from category in Enum.GetValues<Category>()
+            from relation in Enum.GetValues<Relation>()
+            where Rights.Ask(category, relation, Right.Vote) is null
+            select (category, relation);
         Assert.Equal([(Category.Full, Relation.Registered)], voters);
     }
 
@@ -24,7 +25,15 @@ public sealed class RightsTests
     [InlineData(Role.GroupLeader, "/b-1/", true)]
     public void An_office_reaches_its_node_and_what_is_below(Role role, string path, bool allowed)
     {
-        var actor = new Actor("m-1", "甲", Category.Full, Relation.Registered, "b-5", "/b-5/", [new Office(role, "b-1", "/b-1/")]);
+        var actor = new Actor(
+            "m-1",
+            "甲",
+            Category.Full,
+            Relation.Registered,
+            "b-5",
+            "/b-5/",
+            [new Office(role, "b-1", "/b-1/")]
+        );
         Assert.Equal(allowed, Rights.AskOfficer(actor, path) is null);
     }
 
@@ -35,7 +44,15 @@ public sealed class RightsTests
     [InlineData(Role.Secretary, "/b-1/b-2/", false)]
     public void Operators_are_officers_of_the_root(Role role, string path, bool allowed)
     {
-        var actor = new Actor("m-1", "甲", Category.Full, Relation.Registered, "b-5", "/b-5/", [new Office(role, "b-1", path)]);
+        var actor = new Actor(
+            "m-1",
+            "甲",
+            Category.Full,
+            Relation.Registered,
+            "b-5",
+            "/b-5/",
+            [new Office(role, "b-1", path)]
+        );
         Assert.Equal(allowed ? null : "right.operator-only", Rights.AskOperator(actor)?.Rule);
     }
 }

@@ -21,11 +21,11 @@ public sealed class RulebookTests
     [Fact]
     public void Every_refusal_in_the_source_is_listed()
     {
-        var declared = SourceFile.Of("Grains", "Web")
+        var declared = SourceFile
+            .Of("Grains", "Web")
             .SelectMany(static file => Regex.Matches(file.Text, @"Refusal \w+ =\s*new\(\s*""([^""]+)"))
             .Select(static match => match.Groups[1].Value);
         Assert.Contains(DuesRefusals.Channel, Rulebook.All);
         Assert.Equal(declared.Order(StringComparer.Ordinal), Rulebook.All.Select(static refusal => refusal.Rule));
     }
-
 }

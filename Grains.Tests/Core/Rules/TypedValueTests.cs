@@ -18,7 +18,8 @@ public sealed class TypedValueTests
     [InlineData("1,5", null)]
     [InlineData("5 000", null)]
     [InlineData("¥-5", null)]
-    public void An_amount_is_read_as_it_is_meant_or_not_at_all(string typed, long? fen) => Assert.Equal(fen, Money.Parse(typed));
+    public void An_amount_is_read_as_it_is_meant_or_not_at_all(string typed, long? fen) =>
+        Assert.Equal(fen, Money.Parse(typed));
 
     [Theory]
     [InlineData("￥12,345.50", "12345.5")]

@@ -20,9 +20,16 @@ public sealed class WholePeriodTests
     [Fact]
     public void A_lesson_that_becomes_monthly_from_1_June_is_owed_monthly_from_July()
     {
-        var monthly = DutyPolicy.Default with { Since = June, Duties = [new(DutyIds.Lesson, "党课", "Lesson", Cycle.Month)] };
-        var periods = new DutyVersions([DutyPolicy.Default, monthly]).Schedule(Period.Of(Cycle.Year, June))
-            .Where(static it => it.Rule.Id == DutyIds.Lesson).Select(static it => it.Period).OrderBy(static it => it.First);
+        var monthly = DutyPolicy.Default with
+        {
+            Since = June,
+            Duties = [new(DutyIds.Lesson, "党课", "Lesson", Cycle.Month)],
+        };
+        var periods = new DutyVersions([DutyPolicy.Default, monthly])
+            .Schedule(Period.Of(Cycle.Year, June))
+            .Where(static it => it.Rule.Id == DutyIds.Lesson)
+            .Select(static it => it.Period)
+            .OrderBy(static it => it.First);
         Assert.Equal("2026-Q1 2026-Q2 2026-07 2026-08 2026-09 2026-10 2026-11 2026-12", string.Join(' ', periods));
     }
 
@@ -32,7 +39,14 @@ public sealed class WholePeriodTests
     [InlineData(DutyIds.ThemeDay, 6, 45)]
     public void A_new_shortest_length_waits_for_the_next_period_of_the_duty(string duty, int month, int minutes)
     {
-        var versions = new DutyVersions([DutyPolicy.Default, DutyPolicy.Default with { Since = June, ShortestMinutes = 45 }]);
+        var versions = new DutyVersions([
+            DutyPolicy.Default,
+            DutyPolicy.Default with
+            {
+                Since = June,
+                ShortestMinutes = 45,
+            },
+        ]);
         Assert.Equal(minutes, versions.ShortestMinutes(new DateOnly(2026, month, 15), _ => [duty]));
     }
 }

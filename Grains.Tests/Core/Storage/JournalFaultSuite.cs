@@ -4,9 +4,13 @@ using Storage.Journal;
 
 namespace Grains.Tests.Core;
 
-public sealed class SqliteJournalFaultTests(SqliteFixture fixture) : JournalFaultSuite(fixture), IClassFixture<SqliteFixture>;
+public sealed class SqliteJournalFaultTests(SqliteFixture fixture)
+    : JournalFaultSuite(fixture),
+        IClassFixture<SqliteFixture>;
 
-public sealed class PostgresJournalFaultTests(PostgresFixture fixture) : JournalFaultSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresJournalFaultTests(PostgresFixture fixture)
+    : JournalFaultSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 /// <summary>Deaths at the two moments that matter, and a queue that is full.</summary>
 public abstract class JournalFaultSuite(DatabaseFixture fixture)
@@ -59,7 +63,13 @@ public abstract class JournalFaultSuite(DatabaseFixture fixture)
             },
         };
         await using var journal = Open(probe, queued: 3);
-        var rows = new[] { await _scene.GatheringAsync(), await _scene.GatheringAsync(), await _scene.GatheringAsync(), await _scene.GatheringAsync() };
+        var rows = new[]
+        {
+            await _scene.GatheringAsync(),
+            await _scene.GatheringAsync(),
+            await _scene.GatheringAsync(),
+            await _scene.GatheringAsync(),
+        };
         Task<Commit> Append(int i) => journal.AppendAsync(Scene.Facts(rows[i], 0, Scene.Message(1)));
 
         var first = Append(0);

@@ -17,14 +17,18 @@ public sealed class Alone
 [Collection(Alone.Name)]
 [Trait("Category", "Slow")]
 public sealed class SqliteJournalRateTests(SqliteFixture fixture, ITestOutputHelper output)
-    : JournalRateSuite(fixture, output), IClassFixture<SqliteFixture>;
+    : JournalRateSuite(fixture, output),
+        IClassFixture<SqliteFixture>;
 
 [Collection(Alone.Name)]
 [Trait("Category", "Slow")]
 public sealed class PostgresJournalRateTests(PostgresFixture fixture, ITestOutputHelper output)
-    : JournalRateSuite(fixture, output), IClassFixture<PostgresFixture>;
+    : JournalRateSuite(fixture, output),
+        IClassFixture<PostgresFixture>;
 
-/// <summary>One gathering, one batch in flight, as its grain works. Seconds are told, bytes are held: seconds differ by machine.</summary>
+/// <summary>
+/// One gathering, one batch in flight, as its grain works. Seconds are told, bytes are held: seconds differ by machine.
+/// </summary>
 public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelper output)
 {
     private const int Batches = 200;
@@ -40,8 +44,10 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
         var scene = new Scene(fixture.Database);
         var row = await scene.GatheringAsync();
         await using var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance);
-        var batches = Enumerable.Range(0, Batches + Warm)
-            .Select(n => Scene.Facts(row, n * size, Entries(n * size, size))).ToArray();
+        var batches = Enumerable
+            .Range(0, Batches + Warm)
+            .Select(n => Scene.Facts(row, n * size, Entries(n * size, size)))
+            .ToArray();
         foreach (var batch in batches.AsSpan(0, Warm).ToArray())
         {
             Assert.Equal(Commit.Done, await journal.AppendAsync(batch));
@@ -57,7 +63,8 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         var perEntry = (GC.GetTotalAllocatedBytes(precise: true) - bytes) / (Batches * size);
         output.WriteLine(
-            $"{fixture.Database.Product} batch={size} entries/s={Batches * size / seconds:F0} ms/batch={seconds * 1000 / Batches:F2} bytes/entry={perEntry}");
+            $"{fixture.Database.Product} batch={size} entries/s={Batches * size / seconds:F0} ms/batch={seconds * 1000 / Batches:F2} bytes/entry={perEntry}"
+        );
         if (size >= 64)
         {
             Assert.InRange(perEntry, 0, MostBytesPerEntry);
@@ -81,16 +88,34 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
         var started = Stopwatch.GetTimestamp();
         for (var round = 0; round < 50; round++)
         {
-            var outcomes = await Task.WhenAll(rows.Select(row => journal.AppendAsync(Scene.Facts(row, round, Scene.Message(round + 1)) with
-            {
-                Audit = [.. Enumerable.Repeat(new AuditFact(Scene.Noon, "m-1", "test.did", row.Charter.Id, ""), audit)],
-            })));
+            var outcomes = await Task.WhenAll(
+                rows.Select(row =>
+                    journal.AppendAsync(
+                        Scene.Facts(row, round, Scene.Message(round + 1)) with
+                        {
+                            Audit =
+                            [
+                                .. Enumerable.Repeat(
+                                    new AuditFact(Scene.Noon, "m-1", "test.did", row.Charter.Id, ""),
+                                    audit
+                                ),
+                            ],
+                        }
+                    )
+                )
+            );
             Assert.All(outcomes, static outcome => Assert.Equal(Commit.Done, outcome));
         }
 
-        output.WriteLine($"{fixture.Database.Product} audit={audit} batches/s={50 * rows.Count / Stopwatch.GetElapsedTime(started).TotalSeconds:F0}");
+        output.WriteLine(
+            $"{fixture.Database.Product} audit={audit} batches/s={50 * rows.Count / Stopwatch.GetElapsedTime(started).TotalSeconds:F0}"
+        );
     }
 
     private static Entry[] Entries(int after, int count) =>
-        [.. Enumerable.Range(after + 1, count).Select(seq => Scene.Message(seq, text: "支部讨论：学习会议精神，谈一点体会。"))];
+        [
+            .. Enumerable
+                .Range(after + 1, count)
+                .Select(seq => Scene.Message(seq, text: "支部讨论：学习会议精神，谈一点体会。")),
+        ];
 }

@@ -9,14 +9,17 @@ namespace Grains.Tests.Core;
 
 public sealed class SqliteJournalTests(SqliteFixture fixture) : JournalSuite(fixture), IClassFixture<SqliteFixture>;
 
-public sealed class PostgresJournalTests(PostgresFixture fixture) : JournalSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresJournalTests(PostgresFixture fixture)
+    : JournalSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
 {
     private readonly Scene _scene = new(fixture.Database);
     private readonly JournalWriter _journal = Open(fixture);
 
-    private static JournalWriter Open(DatabaseFixture fixture) => new(fixture.Database, NullLogger<JournalWriter>.Instance);
+    private static JournalWriter Open(DatabaseFixture fixture) =>
+        new(fixture.Database, NullLogger<JournalWriter>.Instance);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -31,33 +34,58 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         [
             Scene.Message(1) with
             {
-                Picture = new PictureRef("p-1", 640, 480), Target = 7, Quote = new Quote("李雷", "原话"), Clip = new ClipRef("p-2", ClipKind.Video, 59, 8_000_000),
+                Picture = new PictureRef("p-1", 640, 480),
+                Target = 7,
+                Quote = new Quote("李雷", "原话"),
+                Clip = new ClipRef("p-2", ClipKind.Video, 59, 8_000_000),
             },
             new(2, EntryKind.Reactions, Scene.Noon, Counters: [new ReactionCount(1, "👍", 3)]),
             new(3, EntryKind.Muted, Scene.Noon, "m-9", "书记", Subject: "m-1", Why: "离题"),
             new(4, EntryKind.SlowMode, Scene.Noon, "m-9", "书记", Value: 30),
         ];
-        var terms = new GatheringTerms(GatheringState.Closed, Scene.Noon, Scene.Noon.AddHours(1), Scene.Noon.AddMinutes(5), 30);
+        var terms = new GatheringTerms(
+            GatheringState.Closed,
+            Scene.Noon,
+            Scene.Noon.AddHours(1),
+            Scene.Noon.AddMinutes(5),
+            30
+        );
 
-        var commit = await _journal.AppendAsync(Scene.Facts(row, 0, entries) with
-        {
-            Marks = [new("m-1", true, Scene.Noon), new("m-1", false, Scene.Noon), new("m-2", true, Scene.Noon)],
-            Facts = [terms, new Excuse("m-3", "出差", "m-9", Scene.Noon)],
-            Reactions = [new(1, "m-2", "👍", true, Scene.Noon), new(1, "m-3", "👏", true, Scene.Noon), new(1, "m-3", "👏", false, Scene.Noon)],
-            Awards = [new Award("m-1", "spoke", id + "/1", Scene.Noon)],
-            Audit = [new AuditFact(Scene.Noon, "m-9", "mute", "m-1", id)],
-        });
+        var commit = await _journal.AppendAsync(
+            Scene.Facts(row, 0, entries) with
+            {
+                Marks = [new("m-1", true, Scene.Noon), new("m-1", false, Scene.Noon), new("m-2", true, Scene.Noon)],
+                Facts = [terms, new Excuse("m-3", "出差", "m-9", Scene.Noon)],
+                Reactions =
+                [
+                    new(1, "m-2", "👍", true, Scene.Noon),
+                    new(1, "m-3", "👏", true, Scene.Noon),
+                    new(1, "m-3", "👏", false, Scene.Noon),
+                ],
+                Awards = [new Award("m-1", "spoke", id + "/1", Scene.Noon)],
+                Audit = [new AuditFact(Scene.Noon, "m-9", "mute", "m-1", id)],
+            }
+        );
 
         Assert.Equal(Commit.Done, commit);
         var read = await _scene.Gatherings.Entries(id, 0, 10, Scene.None);
         Assert.Equivalent(entries, read, strict: true);
         var again = (await _scene.Gatherings.Take(id, Scene.None))!;
         Assert.Equal((terms, 4L, row.Fence + 1, Scene.Noon), (again.Terms, again.Head, again.Fence, again.AliveAt));
-        Assert.Equal(["m-1", "m-1", "m-2"], (await _scene.Gatherings.Marks(id, Scene.None)).Select(mark => mark.Member));
+        Assert.Equal(
+            ["m-1", "m-1", "m-2"],
+            (await _scene.Gatherings.Marks(id, Scene.None)).Select(mark => mark.Member)
+        );
         Assert.Equal([true, false, true], (await _scene.Gatherings.Marks(id, Scene.None)).Select(mark => mark.Inside));
         Assert.Equal([new Excuse("m-3", "出差", "m-9", Scene.Noon)], await _scene.Gatherings.Excuses(id, Scene.None));
-        Assert.Equal([new ReactionFact(1, "m-2", "👍", true, Scene.Noon)], await _scene.Gatherings.Reactions(id, Scene.None));
-        Assert.Equal([new Award("m-1", "spoke", id + "/1", Scene.Noon)], await _scene.Gatherings.Due(id, 10, Scene.None));
+        Assert.Equal(
+            [new ReactionFact(1, "m-2", "👍", true, Scene.Noon)],
+            await _scene.Gatherings.Reactions(id, Scene.None)
+        );
+        Assert.Equal(
+            [new Award("m-1", "spoke", id + "/1", Scene.Noon)],
+            await _scene.Gatherings.Due(id, 10, Scene.None)
+        );
     }
 
     [Fact]
@@ -66,11 +94,19 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var stale = await _scene.GatheringAsync();
         var owner = (await _scene.Gatherings.Take(stale.Charter.Id, Scene.None))!;
 
-        var late = await _journal.AppendAsync(Scene.Facts(stale, 0, Scene.Message(1)) with { Marks = [new("m-1", true, Scene.Noon)] });
+        var late = await _journal.AppendAsync(
+            Scene.Facts(stale, 0, Scene.Message(1)) with
+            {
+                Marks = [new("m-1", true, Scene.Noon)],
+            }
+        );
         var good = await _journal.AppendAsync(Scene.Facts(owner, 0, Scene.Message(1, "mine")));
 
         Assert.Equal((Commit.Fenced, Commit.Done), (late, good));
-        Assert.Equal("mine", Assert.Single(await _scene.Gatherings.Entries(stale.Charter.Id, 0, 10, Scene.None)).ClientId);
+        Assert.Equal(
+            "mine",
+            Assert.Single(await _scene.Gatherings.Entries(stale.Charter.Id, 0, 10, Scene.None)).ClientId
+        );
         Assert.Empty(await _scene.Gatherings.Marks(stale.Charter.Id, Scene.None));
     }
 
@@ -82,7 +118,10 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var row = await _scene.GatheringAsync();
         Assert.Equal(Commit.Done, await _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1))));
 
-        Assert.Equal(Commit.Fenced, await _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, "other"))));
+        Assert.Equal(
+            Commit.Fenced,
+            await _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, "other")))
+        );
         Assert.Equal(1, (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!.Head);
     }
 
@@ -91,7 +130,10 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var row = await _scene.GatheringAsync();
 
-        Assert.Equal(Commit.Done, await _journal.AppendAsync(new GatheringFacts(row.Charter.Id, row.Fence, 0, Scene.Noon.AddMinutes(9))));
+        Assert.Equal(
+            Commit.Done,
+            await _journal.AppendAsync(new GatheringFacts(row.Charter.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
+        );
 
         var again = (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!;
         Assert.Equal((0L, Scene.Noon.AddMinutes(9)), (again.Head, again.AliveAt));
@@ -119,16 +161,26 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             rows.Add(await _scene.GatheringAsync());
         }
 
-        var first = await Task.WhenAll(rows.Select(row => _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1, "one")))));
+        var first = await Task.WhenAll(
+            rows.Select(row => _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1, "one"))))
+        );
         Assert.All(first, commit => Assert.Equal(Commit.Done, commit));
 
         // Every fifth collides on a key inside the database, every seventh is of an older fence.
-        var second = await Task.WhenAll(rows.Select((row, i) => _journal.AppendAsync(
-            Scene.Facts(i % 7 == 3 ? row with { Fence = 0 } : row, 1, Scene.Message(2, i % 5 == 0 ? "one" : "two")))));
+        var second = await Task.WhenAll(
+            rows.Select(
+                (row, i) =>
+                    _journal.AppendAsync(
+                        Scene.Facts(
+                            i % 7 == 3 ? row with { Fence = 0 } : row,
+                            1,
+                            Scene.Message(2, i % 5 == 0 ? "one" : "two")
+                        )
+                    )
+            )
+        );
 
-        Assert.Equal(
-            rows.Select((_, i) => i % 5 == 0 || i % 7 == 3 ? Commit.Fenced : Commit.Done),
-            second);
+        Assert.Equal(rows.Select((_, i) => i % 5 == 0 || i % 7 == 3 ? Commit.Fenced : Commit.Done), second);
         for (var i = 0; i < rows.Count; i++)
         {
             var entries = await _scene.Gatherings.Entries(rows[i].Charter.Id, 0, 10, Scene.None);
@@ -146,7 +198,8 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             // Two activations believe in the same head; exactly one of them gets it.
             var both = await Task.WhenAll(
                 _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, $"a-{round}"))),
-                _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, $"b-{round}"))));
+                _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, $"b-{round}")))
+            );
             Assert.Single(both, Commit.Done);
             Assert.Single(both, Commit.Fenced);
             head++;
@@ -165,11 +218,13 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         await _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1)) with { Awards = [award] });
         Assert.Equal([award], await _scene.Gatherings.Due(id, 10, Scene.None));
 
-        var paid = await _journal.AppendAsync(new LedgerFacts(member, 0)
-        {
-            Entries = [Scene.Earned(member, 1, id + "/1")],
-            Participation = [new(member, "post", id + "/1", Scene.Noon)],
-        });
+        var paid = await _journal.AppendAsync(
+            new LedgerFacts(member, 0)
+            {
+                Entries = [Scene.Earned(member, 1, id + "/1")],
+                Participation = [new(member, "post", id + "/1", Scene.Noon)],
+            }
+        );
         Assert.Equal(Commit.Done, paid);
         Assert.Empty(await _scene.Gatherings.Due(id, 10, Scene.None));
 
@@ -200,7 +255,10 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         Assert.Equal(Commit.Done, await _journal.AppendAsync(batch));
         Assert.Equal(Commit.Done, await _journal.AppendAsync(batch));
-        Assert.Equal(1, await _scene.ScalarAsync<long>("select count(*) from participation where member = @member", new { member }));
+        Assert.Equal(
+            1,
+            await _scene.ScalarAsync<long>("select count(*) from participation where member = @member", new { member })
+        );
     }
 
     [Fact]
@@ -210,7 +268,8 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var body = new MinutesBody(new Counts(3, 2, 1, 0, 3, 2), Scene.Noon, Scene.Noon.AddMinutes(30), ["通过"], "");
         var draft = new MinutesVersion(1, Scene.Noon, body, null, null, null, null);
         var signed = draft with { SignedBy = "m-9", SignedByName = "书记", SignedAt = Scene.Noon.AddHours(1) };
-        Task<Commit> Append(MinutesVersion minutes) => _journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [minutes] });
+        Task<Commit> Append(MinutesVersion minutes) =>
+            _journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [minutes] });
 
         Assert.Equal(Commit.Done, await Append(draft));
         Assert.Equal(Commit.Done, await Append(signed));
@@ -218,7 +277,13 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(Commit.Done, await Append(signed with { Version = 2, Reason = "更正" }));
         var latest = await _scene.Gatherings.LatestMinutes(row.Charter.Id, Scene.None);
         Assert.Equivalent(signed with { Version = 2, Reason = "更正" }, latest, strict: true);
-        var all = (await fixture.Database.Query<MinutesRow>($"{MinutesRow.Select} where gathering = {row.Charter.Id} order by version")).Select(static it => it.Minutes).ToArray();
+        var all = (
+            await fixture.Database.Query<MinutesRow>(
+                $"{MinutesRow.Select} where gathering = {row.Charter.Id} order by version"
+            )
+        )
+            .Select(static it => it.Minutes)
+            .ToArray();
         Assert.Equal(["", ""], all.Select(version => version.Body.Remarks));
     }
 
@@ -228,8 +293,9 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var row = await _scene.GatheringAsync();
 
         await Assert.ThrowsAsync<ArgumentException>(() => _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(2))));
-        await Assert.ThrowsAsync<ArgumentException>(
-            () => _journal.AppendAsync(new LedgerFacts("m-1", 0) { Entries = [Scene.Earned("m-2", 1, "g/1")] }));
+        await Assert.ThrowsAsync<ArgumentException>(() =>
+            _journal.AppendAsync(new LedgerFacts("m-1", 0) { Entries = [Scene.Earned("m-2", 1, "g/1")] })
+        );
     }
 
     [Theory]
@@ -239,10 +305,15 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var row = await _scene.GatheringAsync();
         var entry = Scene.Message(1, "c-1", text: text) with { AuthorName = text };
 
-        Assert.Equal(Commit.Done, await _journal.AppendAsync(Scene.Facts(row, 0, entry) with
-        {
-            Facts = [new Excuse("m-1", text, "m-1", Scene.Noon)],
-        }));
+        Assert.Equal(
+            Commit.Done,
+            await _journal.AppendAsync(
+                Scene.Facts(row, 0, entry) with
+                {
+                    Facts = [new Excuse("m-1", text, "m-1", Scene.Noon)],
+                }
+            )
+        );
 
         var read = Assert.Single(await _scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None));
         Assert.Equal((text, text), (read.Text, read.AuthorName));

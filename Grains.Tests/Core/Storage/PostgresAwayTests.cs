@@ -17,7 +17,9 @@ public sealed class PostgresAwayTests
     public async Task R6_no_acknowledgement_without_a_row_and_posting_works_again()
     {
         await using var server = await PostgresServer.StartAsync();
-        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Postgres = await server.CreateDatabaseAsync() });
+        await using var database = await HubDatabase.OpenAsync(
+            new StorageOptions { Postgres = await server.CreateDatabaseAsync() }
+        );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         var scene = new Scene(database);
         var acknowledged = new ConcurrentBag<(string Gathering, long Seq)>();
@@ -25,22 +27,26 @@ public sealed class PostgresAwayTests
         using var stop = new CancellationTokenSource();
 
         var rooms = await Task.WhenAll(Enumerable.Range(0, Rooms).Select(_ => scene.GatheringAsync()));
-        var bursts = rooms.Select(row => Task.Run(async () =>
-        {
-            for (long head = 0; ; head++)
-            {
-                if (await journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1))) != Commit.Done)
+        var bursts = rooms
+            .Select(row =>
+                Task.Run(async () =>
                 {
-                    return;
-                }
+                    for (long head = 0; ; head++)
+                    {
+                        if (await journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1))) != Commit.Done)
+                        {
+                            return;
+                        }
 
-                acknowledged.Add((row.Charter.Id, head + 1));
-                if (head == 20)
-                {
-                    writing.Release();
-                }
-            }
-        })).ToArray();
+                        acknowledged.Add((row.Charter.Id, head + 1));
+                        if (head == 20)
+                        {
+                            writing.Release();
+                        }
+                    }
+                })
+            )
+            .ToArray();
         await writing.WaitAsync();
         await server.StopImmediatelyAsync();
         await Task.WhenAll(bursts);
@@ -57,13 +63,19 @@ public sealed class PostgresAwayTests
         Assert.InRange(GC.GetTotalMemory(forceFullCollection: true) - memory, long.MinValue, 4 * 1024 * 1024);
 
         await server.StartServerAsync();
-        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")])));
+        Assert.Equal(
+            Commit.Done,
+            await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")]))
+        );
         foreach (var row in rooms)
         {
             var taken = await Retry(() => scene.Gatherings.Take(row.Charter.Id, Scene.None));
             var entries = await scene.Gatherings.Entries(row.Charter.Id, 0, 1_000_000, Scene.None);
             Assert.Equal(taken!.Head, entries.Count);
-            Assert.Equal(Enumerable.Range(1, entries.Count).Select(seq => (long)seq), entries.Select(entry => entry.Seq));
+            Assert.Equal(
+                Enumerable.Range(1, entries.Count).Select(seq => (long)seq),
+                entries.Select(entry => entry.Seq)
+            );
             var told = acknowledged.Where(ack => ack.Gathering == row.Charter.Id).Select(ack => ack.Seq);
             Assert.Empty(told.Except(entries.Select(entry => entry.Seq)));
         }
@@ -73,7 +85,9 @@ public sealed class PostgresAwayTests
     public async Task R7_a_server_that_stands_still_is_told_away_within_seconds_and_nothing_acknowledged_is_lost()
     {
         await using var server = await PostgresServer.StartAsync();
-        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Postgres = await server.CreateDatabaseAsync() });
+        await using var database = await HubDatabase.OpenAsync(
+            new StorageOptions { Postgres = await server.CreateDatabaseAsync() }
+        );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         var scene = new Scene(database);
         var row = await scene.GatheringAsync();
@@ -93,11 +107,17 @@ public sealed class PostgresAwayTests
         }
 
         await thaw.DisposeAsync();
-        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")])));
+        Assert.Equal(
+            Commit.Done,
+            await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")]))
+        );
         var again = (await Retry(() => scene.Gatherings.Take(row.Charter.Id, Scene.None)))!;
         // The write that was under way when time stood still may have been made after all: then it is there once.
         Assert.InRange(again.Head, 1, 2);
-        Assert.Equal(Commit.Done, await journal.AppendAsync(Scene.Facts(again, again.Head, Scene.Message(again.Head + 1, "after"))));
+        Assert.Equal(
+            Commit.Done,
+            await journal.AppendAsync(Scene.Facts(again, again.Head, Scene.Message(again.Head + 1, "after")))
+        );
         var entries = await scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None);
         Assert.Equal(Enumerable.Range(1, entries.Count).Select(seq => (long)seq), entries.Select(entry => entry.Seq));
     }
@@ -105,8 +125,9 @@ public sealed class PostgresAwayTests
     [Fact]
     public async Task An_unreachable_server_is_one_plain_line()
     {
-        var error = await Assert.ThrowsAsync<DatabaseUnavailableException>(
-            () => HubDatabase.OpenAsync(new StorageOptions { Postgres = "Host=/nonexistent;Username=hub;Password=secret" }));
+        var error = await Assert.ThrowsAsync<DatabaseUnavailableException>(() =>
+            HubDatabase.OpenAsync(new StorageOptions { Postgres = "Host=/nonexistent;Username=hub;Password=secret" })
+        );
 
         Assert.DoesNotContain('\n', error.Message);
         Assert.DoesNotContain("secret", error.Message, StringComparison.Ordinal);

@@ -25,17 +25,29 @@ public sealed class PostgresConnectionTests
     public async Task A_process_that_stands_still_while_it_holds_the_audits_chain_loses_it_and_stores_nothing()
     {
         var server = await PostgresServer.SharedAsync();
-        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Postgres = await server.CreateDatabaseAsync() });
-        Task<int> AppendAsync(string action, Func<Task> meanwhile) => database.WriteAsync(
-            async (connection, transaction) =>
-            {
-                await AuditRows.AppendAsync(database, connection, transaction, [new AuditFact(Scene.Noon, "m-1", action, "hub", "")], default);
-                await meanwhile();
-                return 1;
-            },
-            default);
+        await using var database = await HubDatabase.OpenAsync(
+            new StorageOptions { Postgres = await server.CreateDatabaseAsync() }
+        );
+        Task<int> AppendAsync(string action, Func<Task> meanwhile) =>
+            database.WriteAsync(
+                async (connection, transaction) =>
+                {
+                    await AuditRows.AppendAsync(
+                        database,
+                        connection,
+                        transaction,
+                        [new AuditFact(Scene.Noon, "m-1", action, "hub", "")],
+                        default
+                    );
+                    await meanwhile();
+                    return 1;
+                },
+                default
+            );
 
-        await Assert.ThrowsAnyAsync<DbException>(() => AppendAsync("stood", () => AppendAsync("went", static () => Task.CompletedTask)));
+        await Assert.ThrowsAnyAsync<DbException>(() =>
+            AppendAsync("stood", () => AppendAsync("went", static () => Task.CompletedTask))
+        );
 
         Assert.Equal(["went"], await database.Query<string>($"select action from audit where actor = 'm-1'"));
     }

@@ -8,8 +8,13 @@ namespace Grains.Tests.Core;
 [UnsupportedOSPlatform("windows")]
 public sealed class PrivateFilesTests : IDisposable
 {
-    private const UnixFileMode OthersMode = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
-        | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
+    private const UnixFileMode OthersMode =
+        UnixFileMode.GroupRead
+        | UnixFileMode.GroupWrite
+        | UnixFileMode.GroupExecute
+        | UnixFileMode.OtherRead
+        | UnixFileMode.OtherWrite
+        | UnixFileMode.OtherExecute;
 
     private readonly string _root = Directory.CreateTempSubdirectory("hub-private-").FullName;
 
@@ -23,8 +28,13 @@ public sealed class PrivateFilesTests : IDisposable
         await using var spooled = new Spool(data).Create();
 
         var all = Directory.GetFileSystemEntries(data, "*", SearchOption.AllDirectories);
-        Assert.Superset(new HashSet<string> { "hub.db", "hub.db-wal", "hub.db-shm", "media", "spool" }, all.Select(static path => Path.GetFileName(path)).ToHashSet());
-        Assert.All(all.Append(data), static path => Assert.Equal(UnixFileMode.None, File.GetUnixFileMode(path) & OthersMode));
+        Assert.Superset(
+            new HashSet<string> { "hub.db", "hub.db-wal", "hub.db-shm", "media", "spool" },
+            all.Select(static path => Path.GetFileName(path)).ToHashSet()
+        );
+        Assert.All(all.Append(data), static path =>
+            Assert.Equal(UnixFileMode.None, File.GetUnixFileMode(path) & OthersMode)
+        );
     }
 
     [Fact]
@@ -34,14 +44,17 @@ public sealed class PrivateFilesTests : IDisposable
         await (await OpenAndFillAsync(data)).DisposeAsync();
         foreach (var path in Directory.GetFileSystemEntries(data, "*", SearchOption.AllDirectories).Append(data))
         {
-            File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.GroupRead | UnixFileMode.OtherRead | UnixFileMode.OtherExecute);
+            File.SetUnixFileMode(
+                path,
+                File.GetUnixFileMode(path) | UnixFileMode.GroupRead | UnixFileMode.OtherRead | UnixFileMode.OtherExecute
+            );
         }
 
         await (await HubDatabase.OpenAsync(new StorageOptions { Data = data })).DisposeAsync();
 
-        Assert.All(
-            Directory.GetFileSystemEntries(data, "*", SearchOption.AllDirectories).Append(data),
-            static path => Assert.Equal(UnixFileMode.None, File.GetUnixFileMode(path) & OthersMode));
+        Assert.All(Directory.GetFileSystemEntries(data, "*", SearchOption.AllDirectories).Append(data), static path =>
+            Assert.Equal(UnixFileMode.None, File.GetUnixFileMode(path) & OthersMode)
+        );
     }
 
     [Fact]
@@ -72,7 +85,9 @@ public sealed class PrivateFilesTests : IDisposable
     {
         var database = await HubDatabase.OpenAsync(new StorageOptions { Data = data });
         await new MediaStore(database, TimeProvider.System).SaveAsync(
-            new NewMedia("m-1", "g-1", MediaPurpose.Original, null, "image/png", 1, 1), new MemoryStream([1, 2, 3]));
+            new NewMedia("m-1", "g-1", MediaPurpose.Original, null, "image/png", 1, 1),
+            new MemoryStream([1, 2, 3])
+        );
         return database;
     }
 }

@@ -33,16 +33,18 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         _committee = await _scene.NodeAsync(name: "街道党工委", kind: NodeKind.Committee);
         _branch = await _scene.NodeAsync(_committee, "软件园支部");
         _other = await _scene.NodeAsync(_committee, "老街支部");
-        foreach (var (name, node, category, relation) in new[]
-        {
-            ("甲", _branch, Category.Full, Relation.Registered),
-            ("乙", _branch, Category.Full, Relation.ActivityCard),
-            ("丙", _other, Category.Probationary, Relation.Registered),
-            ("丁", _other, Category.Full, Relation.Registered),
-            ("戊", _branch, Category.Full, Relation.Registered),
-            ("己", _branch, Category.Applicant, Relation.Registered),
-            ("庚", _branch, Category.Guest, Relation.Unknown),
-        })
+        foreach (
+            var (name, node, category, relation) in new[]
+            {
+                ("甲", _branch, Category.Full, Relation.Registered),
+                ("乙", _branch, Category.Full, Relation.ActivityCard),
+                ("丙", _other, Category.Probationary, Relation.Registered),
+                ("丁", _other, Category.Full, Relation.Registered),
+                ("戊", _branch, Category.Full, Relation.Registered),
+                ("己", _branch, Category.Applicant, Relation.Registered),
+                ("庚", _branch, Category.Guest, Relation.Unknown),
+            }
+        )
         {
             _people[name] = await _scene.MemberAsync(node, name, category, relation, hash: name == "甲" ? "h" : null);
         }
@@ -59,20 +61,43 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var database = fixture.Database;
         var nodes = await new NodeQueries(database).WithBelow([_committee.Id]);
-        Assert.Equal([_committee.Id, _branch.Id, _other.Id], nodes.Select(n => n.Id).Order(Comparer<string>.Create((a, b) => Rank(a) - Rank(b))));
+        Assert.Equal(
+            [_committee.Id, _branch.Id, _other.Id],
+            nodes.Select(n => n.Id).Order(Comparer<string>.Create((a, b) => Rank(a) - Rank(b)))
+        );
         var gatherings = new GatheringQueries(database);
-        Assert.Equal([new(_gathering, true, Presence.Present, Inside: false)], await gatherings.Places(_people["甲"].Id, [_gathering, "g-none"]));
-        Assert.Equal([new(_gathering, true, Presence.Excused, Inside: false)], await gatherings.Places(_people["丁"].Id, [_gathering]));
-        Assert.Equal([new(_gathering, null, Presence.Absent, Inside: false)], await gatherings.Places(_people["庚"].Id, [_gathering]));
+        Assert.Equal(
+            [new(_gathering, true, Presence.Present, Inside: false)],
+            await gatherings.Places(_people["甲"].Id, [_gathering, "g-none"])
+        );
+        Assert.Equal(
+            [new(_gathering, true, Presence.Excused, Inside: false)],
+            await gatherings.Places(_people["丁"].Id, [_gathering])
+        );
+        Assert.Equal(
+            [new(_gathering, null, Presence.Absent, Inside: false)],
+            await gatherings.Places(_people["庚"].Id, [_gathering])
+        );
         Assert.Equal(3, (await gatherings.Eligible([_gathering]))[_gathering]);
-        Assert.Equal(["甲", "丁"], (await new NodeQueries(database).Present(_branch.Id, [_people["甲"].Id, _people["丁"].Id])).Select(static one => one.Name).OrderDescending(StringComparer.Ordinal));
+        Assert.Equal(
+            ["甲", "丁"],
+            (await new NodeQueries(database).Present(_branch.Id, [_people["甲"].Id, _people["丁"].Id]))
+                .Select(static one => one.Name)
+                .OrderDescending(StringComparer.Ordinal)
+        );
         Assert.Empty(await new AccountService(database).Running(["none", "neither"], Noon));
         Assert.NotEmpty(await new NodeQueries(database).Officers(_branch.Id, Noon.AddYears(10)));
         var summary = await gatherings.One(_gathering);
-        Assert.Contains((await new AttendanceQueries(database, new OpenDisputes(database)).Roster(summary!, 0, 50, null)).Lines, line => line.Line.Name == "甲" && line.Seconds > 0);
+        Assert.Contains(
+            (await new AttendanceQueries(database, new OpenDisputes(database)).Roster(summary!, 0, 50, null)).Lines,
+            line => line.Line.Name == "甲" && line.Seconds > 0
+        );
         Assert.Empty((await new LogQueries(database).Edits(_gathering, 1)).Edits);
 
-        int Rank(string id) => id == _committee.Id ? 0 : id == _branch.Id ? 1 : 2;
+        int Rank(string id) =>
+            id == _committee.Id ? 0
+            : id == _branch.Id ? 1
+            : 2;
     }
 
     [Fact]
@@ -80,10 +105,12 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var summary = (await new GatheringQueries(fixture.Database).One(_gathering))!;
         var rosters = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
-        var whole = (await rosters.Roster(summary, 0, 50, null)).Lines.Select(static line => line.Line.Member).ToArray();
+        var whole = (await rosters.Roster(summary, 0, 50, null))
+            .Lines.Select(static line => line.Line.Member)
+            .ToArray();
         Assert.InRange(whole.Length, 3, 49);
         var read = new List<string>();
-        for (int? next = 0; next is { } after;)
+        for (int? next = 0; next is { } after; )
         {
             (var lines, next) = await rosters.Roster(summary, after, 2, null);
             read.AddRange(lines.Select(static line => line.Line.Member));
@@ -107,13 +134,29 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Check("戊", Presence.Absent);
         Check("己", Presence.Present, seconds: 30 * 60, first: -5);
         Assert.Equal(["己"], rows.Where(row => !row.Line.Expected).Select(row => row.Line.Name));
-        Assert.Equal(["丁", "戊", "甲"], rows.Where(row => row.Line.Eligible).Select(row => row.Line.Name).Order(StringComparer.Ordinal));
-        Assert.Equal(["丁"], (await attendance.Roster(summary, 0, 50, Presence.Excused)).Lines.Select(row => row.Line.Name));
+        Assert.Equal(
+            ["丁", "戊", "甲"],
+            rows.Where(row => row.Line.Eligible).Select(row => row.Line.Name).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            ["丁"],
+            (await attendance.Roster(summary, 0, 50, Presence.Excused)).Lines.Select(row => row.Line.Name)
+        );
 
-        void Check(string name, Presence presence, int seconds = 0, int messages = 0, int? first = null, string? reason = null)
+        void Check(
+            string name,
+            Presence presence,
+            int seconds = 0,
+            int messages = 0,
+            int? first = null,
+            string? reason = null
+        )
         {
             var row = rows.Single(row => row.Line.Name == name);
-            Assert.Equal((presence, seconds, messages, reason, Minute(first)), (row.Presence, row.Seconds, row.Messages, row.Reason, row.FirstIn));
+            Assert.Equal(
+                (presence, seconds, messages, reason, Minute(first)),
+                (row.Presence, row.Seconds, row.Messages, row.Reason, row.FirstIn)
+            );
         }
 
         static DateTimeOffset? Minute(int? minute) => minute is { } at ? Noon.AddMinutes(at) : null;
@@ -156,14 +199,28 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task The_timeline_has_every_minute()
     {
-        var timeline = (await new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database)).Timeline(_gathering))!;
+        var timeline = (
+            await new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database)).Timeline(_gathering)
+        )!;
         var minutes = timeline.Minutes;
 
         Assert.Equal((Noon, Noon.AddMinutes(30)), (timeline.From, timeline.To));
         // Hidden messages count for nobody; 己 is on the roster, but not expected.
         Assert.Equal(new Speakers(None: 4, One: 1, More: 1), timeline.Speakers);
-        Assert.Equal((5, 3), (timeline.ByCategory.Sum(one => one.Expected), timeline.ByCategory.Where(one => one.Category != Category.Applicant).Sum(one => one.Present)));
-        Assert.Equal([new CategoryAttendance(Category.Full, Relation.Registered, 3, 1), new CategoryAttendance(Category.Full, Relation.ActivityCard, 1, 1)], timeline.ByCategory.Where(one => one.Category == Category.Full));
+        Assert.Equal(
+            (5, 3),
+            (
+                timeline.ByCategory.Sum(one => one.Expected),
+                timeline.ByCategory.Where(one => one.Category != Category.Applicant).Sum(one => one.Present)
+            )
+        );
+        Assert.Equal(
+            [
+                new CategoryAttendance(Category.Full, Relation.Registered, 3, 1),
+                new CategoryAttendance(Category.Full, Relation.ActivityCard, 1, 1),
+            ],
+            timeline.ByCategory.Where(one => one.Category == Category.Full)
+        );
         Assert.Equal((1, 1), (minutes[10].Joined, minutes[25].Left));
         Assert.Equal(31, minutes.Length);
         Assert.Equal((Noon, 2), (minutes[0].At, minutes[0].Inside));
@@ -178,7 +235,10 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var attendance = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
 
-        Assert.Equal(new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present, Disputed: false), Assert.Single(await attendance.Own(_people["甲"].Id)));
+        Assert.Equal(
+            new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present, Disputed: false),
+            Assert.Single(await attendance.Own(_people["甲"].Id))
+        );
         Assert.Equal(Presence.Excused, Assert.Single(await attendance.Own(_people["丁"].Id)).Presence);
         Assert.Empty(await attendance.Own(_people["庚"].Id));
     }
@@ -201,7 +261,10 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         var counts = await nodes.Heads(_committee.Id, _committee.Path);
         Assert.Contains(new Headcount(Category.Full, Relation.Registered, 0, 3), counts);
         Assert.Equal(7, counts.Sum(count => count.Subtree));
-        Assert.Contains(new Headcount(Category.Full, Relation.Registered, 2, 2), await nodes.Heads(_branch.Id, _branch.Path));
+        Assert.Contains(
+            new Headcount(Category.Full, Relation.Registered, 2, 2),
+            await nodes.Heads(_branch.Id, _branch.Path)
+        );
         Assert.Equal([2, 3], (await nodes.Below(_committee.Id)).Select(child => child.Subtree).Order());
     }
 
@@ -212,9 +275,21 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         var person = _people["甲"];
 
         var profile = (await query.Profile(person.Id))!;
-        Assert.Equal((person.Number, "甲", "zh-CN", person.Joined), (profile.Number, profile.Name, profile.Locale, profile.JoinedOn));
+        Assert.Equal(
+            (person.Number, "甲", "zh-CN", person.Joined),
+            (profile.Number, profile.Name, profile.Locale, profile.JoinedOn)
+        );
         Assert.Equal(["街道党工委", "软件园支部"], profile.Line.Select(static step => step.Name));
-        Assert.Equal([Role.Organisation, Role.Secretary], (await new OfficeService(null!, fixture.Database, null!, null!).OfMember(person.Id, DateTimeOffset.UtcNow, default)).Select(office => office.Role));
+        Assert.Equal(
+            [Role.Organisation, Role.Secretary],
+            (
+                await new OfficeService(null!, fixture.Database, null!, null!).OfMember(
+                    person.Id,
+                    DateTimeOffset.UtcNow,
+                    default
+                )
+            ).Select(office => office.Role)
+        );
         Assert.Null(await query.Profile("m-none"));
     }
 
@@ -243,15 +318,27 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
 
         var today = new DateOnly(2026, 3, 10);
         Assert.Equal(new PointTotals(Today: 5, Month: 7, Total: 9), await query.Totals(member, today));
-        Assert.Equal([("flash.attended", 5, 10)], (await query.Rules(member, today)).Where(rule => rule.Today != 0).Select(rule => (rule.Rule, rule.Today, rule.Cap ?? 0)));
+        Assert.Equal(
+            [("flash.attended", 5, 10)],
+            (await query.Rules(member, today))
+                .Where(rule => rule.Today != 0)
+                .Select(rule => (rule.Rule, rule.Today, rule.Cap ?? 0))
+        );
         var entries = await query.Page(member);
         Assert.Equal([5L, 4L, 3L, 2L, 1L], entries.Select(entry => entry.Seq));
         Assert.Equal([4L, 3L, 1L], (await query.Page(member, "spoke")).Select(entry => entry.Seq));
         Assert.Equal([1L], (await query.Page(member, day: new DateOnly(2026, 2, 28))).Select(entry => entry.Seq));
         Assert.Equal([2L, 1L], (await query.Page(member, before: 3)).Select(entry => entry.Seq));
         Assert.Equal(
-            [new(null, null, null), new(_gathering, "学习讨论", 2), new(_gathering, "学习讨论", 2), new(_gathering, "学习讨论", null), new("g-old", null, 1)],
-            entries.Select(entry => entry.Source));
+            [
+                new(null, null, null),
+                new(_gathering, "学习讨论", 2),
+                new(_gathering, "学习讨论", 2),
+                new(_gathering, "学习讨论", null),
+                new("g-old", null, 1),
+            ],
+            entries.Select(entry => entry.Source)
+        );
         Assert.Equal([4L], entries.Where(entry => entry.Reversal).Select(entry => entry.Seq));
         Assert.Equal(("参加闪聚（在场≥60%）", today), (entries[3].Zh, entries[3].Date));
         Assert.Empty(await query.Page(_people["甲"].Id));
@@ -267,14 +354,29 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(1, await ledger.CountInGroup(member, "spoke", "g-old", Scene.None));
         Assert.Equal(0, await ledger.CountInGroup(member, "spoke", "g-ol", Scene.None));
         Assert.Equal(2, (await ledger.BySource(member, "spoke", _gathering + "/2", Scene.None)).Count);
-        Assert.Equal([2L, 3L, 4L], (await ledger.Day(member, new DateOnly(2026, 3, 10), Scene.None)).Select(entry => entry.Seq));
+        Assert.Equal(
+            [2L, 3L, 4L],
+            (await ledger.Day(member, new DateOnly(2026, 3, 10), Scene.None)).Select(entry => entry.Seq)
+        );
         Assert.Equal([3L, 4L], (await ledger.After(member, 2, 2, Scene.None)).Select(entry => entry.Seq));
         Assert.Contains(
-            new PointRule("flash.attended", 1, 5, 10, null, new DateOnly(2020, 1, 1), null, "参加闪聚（在场≥60%）", "Gathering attended (≥60 %)"),
-            await ledger.Rules(Scene.None));
+            new PointRule(
+                "flash.attended",
+                1,
+                5,
+                10,
+                null,
+                new DateOnly(2020, 1, 1),
+                null,
+                "参加闪聚（在场≥60%）",
+                "Gathering attended (≥60 %)"
+            ),
+            await ledger.Rules(Scene.None)
+        );
     }
 
-    private static IEnumerable<string> Ids(IReadOnlyList<GatheringSummary> gatherings) => gatherings.Select(one => one.Charter.Id);
+    private static IEnumerable<string> Ids(IReadOnlyList<GatheringSummary> gatherings) =>
+        gatherings.Select(one => one.Charter.Id);
 
     private async Task HoldAsync()
     {
@@ -284,39 +386,62 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         var row = (await _scene.Gatherings.Take(charter.Id, Scene.None))!;
         _gathering = charter.Id;
         string Member(string name) => _people[name].Id;
-        AttendanceMark Mark(string name, bool inside, double minute) => new(Member(name), inside, Noon.AddMinutes(minute));
+        AttendanceMark Mark(string name, bool inside, double minute) =>
+            new(Member(name), inside, Noon.AddMinutes(minute));
         Entry Said(long seq, string name, double minute) =>
             new(seq, EntryKind.Message, Noon.AddMinutes(minute), Member(name), name, $"{name}-{seq}", Text: "好");
 
         await using var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance);
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new GatheringFacts(charter.Id, row.Fence, 0, Noon.AddMinutes(30))
-        {
-            Entries =
-            [
-                new(1, EntryKind.Opened, Noon), Said(2, "乙", 11), Said(3, "乙", 12), Said(4, "乙", 13), Said(5, "甲", 14),
-                new(6, EntryKind.Hidden, Noon.AddMinutes(15), Member("甲"), "甲", Target: 4), new(7, EntryKind.Closed, Noon.AddMinutes(30)),
-            ],
-            Marks =
-            [
-                Mark("甲", true, 0), Mark("己", true, -5), Mark("甲", false, 5), Mark("甲", true, 6), Mark("乙", true, 10),
-                Mark("丙", true, 20), Mark("乙", false, 25), Mark("甲", false, 30), Mark("己", false, 30),
-            ],
-            Facts =
-            [
-                new Excuse(Member("丁"), "出差", Member("丁"), Noon),
-                new GatheringTerms(GatheringState.Closed, Noon, Noon.AddMinutes(30), Noon.AddMinutes(30), 0),
-            ],
-        }));
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new LedgerFacts(Member("乙"), 0)
-        {
-            Entries =
-            [
-                Scene.Earned(Member("乙"), 1, "g-old/1", 2, day: new DateOnly(2026, 2, 28)),
-                Scene.Earned(Member("乙"), 2, charter.Id, 5, "flash.attended"),
-                Scene.Earned(Member("乙"), 3, charter.Id + "/2", 1),
-                Scene.Earned(Member("乙"), 4, charter.Id + "/2", -1, reversal: true),
-                Scene.Earned(Member("乙"), 5, "2026-03-12", 2, "visit", day: new DateOnly(2026, 3, 12)),
-            ],
-        }));
+        Assert.Equal(
+            Commit.Done,
+            await journal.AppendAsync(
+                new GatheringFacts(charter.Id, row.Fence, 0, Noon.AddMinutes(30))
+                {
+                    Entries =
+                    [
+                        new(1, EntryKind.Opened, Noon),
+                        Said(2, "乙", 11),
+                        Said(3, "乙", 12),
+                        Said(4, "乙", 13),
+                        Said(5, "甲", 14),
+                        new(6, EntryKind.Hidden, Noon.AddMinutes(15), Member("甲"), "甲", Target: 4),
+                        new(7, EntryKind.Closed, Noon.AddMinutes(30)),
+                    ],
+                    Marks =
+                    [
+                        Mark("甲", true, 0),
+                        Mark("己", true, -5),
+                        Mark("甲", false, 5),
+                        Mark("甲", true, 6),
+                        Mark("乙", true, 10),
+                        Mark("丙", true, 20),
+                        Mark("乙", false, 25),
+                        Mark("甲", false, 30),
+                        Mark("己", false, 30),
+                    ],
+                    Facts =
+                    [
+                        new Excuse(Member("丁"), "出差", Member("丁"), Noon),
+                        new GatheringTerms(GatheringState.Closed, Noon, Noon.AddMinutes(30), Noon.AddMinutes(30), 0),
+                    ],
+                }
+            )
+        );
+        Assert.Equal(
+            Commit.Done,
+            await journal.AppendAsync(
+                new LedgerFacts(Member("乙"), 0)
+                {
+                    Entries =
+                    [
+                        Scene.Earned(Member("乙"), 1, "g-old/1", 2, day: new DateOnly(2026, 2, 28)),
+                        Scene.Earned(Member("乙"), 2, charter.Id, 5, "flash.attended"),
+                        Scene.Earned(Member("乙"), 3, charter.Id + "/2", 1),
+                        Scene.Earned(Member("乙"), 4, charter.Id + "/2", -1, reversal: true),
+                        Scene.Earned(Member("乙"), 5, "2026-03-12", 2, "visit", day: new DateOnly(2026, 3, 12)),
+                    ],
+                }
+            )
+        );
     }
 }

@@ -31,7 +31,8 @@ public sealed class ReadConnectionTests(SqliteFixture fixture) : IClassFixture<S
             Assert.Equal(n, await fixture.Database.First<int>($"select {sum}"));
         }
 
-        Task<IReadOnlyList<long>> Each(string list) => fixture.Database.Query<long>($"select value from json_each({list})");
+        Task<IReadOnlyList<long>> Each(string list) =>
+            fixture.Database.Query<long>($"select value from json_each({list})");
     }
 
     [Fact]
@@ -40,7 +41,8 @@ public sealed class ReadConnectionTests(SqliteFixture fixture) : IClassFixture<S
         Assert.Equal(new Row(null, null), await Read(null, null));
         Assert.Equal(new Row(7, "seven"), await Read(7, "seven"));
 
-        Task<Row?> Read(int? number, string? word) => fixture.Database.First<Row>($"select {number} as number, {word} as word");
+        Task<Row?> Read(int? number, string? word) =>
+            fixture.Database.First<Row>($"select {number} as number, {word} as word");
     }
 
     [method: Dapper.ExplicitConstructor]

@@ -5,18 +5,30 @@ using Storage;
 
 namespace Grains.Tests.Core;
 
-/// <summary>S8: a value reaches the database as a parameter only. SQL is constant text, or a <see cref="global::Storage.Sql"/>, which takes text and values apart.</summary>
+/// <summary>
+/// S8: a value reaches the database as a parameter only. SQL is constant text, or a <see cref="global::Storage.Sql"/>,
+/// which takes text and values apart.
+/// </summary>
 public sealed partial class SqlTextTests
 {
     [Fact]
     public void S8_no_sql_is_interpolated_or_put_together_from_values()
     {
-        var sources = Projects.SelectMany(project => Directory.GetFiles(Path.Combine(Repository.Root(), project), "*.cs", SearchOption.AllDirectories))
-            .Where(path => !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal))
+        var sources = Projects
+            .SelectMany(project =>
+                Directory.GetFiles(Path.Combine(Repository.Root(), project), "*.cs", SearchOption.AllDirectories)
+            )
+            .Where(path =>
+                !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal)
+            )
             .ToList();
 
-        var guilty = sources.SelectMany(path => Interpolated().Matches(File.ReadAllText(path))
-            .Where(match => Sql().IsMatch(match.Value)).Select(match => $"{Path.GetFileName(path)}: {match.Value}"));
+        var guilty = sources.SelectMany(path =>
+            Interpolated()
+                .Matches(File.ReadAllText(path))
+                .Where(match => Sql().IsMatch(match.Value))
+                .Select(match => $"{Path.GetFileName(path)}: {match.Value}")
+        );
 
         Assert.True(sources.Count > 200, "The sources were not found.");
         Assert.Empty(guilty);
@@ -39,19 +51,31 @@ public sealed partial class SqlTextTests
     [Fact]
     public void What_may_be_handed_values_within_sql_takes_them_apart()
     {
-        var methods = new[] { typeof(Changes), typeof(HubDatabase), typeof(TransactionSql) }.SelectMany(static type => type.GetMethods())
-            .Where(static method => method.Name is "Must" or "May" or "Query" or "First" or "Stream" or "Execute").ToArray();
+        var methods = new[] { typeof(Changes), typeof(HubDatabase), typeof(TransactionSql) }
+            .SelectMany(static type => type.GetMethods())
+            .Where(static method => method.Name is "Must" or "May" or "Query" or "First" or "Stream" or "Execute")
+            .ToArray();
         Assert.Equal(6, methods.Length);
-        Assert.All(methods, static method => Assert.Equal(
-            typeof(global::Storage.Sql), method.GetParameters().First(static p => p.ParameterType != typeof(DbTransaction)).ParameterType));
+        Assert.All(methods, static method =>
+            Assert.Equal(
+                typeof(global::Storage.Sql),
+                method.GetParameters().First(static p => p.ParameterType != typeof(DbTransaction)).ParameterType
+            )
+        );
     }
 
     private static readonly string[] Projects = ["Grains", "Storage", "Web", "Demo", "Silo", "Bench"];
 
     // Interpolated text, or text with something added that begins in lower case: a constant begins in upper case.
-    [GeneratedRegex("(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"\"\".*?\"\"\"|(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"(?!\"\").*?\"|\"[^\"\n]*\"\\s*\\+\\s*[a-z_]\\w*", RegexOptions.Singleline)]
+    [GeneratedRegex(
+        "(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"\"\".*?\"\"\"|(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"(?!\"\").*?\"|\"[^\"\n]*\"\\s*\\+\\s*[a-z_]\\w*",
+        RegexOptions.Singleline
+    )]
     private static partial Regex Interpolated();
 
-    [GeneratedRegex(@"\b(select\s|insert\s+into|update\s+\w+\s+set|delete\s+from|create\s+table|drop\s|copy\s+\w+\s*\()", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(select\s|insert\s+into|update\s+\w+\s+set|delete\s+from|create\s+table|drop\s|copy\s+\w+\s*\()",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Sql();
 }

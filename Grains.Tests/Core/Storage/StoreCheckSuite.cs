@@ -7,10 +7,16 @@ using Storage.Journal;
 namespace Grains.Tests.Core;
 
 public sealed class SqliteStoreCheckTests(SqliteFixture fixture)
-    : StoreCheckSuite(fixture, "pragma query_only = on", "pragma query_only = off"), IClassFixture<SqliteFixture>;
+    : StoreCheckSuite(fixture, "pragma query_only = on", "pragma query_only = off"),
+        IClassFixture<SqliteFixture>;
 
 public sealed class PostgresStoreCheckTests(PostgresFixture fixture)
-    : StoreCheckSuite(fixture, "alter table schema_version rename to away", "alter table away rename to schema_version"), IClassFixture<PostgresFixture>;
+    : StoreCheckSuite(
+        fixture,
+        "alter table schema_version rename to away",
+        "alter table away rename to schema_version"
+    ),
+        IClassFixture<PostgresFixture>;
 
 /// <param name="fail">Makes writes fail while reads work.</param>
 /// <param name="mend">Ends that.</param>

@@ -26,15 +26,39 @@ internal static class HandwrittenTables
 
     /// <summary>A workbook of these sheets, each written as CSV.</summary>
     public static TableFile Workbook(params (string Name, string Text)[] sheets) =>
-        new("XLSX", [.. sheets.Select(static it => TableFile.Of(it.Text).Tables[0] with { Sheet = it.Name, IsDelimited = false })]);
+        new(
+            "XLSX",
+            [
+                .. sheets.Select(static it =>
+                    TableFile.Of(it.Text).Tables[0] with
+                    {
+                        Sheet = it.Name,
+                        IsDelimited = false,
+                    }
+                ),
+            ]
+        );
 
-    public static RosterVerdict Check(string text, TableChoices? choices = null, RosterBook? book = null, Actor? by = null) =>
-        Check(TableFile.Of(text), choices ?? Branch, book, by);
+    public static RosterVerdict Check(
+        string text,
+        TableChoices? choices = null,
+        RosterBook? book = null,
+        Actor? by = null
+    ) => Check(TableFile.Of(text), choices ?? Branch, book, by);
 
-    public static RosterVerdict Check(TableFile file, TableChoices? choices = null, RosterBook? book = null, Actor? by = null)
+    public static RosterVerdict Check(
+        TableFile file,
+        TableChoices? choices = null,
+        RosterBook? book = null,
+        Actor? by = null
+    )
     {
         var id = 0;
-        var options = new RosterOptions(110_108, Today, () => $"b-n{++id}", () => $"m-{++id}") { Choices = choices ?? TableChoices.None, By = by };
+        var options = new RosterOptions(110_108, Today, () => $"b-n{++id}", () => $"m-{++id}")
+        {
+            Choices = choices ?? TableChoices.None,
+            By = by,
+        };
         return RosterCheck.Run(file, book ?? Book, options);
     }
 
@@ -51,12 +75,21 @@ internal static class HandwrittenTables
     /// <summary>Each new member as name and the path of their organisation below the root.</summary>
     public static string[] Places(this RosterVerdict verdict)
     {
-        var nodes = Book.Nodes.Select(static it => (it.Id, it.Name, it.Path)).Concat(verdict.Good().Nodes.Select(static it => (it.Id, it.Name, it.Path)))
+        var nodes = Book
+            .Nodes.Select(static it => (it.Id, it.Name, it.Path))
+            .Concat(verdict.Good().Nodes.Select(static it => (it.Id, it.Name, it.Path)))
             .ToDictionary(static it => it.Id);
-        return [.. verdict.Plan!.Members.Select(it => $"{it.Name} {string.Join('/', nodes[it.Node].Path.Split('/')[2..^1].Select(id => nodes[id].Name))}")];
+        return
+        [
+            .. verdict.Plan!.Members.Select(it =>
+                $"{it.Name} {string.Join('/', nodes[it.Node].Path.Split('/')[2..^1].Select(id => nodes[id].Name))}"
+            ),
+        ];
     }
 
-    public static TableNote Note(this TablePreview preview, string kind) => Assert.Single(preview.Notes, it => it.Kind == kind);
+    public static TableNote Note(this TablePreview preview, string kind) =>
+        Assert.Single(preview.Notes, it => it.Kind == kind);
 
-    public static string[] Unread(this SheetPreview sheet) => [.. sheet.Columns.Where(static it => it.Field is null).Select(static it => it.Heading)];
+    public static string[] Unread(this SheetPreview sheet) =>
+        [.. sheet.Columns.Where(static it => it.Field is null).Select(static it => it.Heading)];
 }

@@ -6,9 +6,15 @@ namespace Grains.Tests.Core;
 /// <summary>Each file of <see cref="OfficeFiles"/> gives its right result, without an option.</summary>
 public sealed class OfficeFileTests
 {
-    private static readonly string[] Three = ["林望舒 13900010001 1998-07-01", "欧阳知秋 13900010002 2005-10-01", "沈砚 13900010003 2016-03-01"];
+    private static readonly string[] Three =
+    [
+        "林望舒 13900010001 1998-07-01",
+        "欧阳知秋 13900010002 2005-10-01",
+        "沈砚 13900010003 2016-03-01",
+    ];
 
-    public static TheoryData<string> Rosters => ["01", "02", "03", "04", "05", "06", "07", "10", "13", "14", "15", "30", "31"];
+    public static TheoryData<string> Rosters =>
+        ["01", "02", "03", "04", "05", "06", "07", "10", "13", "14", "15", "30", "31"];
 
     [Theory]
     [MemberData(nameof(Rosters))]
@@ -22,26 +28,41 @@ public sealed class OfficeFileTests
 
     [Fact]
     public void A_month_is_read_as_its_cell_shows_it() =>
-        Assert.Equal(["林望舒 13900010001 1998-10-01", Three[1], Three[2]], HandwrittenTables.Check(OfficeFiles.Open("08")).People());
+        Assert.Equal(
+            ["林望舒 13900010001 1998-10-01", Three[1], Three[2]],
+            HandwrittenTables.Check(OfficeFiles.Open("08")).People()
+        );
 
     [Theory]
     [InlineData("08")]
     [InlineData("30")]
     public void A_staff_number_keeps_the_zeros_that_its_format_shows(string file) =>
-        Assert.Equal(["000123", "000124", "000125"], HandwrittenTables.Check(OfficeFiles.Open(file)).Good().Members.Select(static it => it.StaffNumber));
+        Assert.Equal(
+            ["000123", "000124", "000125"],
+            HandwrittenTables.Check(OfficeFiles.Open(file)).Good().Members.Select(static it => it.StaffNumber)
+        );
 
     [Fact]
     public void Dates_and_typed_cells_are_read_in_the_forms_that_people_use()
     {
-        Assert.Equal([.. Three, "乔木 13900010004 2019-06-28"], HandwrittenTables.Check(OfficeFiles.Open("09")).People());
+        Assert.Equal(
+            [.. Three, "乔木 13900010004 2019-06-28"],
+            HandwrittenTables.Check(OfficeFiles.Open("09")).People()
+        );
         var typed = HandwrittenTables.Check(OfficeFiles.Open("11"));
-        Assert.Equal(["林望舒  1998-07-01", Three[1], "艾力·吐尔逊 13900010003 2016-03-01", "乔木 13900010004"], typed.People());
+        Assert.Equal(
+            ["林望舒  1998-07-01", Three[1], "艾力·吐尔逊 13900010003 2016-03-01", "乔木 13900010004"],
+            typed.People()
+        );
         Assert.Equal(Category.Activist, typed.Plan!.Members[3].Category);
     }
 
     [Theory]
     [InlineData("05", "林望舒：青禾党支部书记|欧阳知秋：青禾党支部组织委员")]
-    [InlineData("12", "林望舒：青禾党支部书记|林望舒：青禾党支部纪检委员|欧阳知秋：青禾党支部组织委员|欧阳知秋：青禾党支部宣传委员|沈砚：青禾党支部委员")]
+    [InlineData(
+        "12",
+        "林望舒：青禾党支部书记|林望舒：青禾党支部纪检委员|欧阳知秋：青禾党支部组织委员|欧阳知秋：青禾党支部宣传委员|沈砚：青禾党支部委员"
+    )]
     public void The_preview_lists_who_gets_which_post(string file, string posts)
     {
         var verdict = HandwrittenTables.Check(OfficeFiles.Open(file));
@@ -63,18 +84,32 @@ public sealed class OfficeFileTests
         var sheet = Assert.Single(HandwrittenTables.Check(OfficeFiles.Open("02")).Preview.Sheets);
         Assert.Equal(["序号", "性别", "民族", "出生年月", "学历"], sheet.Unread());
         Assert.Equal(
-            [(1, LineKind.Title), (2, LineKind.Title), (7, LineKind.Total), (8, LineKind.Signature)], sheet.Passed.Select(static it => (it.Line, it.Kind)));
-        Assert.StartsWith("3 人按正式党员导入", HandwrittenTables.Check(OfficeFiles.Open("02")).Preview.Note("category-told").Zh, StringComparison.Ordinal);
+            [(1, LineKind.Title), (2, LineKind.Title), (7, LineKind.Total), (8, LineKind.Signature)],
+            sheet.Passed.Select(static it => (it.Line, it.Kind))
+        );
+        Assert.StartsWith(
+            "3 人按正式党员导入",
+            HandwrittenTables.Check(OfficeFiles.Open("02")).Preview.Note("category-told").Zh,
+            StringComparison.Ordinal
+        );
         Assert.Empty(HandwrittenTables.Check(OfficeFiles.Open("03")).Preview.Sheets[0].Passed);
-        Assert.Equal([null, SheetSkip.Hidden], HandwrittenTables.Check(OfficeFiles.Open("30")).Preview.Sheets.Select(static it => it.Skipped));
+        Assert.Equal(
+            [null, SheetSkip.Hidden],
+            HandwrittenTables.Check(OfficeFiles.Open("30")).Preview.Sheets.Select(static it => it.Skipped)
+        );
     }
 
     [Fact]
     public void A_statement_of_dues_gives_its_bases_from_every_sheet()
     {
         Assert.Equal(
-            ["祁望川 Monthly 1234550 2026-09", "岑溪 Retired 320000 2026-09", "古丽娜·艾山 Monthly 480000 2026-09"], Bases(OfficeFiles.Open("16"), out _));
-        Assert.Equal(["祁望川 Monthly 1234550 2026-10", "岑溪 Retired 320000 2026-10", "闻人夏 Monthly 480000 2026-10"], Bases(OfficeFiles.Open("17"), out _));
+            ["祁望川 Monthly 1234550 2026-09", "岑溪 Retired 320000 2026-09", "古丽娜·艾山 Monthly 480000 2026-09"],
+            Bases(OfficeFiles.Open("16"), out _)
+        );
+        Assert.Equal(
+            ["祁望川 Monthly 1234550 2026-10", "岑溪 Retired 320000 2026-10", "闻人夏 Monthly 480000 2026-10"],
+            Bases(OfficeFiles.Open("17"), out _)
+        );
     }
 
     [Theory]
@@ -92,7 +127,11 @@ public sealed class OfficeFileTests
     {
         var file = HandwrittenTables.Workbook(
             ("在职", "2026年11月党费收缴表\n姓名,月交党费,缴费基数（万元）\n祁望川,240,1.2\n"),
-            ("离退休党员", "2026年11月党费收缴表\n支部,党员姓名,党员类别,交纳基数\n青禾支部,岑溪,正式党员,\"￥3,200.00\"\n青禾支部,闻人夏,,\n"));
+            (
+                "离退休党员",
+                "2026年11月党费收缴表\n支部,党员姓名,党员类别,交纳基数\n青禾支部,岑溪,正式党员,\"￥3,200.00\"\n青禾支部,闻人夏,,\n"
+            )
+        );
         Assert.Equal(["祁望川 Monthly 1200000 2026-11", "岑溪 Retired 320000 2026-11"], Bases(file, out var reading));
         Assert.Contains(reading.Preview().Sheets[1].Passed, static it => it is { Line: 4, Kind: LineKind.Unfilled });
         Assert.Equal(2, reading.Preview().Note("since").Count);
@@ -100,7 +139,10 @@ public sealed class OfficeFileTests
         Assert.Empty(Bases(TableFile.Of("姓名,基数\n祁望川,5000\n"), out reading));
         Assert.Equal(("column-missing", "since"), (reading.Problems[0].Kind, reading.Problems[0].Field));
         var month = new TableChoices { Values = { ["since"] = "2026年12月" } };
-        Assert.Equal(["祁望川 Monthly 500000 2026-12"], Bases(TableFile.Of("姓名,基数\n祁望川,5000 元\n"), out _, month));
+        Assert.Equal(
+            ["祁望川 Monthly 500000 2026-12"],
+            Bases(TableFile.Of("姓名,基数\n祁望川,5000 元\n"), out _, month)
+        );
     }
 
     [Theory]
@@ -142,11 +184,29 @@ public sealed class OfficeFileTests
     private static string[] Bases(TableFile file, out TableReading reading, TableChoices? choices = null)
     {
         BasePerson[] people =
-            [.. "祁望川 闻人夏 岑溪 古丽娜·艾山".Split(' ').Select(static it => new BasePerson(it, it, it, "远山集团党委/总部机关党委/青禾党支部", Relation.Registered))];
-        people = [.. people, new BasePerson("退休者", "退休者", "退休者", people[0].Path, Relation.Registered, IncomeKind.Retired)];
+        [
+            .. "祁望川 闻人夏 岑溪 古丽娜·艾山"
+                .Split(' ')
+                .Select(static it => new BasePerson(
+                    it,
+                    it,
+                    it,
+                    "远山集团党委/总部机关党委/青禾党支部",
+                    Relation.Registered
+                )),
+        ];
+        people =
+        [
+            .. people,
+            new BasePerson("退休者", "退休者", "退休者", people[0].Path, Relation.Registered, IncomeKind.Retired),
+        ];
         var officer = new Actor("m-f", "甲", Category.Full, Relation.Registered, "b-r", "/b-r/", []);
         reading = new TableReading(file, BaseSheet.Kind, choices);
-        return [.. new BaseSheet(reading, people, DuesPolicy.Regulation, HandwrittenTables.Today, officer, [], default).Read().Bases
-            .Select(static it => $"{it.Member} {it.Kind} {it.Fen} {it.Since:yyyy-MM}")];
+        return
+        [
+            .. new BaseSheet(reading, people, DuesPolicy.Regulation, HandwrittenTables.Today, officer, [], default)
+                .Read()
+                .Bases.Select(static it => $"{it.Member} {it.Kind} {it.Fen} {it.Since:yyyy-MM}"),
+        ];
     }
 }

@@ -23,7 +23,10 @@ public sealed class RosterAgainTests
         var verdict = Check(line);
         Assert.Empty(verdict.Good().Members);
         Assert.Equal(difference is null ? 0 : 1, verdict.Plan!.Updates.Count);
-        Assert.Equal(difference is null ? [] : [$"沈砚：{difference}"], verdict.Preview.Note(difference is null ? "unchanged" : "updates").Items);
+        Assert.Equal(
+            difference is null ? [] : [$"沈砚：{difference}"],
+            verdict.Preview.Note(difference is null ? "unchanged" : "updates").Items
+        );
     }
 
     [Theory]
@@ -42,7 +45,9 @@ public sealed class RosterAgainTests
     public void A_whole_name_is_corrected_where_more_than_a_phone_agrees(string text)
     {
         var book = HandwrittenTables.Book with { People = [Shen with { StaffNumber = "C02" }] };
-        var plan = HandwrittenTables.Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book).Good();
+        var plan = HandwrittenTables
+            .Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book)
+            .Good();
         Assert.Equal((0, 1), (plan.Members.Count, plan.Updates.Count));
     }
 
@@ -76,7 +81,11 @@ public sealed class RosterAgainTests
     [Fact]
     public void After_a_month_a_file_replaces_neither_a_transfer_nor_a_vote()
     {
-        var settled = Shen with { EnteredOn = HandwrittenTables.Today.AddDays(-31), Actor = Shen.Actor with { Category = Category.Probationary } };
+        var settled = Shen with
+        {
+            EnteredOn = HandwrittenTables.Today.AddDays(-31),
+            Actor = Shen.Actor with { Category = Category.Probationary },
+        };
         Assert.Equal(["沈砚"], Kept("东厂党委/第一党支部,沈砚,13900010003", "transfer", null, settled));
         Assert.Equal(["沈砚"], Kept("青禾党支部,沈砚,13900010003,,正式党员", "vote", null, settled));
     }
@@ -89,12 +98,33 @@ public sealed class RosterAgainTests
     }
 
     private static RosterVerdict Check(string lines, Actor? by = null, RosterPerson? shen = null) =>
-        HandwrittenTables.Check(Headings + lines, TableChoices.None, HandwrittenTables.Book with { People = [Lin, shen ?? Shen], Secretaries = new HashSet<string> { "b-q" } }, by);
+        HandwrittenTables.Check(
+            Headings + lines,
+            TableChoices.None,
+            HandwrittenTables.Book with
+            {
+                People = [Lin, shen ?? Shen],
+                Secretaries = new HashSet<string> { "b-q" },
+            },
+            by
+        );
 
-    private static RosterPerson Person(string name, int nth, params Role[] roles) => new(
-        new Actor($"m-{name}", name, Category.Full, Relation.Registered, "b-q", "/b-r/b-h/b-q/", [.. roles.Select(static it => new Office(it, "b-q", "/b-r/b-h/b-q/"))]),
-        RegistrationNumber.Mint(110_108, 2016, 3, nth), $"1390001000{nth}", new DateOnly(2016, 3, 5))
-    {
-        EnteredOn = HandwrittenTables.Today,
-    };
+    private static RosterPerson Person(string name, int nth, params Role[] roles) =>
+        new(
+            new Actor(
+                $"m-{name}",
+                name,
+                Category.Full,
+                Relation.Registered,
+                "b-q",
+                "/b-r/b-h/b-q/",
+                [.. roles.Select(static it => new Office(it, "b-q", "/b-r/b-h/b-q/"))]
+            ),
+            RegistrationNumber.Mint(110_108, 2016, 3, nth),
+            $"1390001000{nth}",
+            new DateOnly(2016, 3, 5)
+        )
+        {
+            EnteredOn = HandwrittenTables.Today,
+        };
 }

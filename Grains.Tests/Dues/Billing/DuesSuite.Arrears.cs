@@ -29,7 +29,9 @@ public abstract partial class DuesSuite
         Assert.Equal(["09-01 08:30", "11-02 08:30"], await DigestsAsync(Branch.Finance));
         Assert.Equal(["11-02 08:30"], await DigestsAsync(Branch.Secretary));
         Assert.Equal(DuesRequestKind.Case, Assert.Single((await _scene.WorklistAsync(Branch.Secretary)).Requests).Kind);
-        Assert.Null(await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0));
+        Assert.Null(
+            await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0)
+        );
 
         await _scene.CashAsync(member, 50_00, June.AddMonths(1));
         Assert.Empty((await _scene.WorklistAsync(Branch.Secretary)).Requests);
@@ -50,9 +52,12 @@ public abstract partial class DuesSuite
         Assert.Equal(1, await hub.StandingAsync(Branch.Finance.Member, DuesDesk.Place));
 
         await hub.Database.Execute(
-            $"insert into contact (channel, address, member) select {Way.Mail}, id, id from member where id in {both}");
+            $"insert into contact (channel, address, member) select {Way.Mail}, id, id from member where id in {both}"
+        );
         var phones = new NotedPhones();
-        await ActivatorUtilities.CreateInstance<Dispatcher>(hub.Services, new List<IChannel> { phones }).Round(hub.Grains);
+        await ActivatorUtilities
+            .CreateInstance<Dispatcher>(hub.Services, new List<IChannel> { phones })
+            .Round(hub.Grains);
         Assert.Equal([owing.Member], phones.Rung);
 
         await _scene.CashAsync(owing, 200_00, June.AddMonths(3));
@@ -70,7 +75,9 @@ public abstract partial class DuesSuite
         Assert.Equal(7, Assert.Single(await ArrearsAsync()).Overdue);
         Assert.Empty((await _scene.WorklistAsync(Branch.Secretary)).Requests);
         await _scene.OnAsync("2027-03-01");
-        Assert.True((await _scene.WorklistAsync(Branch.Secretary)).Requests is [{ Kind: DuesRequestKind.Case, Since.Month: 9 }]);
+        Assert.True(
+            (await _scene.WorklistAsync(Branch.Secretary)).Requests is [{ Kind: DuesRequestKind.Case, Since.Month: 9 }]
+        );
     }
 
     [Fact]
@@ -83,7 +90,10 @@ public abstract partial class DuesSuite
         Assert.Equal(DuesState.Overdue, (await _scene.MonthAsync(member)).State);
 
         _scene.SetClock("2027-01-01");
-        Assert.Equal(DuesRefusals.Consent, await _scene.Dues.TakeCash(Branch.Finance, member.Member, new(NewId(), June, 50_00)));
+        Assert.Equal(
+            DuesRefusals.Consent,
+            await _scene.Dues.TakeCash(Branch.Finance, member.Member, new(NewId(), June, 50_00))
+        );
         Done(await DecideAsync(Branch.Secretary, await AskAsync(member, new(NewId(), DuesRequestKind.Late))));
         await _scene.CashAsync(member, 50_00);
     }
@@ -93,12 +103,23 @@ public abstract partial class DuesSuite
     [InlineData(1, 12_50)]
     [InlineData(2, 25_00)]
     [InlineData(3, 37_50)]
-    public async Task Relief_goes_to_the_branch_and_then_the_committee_and_nobody_decides_their_own(int quarters, long fen)
+    public async Task Relief_goes_to_the_branch_and_then_the_committee_and_nobody_decides_their_own(
+        int quarters,
+        long fen
+    )
     {
         var deputy = await _scene.MemberAsync(roles: Role.Deputy);
-        Assert.Equal(DuesRefusals.Period, await _scene.Get<DuesRequests>().Ask(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病")));
+        Assert.Equal(
+            DuesRefusals.Period,
+            await _scene
+                .Get<DuesRequests>()
+                .Ask(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病"))
+        );
         var relief = await AskAsync(deputy, new(NewId(), DuesRequestKind.Relief, June, 1, quarters, "生病"));
-        Assert.Equal((Rulebook.NotFound, Rulebook.NotFound), (await DecideAsync(deputy, relief), await DecideAsync(Committee.Secretary, relief)));
+        Assert.Equal(
+            (Rulebook.NotFound, Rulebook.NotFound),
+            (await DecideAsync(deputy, relief), await DecideAsync(Committee.Secretary, relief))
+        );
         Done(await DecideAsync(Branch.Secretary, relief));
         Assert.Equal(DuesState.ReliefPending, (await _scene.MonthAsync(deputy)).State);
         Done(await DecideAsync(Committee.Secretary, relief));
@@ -115,7 +136,12 @@ public abstract partial class DuesSuite
         Assert.Empty(await ArrearsAsync());
         Done(await DecideAsync(Branch.Secretary, relief, grant: false));
         Assert.Equal(new DateOnly(2026, 9, 30), (await _scene.MonthAsync(member)).Due);
-        Done(await DecideAsync(Branch.Secretary, await AskAsync(member, new(NewId(), DuesRequestKind.Relief, June, 12, 0, "住院"))));
+        Done(
+            await DecideAsync(
+                Branch.Secretary,
+                await AskAsync(member, new(NewId(), DuesRequestKind.Relief, June, 12, 0, "住院"))
+            )
+        );
         Assert.Equal(DuesState.Waived, (await _scene.MonthAsync(member)).State);
     }
 
@@ -128,7 +154,10 @@ public abstract partial class DuesSuite
 
         Assert.Equal([DecisionKind.Dues], await Annulments.AnnulAllAsync(hub, member));
 
-        Assert.Equal((DuesState.ReliefPending, Rulebook.NotFound), ((await _scene.MonthAsync(member)).State, await DecideAsync(Branch.Secretary, relief)));
+        Assert.Equal(
+            (DuesState.ReliefPending, Rulebook.NotFound),
+            ((await _scene.MonthAsync(member)).State, await DecideAsync(Branch.Secretary, relief))
+        );
     }
 
     [Fact]
@@ -136,11 +165,19 @@ public abstract partial class DuesSuite
     {
         var (quarterly, abroad) = (await _scene.MemberAsync(), await _scene.MemberAsync());
         Done(await DecideAsync(Branch.Secretary, await AskAsync(quarterly, new(NewId(), DuesRequestKind.Quarterly))));
-        Done(await DecideAsync(Branch.Secretary, await AskAsync(abroad, new(NewId(), DuesRequestKind.Abroad, June, 4))));
+        Done(
+            await DecideAsync(Branch.Secretary, await AskAsync(abroad, new(NewId(), DuesRequestKind.Abroad, June, 4)))
+        );
         _scene.SetClock("2026-09-30");
-        Assert.Equal((DuesState.Due, DuesState.Resting), ((await _scene.MonthAsync(quarterly, 7)).State, (await _scene.MonthAsync(abroad)).State));
+        Assert.Equal(
+            (DuesState.Due, DuesState.Resting),
+            ((await _scene.MonthAsync(quarterly, 7)).State, (await _scene.MonthAsync(abroad)).State)
+        );
         _scene.SetClock("2026-10-01");
-        Assert.Equal((DuesState.Overdue, DuesState.Due), ((await _scene.MonthAsync(quarterly, 7)).State, (await _scene.MonthAsync(abroad)).State));
+        Assert.Equal(
+            (DuesState.Overdue, DuesState.Due),
+            ((await _scene.MonthAsync(quarterly, 7)).State, (await _scene.MonthAsync(abroad)).State)
+        );
     }
 
     [Fact]
@@ -153,7 +190,10 @@ public abstract partial class DuesSuite
         Done(await DecideAsync(Branch.Secretary, waiver) ?? await DecideAsync(Committee.Secretary, waiver));
         await AskAsync(members[2], new(NewId(), DuesRequestKind.Relief, June, 1, 2, "生病"));
         await _scene.OnAsync("2026-06-30");
-        Assert.Equal([new(Branch.Id, 5, 1, 5)], await _scene.Get<DuesSums>().Counts([Branch.Id, Committee.Id], June, July.AddDays(-1)));
+        Assert.Equal(
+            [new(Branch.Id, 5, 1, 5)],
+            await _scene.Get<DuesSums>().Counts([Branch.Id, Committee.Id], June, July.AddDays(-1))
+        );
         Assert.Equal([new(Branch.Id, 5, 1, 4)], await _scene.Get<DuesSums>().Counts([Branch.Id], June, July));
     }
 
@@ -170,7 +210,10 @@ public abstract partial class DuesSuite
     [Fact]
     public async Task Cash_is_on_the_worklist_after_7_days_and_an_objection_within_30_bypasses_who_entered_it()
     {
-        var (member, both) = (await _scene.MemberAsync(), await _scene.OfficerAsync(Branch.Id, Role.Deputy, Role.Finance));
+        var (member, both) = (
+            await _scene.MemberAsync(),
+            await _scene.OfficerAsync(Branch.Id, Role.Deputy, Role.Finance)
+        );
         await _scene.CashAsync(member, at: Branch with { Finance = both });
         var receipt = Assert.Single((await _scene.Dues.Own(member)).Receipts).Id;
         _scene.SetClock("2026-06-16 23:00");
@@ -184,7 +227,10 @@ public abstract partial class DuesSuite
         Assert.True(await _scene.WorklistAsync(both) is { Cash: [], Requests: [] });
         Done(await DecideAsync(Branch.Secretary, objection));
         _scene.SetClock("2026-07-11 00:00");
-        Assert.Equal(DuesRefusals.Dispute, await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt)));
+        Assert.Equal(
+            DuesRefusals.Dispute,
+            await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt))
+        );
     }
 
     [Fact]
@@ -193,9 +239,21 @@ public abstract partial class DuesSuite
         var member = await _scene.MemberAsync();
         await _scene.CashAsync(member);
         var receipt = (await _scene.MonthAsync(member)).Receipt;
-        Done(await DecideAsync(Branch.Secretary, await AskAsync(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt))));
+        Done(
+            await DecideAsync(
+                Branch.Secretary,
+                await AskAsync(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt))
+            )
+        );
         var entry = (await MakeAsync(Branch, new(NewId(), FundKind.Void, Memo: "记错了人", Subject: receipt))).Result;
-        Assert.Equal((1, 1, 0), (await ListedAsync(Branch.Secretary), await ListedAsync(Branch.Finance), await ListedAsync(Committee.Secretary)));
+        Assert.Equal(
+            (1, 1, 0),
+            (
+                await ListedAsync(Branch.Secretary),
+                await ListedAsync(Branch.Finance),
+                await ListedAsync(Committee.Secretary)
+            )
+        );
         Done(await _scene.SignAsync(Branch.Secretary, entry));
         Assert.Equal((0, 0), (await ListedAsync(Branch.Secretary), await ListedAsync(Branch.Finance)));
 
@@ -207,12 +265,20 @@ public abstract partial class DuesSuite
     {
         var member = await _scene.MemberAsync();
         await _scene.CashAsync(member);
-        var entry = (await MakeAsync(Branch, new(NewId(), FundKind.Void, Memo: "记错了人", Subject: (await _scene.MonthAsync(member)).Receipt))).Result;
+        var entry = (
+            await MakeAsync(
+                Branch,
+                new(NewId(), FundKind.Void, Memo: "记错了人", Subject: (await _scene.MonthAsync(member)).Receipt)
+            )
+        ).Result;
         Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(Branch.Finance, entry));
         Assert.Null(Assert.Single((await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!.Items).Entry.Fen);
         Done(await _scene.SignAsync(Branch.Secretary, entry));
         await _scene.CashAsync(member);
-        Assert.Equal([(2L, false), (1L, true)], (await _scene.Dues.Own(member)).Receipts.Select(static it => (it.Number, it.VoidedAt is not null)));
+        Assert.Equal(
+            [(2L, false), (1L, true)],
+            (await _scene.Dues.Own(member)).Receipts.Select(static it => (it.Number, it.VoidedAt is not null))
+        );
         Assert.Equal(50_00, (await _scene.BalancesAsync()).On(FundAccount.Cash));
     }
 
@@ -222,15 +288,22 @@ public abstract partial class DuesSuite
         return (await _scene.Dues.Own(member)).Requests.Single(static it => it.DecidedAt is null).Id;
     }
 
-    private Task<Refusal?> DecideAsync(Actor by, string request, bool grant = true) => _scene.Get<DuesRequests>().Decide(by, request, new(NewId(), grant, "已了解"));
+    private Task<Refusal?> DecideAsync(Actor by, string request, bool grant = true) =>
+        _scene.Get<DuesRequests>().Decide(by, request, new(NewId(), grant, "已了解"));
 
-    private async Task<IReadOnlyList<PayerLine>> ArrearsAsync() => (await _scene.Get<DuesDesk>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;
+    private async Task<IReadOnlyList<PayerLine>> ArrearsAsync() =>
+        (await _scene.Get<DuesDesk>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;
 
     /// <summary>When the phone rings for what came after June.</summary>
     private async Task<IEnumerable<string>> DigestsAsync(Actor of)
     {
         var calendar = new HubCalendar();
-        return (await hub.Database.Query<DateTimeOffset>($"select at from inbox where member = {of.Member} and urgency = 'Digest' and at >= {calendar.At(June.AddMonths(1), default)} order by at"))
-            .Select(at => $"{Escalation.EventAt(Urgency.Digest, at, new WorkingDays(calendar, [], [])).ToOffset(calendar.Offset):MM-dd HH:mm}");
+        return (
+            await hub.Database.Query<DateTimeOffset>(
+                $"select at from inbox where member = {of.Member} and urgency = 'Digest' and at >= {calendar.At(June.AddMonths(1), default)} order by at"
+            )
+        ).Select(at =>
+            $"{Escalation.EventAt(Urgency.Digest, at, new WorkingDays(calendar, [], [])).ToOffset(calendar.Offset):MM-dd HH:mm}"
+        );
     }
 }

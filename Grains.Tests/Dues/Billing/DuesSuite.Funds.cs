@@ -18,8 +18,15 @@ public abstract partial class DuesSuite
         await PayersAsync(1, Branch, extra);
         var books = await _scene.BalancesAsync();
         Assert.Equal((balance, held), (books.Of(Committee.Id, FundSource.Dues), -books.On(FundAccount.HeldForCentre)));
-        Assert.Equal(held > 0, (await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts is [{ Name: "顾心萱", Fen: 1_000_00, Note: "老党员" }]);
-        Assert.Equal(held > 0 ? null : FundsRefusals.Nothing, (await MakeAsync(Committee, new(NewId(), FundKind.Centre))).Refusal);
+        Assert.Equal(
+            held > 0,
+            (await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts
+                is [{ Name: "顾心萱", Fen: 1_000_00, Note: "老党员" }]
+        );
+        Assert.Equal(
+            held > 0 ? null : FundsRefusals.Nothing,
+            (await MakeAsync(Committee, new(NewId(), FundKind.Centre))).Refusal
+        );
     }
 
     [Fact]
@@ -27,14 +34,36 @@ public abstract partial class DuesSuite
     {
         await PayersAsync(1, Branch);
         await IncomeAsync(Branch, 100_00);
-        Assert.Equal(FundsRefusals.Short, (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal);
-        Assert.Equal(FundsRefusals.Purpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.Activities })).Refusal);
+        Assert.Equal(
+            FundsRefusals.Short,
+            (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal
+        );
+        Assert.Equal(
+            FundsRefusals.Purpose,
+            (
+                await MakeAsync(
+                    Committee,
+                    Spending(1) with
+                    {
+                        Source = FundSource.Dues,
+                        Account = FundAccount.Activities,
+                    }
+                )
+            ).Refusal
+        );
         CommandOutcome[] both = [await MakeAsync(Branch, Spending(60_00)), await MakeAsync(Branch, Spending(60_00))];
-        var signed = await Task.WhenAll(both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result))));
+        var signed = await Task.WhenAll(
+            both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result)))
+        );
         Assert.Equal(FundsRefusals.Short, Assert.Single(signed, static it => it is not null));
         Assert.Equal(40_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
 
-        var reversal = new MakeFundEntry(NewId(), FundKind.Reverse, Memo: "记错", Subject: both[Array.IndexOf(signed, null)].Result);
+        var reversal = new MakeFundEntry(
+            NewId(),
+            FundKind.Reverse,
+            Memo: "记错",
+            Subject: both[Array.IndexOf(signed, null)].Result
+        );
         await _scene.EnterAsync(Branch, reversal);
         Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Branch, reversal with { RequestId = NewId() })).Refusal);
         Assert.Equal(100_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
@@ -45,7 +74,27 @@ public abstract partial class DuesSuite
     {
         await IncomeAsync(Branch, 100_00);
         var (whole, anothers) = (Spending(1), await _scene.InvoiceAsync(_scene.Root.Finance));
-        foreach (var lacking in new[] { whole with { DecidedOn = null }, whole with { Attachment = "" }, whole with { Attachment = anothers }, whole with { Minutes = "g-unsigned" } })
+        foreach (
+            var lacking in new[]
+            {
+                whole with
+                {
+                    DecidedOn = null,
+                },
+                whole with
+                {
+                    Attachment = "",
+                },
+                whole with
+                {
+                    Attachment = anothers,
+                },
+                whole with
+                {
+                    Minutes = "g-unsigned",
+                },
+            }
+        )
         {
             Assert.Equal(FundsRefusals.Decision, (await MakeAsync(Branch, lacking)).Refusal);
         }
@@ -60,20 +109,42 @@ public abstract partial class DuesSuite
     public async Task Of_an_allocation_of_1300000_with_420000_spent_880000_are_left()
     {
         await IncomeAsync(Committee, 1_300_000_00);
-        Assert.Equal(FundsRefusals.Level, (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal);
+        Assert.Equal(
+            FundsRefusals.Level,
+            (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal
+        );
         var asked = await MakeAsync(Branch, Spending(1_300_000_00) with { Kind = FundKind.Ask });
-        var allocation = await _scene.EnterAsync(Committee, Spending(1_300_000_00) with { Kind = FundKind.Allocate, Target = Branch.Id, Subject = asked.Result });
+        var allocation = await _scene.EnterAsync(
+            Committee,
+            Spending(1_300_000_00) with
+            {
+                Kind = FundKind.Allocate,
+                Target = Branch.Id,
+                Subject = asked.Result,
+            }
+        );
         Assert.Equal(FundsRefusals.Short, (await MakeAsync(Branch, Spending(1))).Refusal);
         _scene.SetClock("2026-07-09 23:00");
-        Assert.DoesNotContain((await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!.Items, static it => it.Late);
+        Assert.DoesNotContain((await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!.Items, static it =>
+            it.Late
+        );
         _scene.SetClock("2026-07-11");
         foreach (var side in new[] { Committee, Branch })
         {
-            Assert.True(Assert.Single((await _scene.Funds.Entries(side.Secretary, side.Id, 0))!.Items, static it => it.Entry.State != FundState.Done).Late);
+            Assert.True(
+                Assert
+                    .Single((await _scene.Funds.Entries(side.Secretary, side.Id, 0))!.Items, static it =>
+                        it.Entry.State != FundState.Done
+                    )
+                    .Late
+            );
         }
 
         Done(await _scene.SignAsync(Branch.Secretary, allocation, FundState.InTransit));
-        Assert.Equal(FundsRefusals.Earmarked, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Awards })).Refusal);
+        Assert.Equal(
+            FundsRefusals.Earmarked,
+            (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Awards })).Refusal
+        );
         await _scene.EnterAsync(Branch, Spending(420_000_00) with { Subject = allocation });
         var shown = Assert.Single((await _scene.Funds.Read(Branch.Secretary, Branch.Id))!.Allocations);
         Assert.Equal((1_300_000_00, 420_000_00, 880_000_00), (shown.Fen, shown.Spent, shown.Left));
@@ -85,19 +156,50 @@ public abstract partial class DuesSuite
         await PayersAsync(6, Branch, extra: 550_00);
         await IncomeAsync(Committee, 1_000_00, FundSource.Dues);
         _scene.SetClock("2027-01-15");
-        Done(await _scene.SignAsync(_scene.Root.Finance, await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit)), FundState.InTransit));
+        Done(
+            await _scene.SignAsync(
+                _scene.Root.Finance,
+                await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit)),
+                FundState.InTransit
+            )
+        );
         var back = new MakeFundEntry(NewId(), FundKind.Return, Target: Branch.Id, Percent: 100);
         Done(await _scene.SignAsync(Branch.Secretary, await _scene.EnterAsync(Committee, back), FundState.InTransit));
         Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Committee, back with { RequestId = NewId() })).Refusal);
-        Assert.Equal((3_600_00, 720_00), ((await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Dues), (await _scene.BalancesAsync(_scene.Root)).Of(_scene.Root.Id, FundSource.Dues)));
+        Assert.Equal(
+            (3_600_00, 720_00),
+            (
+                (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Dues),
+                (await _scene.BalancesAsync(_scene.Root)).Of(_scene.Root.Id, FundSource.Dues)
+            )
+        );
     }
 
     [Fact]
     public async Task The_senders_finance_officer_does_not_confirm_money_in_transit_even_when_serving_the_receiver()
     {
         await IncomeAsync(Committee, 100_00);
-        var made = await _scene.EnterAsync(Committee, Spending(1) with { Kind = FundKind.Allocate, Target = Branch.Id });
-        var signed = (await _scene.Get<FundService>().Make(Committee.Secretary, Committee.Id, Spending(1) with { Kind = FundKind.Allocate, Target = Branch.Id })).Result;
+        var made = await _scene.EnterAsync(
+            Committee,
+            Spending(1) with
+            {
+                Kind = FundKind.Allocate,
+                Target = Branch.Id,
+            }
+        );
+        var signed = (
+            await _scene
+                .Get<FundService>()
+                .Make(
+                    Committee.Secretary,
+                    Committee.Id,
+                    Spending(1) with
+                    {
+                        Kind = FundKind.Allocate,
+                        Target = Branch.Id,
+                    }
+                )
+        ).Result;
         Done(await _scene.SignAsync(Committee.Finance, signed));
         foreach (var entry in new[] { made, signed })
         {
@@ -112,12 +214,24 @@ public abstract partial class DuesSuite
         await PayersAsync(1, Branch);
         _scene.SetClock("2027-01-15");
         var remittance = await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit));
-        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit));
+        Assert.Equal(
+            FundsRefusals.Signer,
+            await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit)
+        );
         await ChangeAsync(Committee.Finance, Committee.Id, Category.Guest);
-        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(_scene.Root.Finance, remittance, FundState.InTransit));
-        Assert.True(Assert.Single((await _scene.Funds.Entries(_scene.Root.Secretary, _scene.Root.Id, 0))!.Items) is { Mine: true, Entry.Fen: null });
+        Assert.Equal(
+            FundsRefusals.Signer,
+            await _scene.SignAsync(_scene.Root.Finance, remittance, FundState.InTransit)
+        );
+        Assert.True(
+            Assert.Single((await _scene.Funds.Entries(_scene.Root.Secretary, _scene.Root.Id, 0))!.Items)
+                is { Mine: true, Entry.Fen: null }
+        );
         Done(await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit));
-        Assert.True((await _scene.Funds.Read(_scene.Root.Secretary, _scene.Root.Id))!.Balances[0] is { Dues: 0, Rough: true, Batched: false });
+        Assert.True(
+            (await _scene.Funds.Read(_scene.Root.Secretary, _scene.Root.Id))!.Balances[0]
+                is { Dues: 0, Rough: true, Batched: false }
+        );
     }
 
     [Fact]
@@ -126,7 +240,9 @@ public abstract partial class DuesSuite
         await _scene.EnterAsync(Committee, new(NewId(), FundKind.Wages, Fen: 2_000_000_00));
         await IncomeAsync(Branch, 9_000_00, FundSource.PreTax);
         await _scene.EnterAsync(Branch, Spending(5_000_00) with { Source = FundSource.PreTax });
-        Assert.True(await _scene.Funds.Read(Committee.Finance, Committee.Id) is { PreTaxLimit: 20_000_00, PreTaxUsed: 5_000_00 });
+        Assert.True(
+            await _scene.Funds.Read(Committee.Finance, Committee.Id) is { PreTaxLimit: 20_000_00, PreTaxUsed: 5_000_00 }
+        );
     }
 
     [Fact]
@@ -135,16 +251,27 @@ public abstract partial class DuesSuite
         var (policies, secretary) = (_scene.Get<DuesPolicies>(), _scene.Root.Secretary);
         var next = DuesPolicy.Regulation with
         {
-            Version = (await policies.Read(secretary)).Policies.Count, Since = July, Accounts = [new(FundAccount.Repairs, "设施修缮", Closed: true)],
+            Version = (await policies.Read(secretary)).Policies.Count,
+            Since = July,
+            Accounts = [new(FundAccount.Repairs, "设施修缮", Closed: true)],
         };
-        Assert.Equal(FundsRefusals.Accounts, await policies.Set(secretary, new(NewId(), next with { Accounts = [new(FundAccount.Dues, "", Closed: true)] })));
+        Assert.Equal(
+            FundsRefusals.Accounts,
+            await policies.Set(
+                secretary,
+                new(NewId(), next with { Accounts = [new(FundAccount.Dues, "", Closed: true)] })
+            )
+        );
         Done(await policies.Set(secretary, new(NewId(), next)));
         await IncomeAsync(Branch, 100_00);
         var spent = await _scene.EnterAsync(Branch, Spending(1) with { Account = FundAccount.Repairs });
         Assert.Empty((await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
 
         _scene.SetClock("2026-07-01");
-        Assert.Equal(FundsRefusals.AccountClosed, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Repairs })).Refusal);
+        Assert.Equal(
+            FundsRefusals.AccountClosed,
+            (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Repairs })).Refusal
+        );
         Assert.Equal(next.Accounts, (await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
         await _scene.EnterAsync(Branch, new(NewId(), FundKind.Reverse, Subject: spent));
     }
@@ -155,24 +282,54 @@ public abstract partial class DuesSuite
         var (policies, secretary) = (_scene.Get<DuesPolicies>(), _scene.Root.Secretary);
         var next = DuesPolicy.Regulation with
         {
-            Version = (await policies.Read(secretary)).Policies.Count, Since = July, Accounts = [new(FundAccount.AddedIncome1, "捐赠", false), new(FundAccount.AddedUse1, "阵地建设", false)],
+            Version = (await policies.Read(secretary)).Policies.Count,
+            Since = July,
+            Accounts = [new(FundAccount.AddedIncome1, "捐赠", false), new(FundAccount.AddedUse1, "阵地建设", false)],
         };
-        var income = new MakeFundEntry(NewId(), FundKind.Income, FundSource.Company, FundAccount.AddedIncome1, 100_00, "捐赠");
+        var income = new MakeFundEntry(
+            NewId(),
+            FundKind.Income,
+            FundSource.Company,
+            FundAccount.AddedIncome1,
+            100_00,
+            "捐赠"
+        );
         Done(await policies.Set(secretary, new(NewId(), next)));
-        Assert.Equal(FundsRefusals.Accounts, await policies.Set(secretary, new(NewId(), next with { Version = next.Version + 1, Accounts = [] })));
+        Assert.Equal(
+            FundsRefusals.Accounts,
+            await policies.Set(secretary, new(NewId(), next with { Version = next.Version + 1, Accounts = [] }))
+        );
         Assert.Equal(FundsRefusals.AccountClosed, (await MakeAsync(Branch, income)).Refusal);
 
         _scene.SetClock("2026-07-01");
         await _scene.EnterAsync(Branch, income);
         await _scene.EnterAsync(Branch, Spending(30_00) with { Account = FundAccount.AddedUse1 });
-        Assert.Equal(FundsRefusals.Purpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.AddedUse1 })).Refusal);
-        Assert.True((await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Reports[0].Sources[^1] is
-        {
-            Incomes: [{ Account: FundAccount.AddedIncome1, Fen: 100_00 }], Uses: [{ Account: FundAccount.AddedUse1, Fen: 30_00 }], Closing: 70_00,
-        });
+        Assert.Equal(
+            FundsRefusals.Purpose,
+            (
+                await MakeAsync(
+                    Committee,
+                    Spending(1) with
+                    {
+                        Source = FundSource.Dues,
+                        Account = FundAccount.AddedUse1,
+                    }
+                )
+            ).Refusal
+        );
+        Assert.True(
+            (await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Reports[0].Sources[^1]
+                is {
+                    Incomes: [{ Account: FundAccount.AddedIncome1, Fen: 100_00 }],
+                    Uses: [{ Account: FundAccount.AddedUse1, Fen: 30_00 }],
+                    Closing: 70_00,
+                }
+        );
 
         // Policies are the whole hub's, and the other tests start from the standard chart.
-        await hub.Database.Execute($"delete from dues_policy where version = {next.Version}; update dues_run set settings = settings + 1");
+        await hub.Database.Execute(
+            $"delete from dues_policy where version = {next.Version}; update dues_run set settings = settings + 1"
+        );
     }
 
     [Fact]
@@ -181,7 +338,10 @@ public abstract partial class DuesSuite
         var payment = NewId();
         await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(payment, 50_00, 0)]);
         var refund = (await MakeAsync(Committee, new(NewId(), FundKind.Refund, Memo: "退回", Subject: payment))).Result;
-        Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Committee, new(NewId(), FundKind.Keep, Memo: "留下", Subject: payment))).Refusal);
+        Assert.Equal(
+            FundsRefusals.Twice,
+            (await MakeAsync(Committee, new(NewId(), FundKind.Keep, Memo: "留下", Subject: payment))).Refusal
+        );
         Done(await _scene.Get<FundService>().Sign(Committee.Secretary, refund, new(NewId(), FundState.Pending, false)));
         await _scene.EnterAsync(Committee, new(NewId(), FundKind.Keep, Subject: payment));
     }
@@ -190,7 +350,10 @@ public abstract partial class DuesSuite
     public async Task A_handover_is_signed_by_both_finance_officers()
     {
         var handover = (await MakeAsync(Committee, new(NewId(), FundKind.Handover))).Result;
-        Assert.Equal((FundsRefusals.Signer, FundsRefusals.Signer), (await _scene.SignAsync(Committee.Finance, handover), await _scene.SignAsync(Committee.Secretary, handover)));
+        Assert.Equal(
+            (FundsRefusals.Signer, FundsRefusals.Signer),
+            (await _scene.SignAsync(Committee.Finance, handover), await _scene.SignAsync(Committee.Secretary, handover))
+        );
         Done(await _scene.SignAsync(await _scene.OfficerAsync(Committee.Id, Role.Finance), handover));
     }
 
@@ -202,10 +365,22 @@ public abstract partial class DuesSuite
         var ((west, other), member, tree) = (await WestAsync(), await _scene.MemberAsync(), _scene.Get<TreeService>());
         await IncomeAsync(Branch, 100_00);
         await PayersAsync(1, Branch);
-        Done((await (merged ? tree.Merge(_scene.Root.Secretary, Branch.Id, new(NewId(), other.Id)) : tree.Move(_scene.Root.Secretary, Branch.Id, new(NewId(), west.Id)))).Refusal);
+        Done(
+            (
+                await (
+                    merged
+                        ? tree.Merge(_scene.Root.Secretary, Branch.Id, new(NewId(), other.Id))
+                        : tree.Move(_scene.Root.Secretary, Branch.Id, new(NewId(), west.Id))
+                )
+            ).Refusal
+        );
         await _scene.Get<BranchMoves>().Follow();
         await _scene.CashAsync(member, at: west);
-        var (left, joined, now) = (await _scene.BalancesAsync(), await _scene.BalancesAsync(west), merged ? other.Id : Branch.Id);
+        var (left, joined, now) = (
+            await _scene.BalancesAsync(),
+            await _scene.BalancesAsync(west),
+            merged ? other.Id : Branch.Id
+        );
         Assert.Equal((0, 50_00), (left.Of(Branch.Id, FundSource.Company), left.On(FundAccount.Cash, Committee.Id)));
         Assert.Equal((100_00, 50_00), (joined.Of(now, FundSource.Company), joined.DuesOf(2026, it => it == now)));
     }
@@ -216,9 +391,15 @@ public abstract partial class DuesSuite
         var (closing, member) = (_scene.Get<Closing>(), await _scene.MemberAsync());
         await PayersAsync(5, Branch);
         await _scene.EnterAsync(Committee, Spending(80_00) with { Source = FundSource.Dues });
-        Assert.Equal(FundsRefusals.Month, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 250_00)));
+        Assert.Equal(
+            FundsRefusals.Month,
+            await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 250_00))
+        );
         _scene.SetClock("2027-01-05");
-        Assert.Equal(FundsRefusals.Cash, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 249_99)));
+        Assert.Equal(
+            FundsRefusals.Cash,
+            await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 249_99))
+        );
         var before = "";
         for (var month = June; month.Year == 2026; month = month.AddMonths(1))
         {
@@ -229,14 +410,38 @@ public abstract partial class DuesSuite
             before = Convert.ToHexStringLower(SHA256.HashData(file));
         }
 
-        Assert.True((await _scene.Funds.Report(member, Branch.Id, null)) is
-        {
-            Year: 2026, PresentBy: { Month: 3, Day: 31 }, Reports: [_, { Members: 6, Paid: 5, Sources: [{ Opening: 0, Income: 250_00, Use: 80_00, Closing: 170_00 }, ..] }],
-        });
-        Done((await _scene.Get<FundService>().Make(Branch.Secretary, Branch.Id, new(NewId(), FundKind.Present, Year: 2026))).Refusal);
+        Assert.True(
+            (await _scene.Funds.Report(member, Branch.Id, null))
+                is {
+                    Year: 2026,
+                    PresentBy: { Month: 3, Day: 31 },
+                    Reports: [
+                        _,
+                        {
+                            Members: 6,
+                            Paid: 5,
+                            Sources: [{ Opening: 0, Income: 250_00, Use: 80_00, Closing: 170_00 }, ..]
+                        },
+                    ],
+                }
+        );
+        Done(
+            (
+                await _scene
+                    .Get<FundService>()
+                    .Make(Branch.Secretary, Branch.Id, new(NewId(), FundKind.Present, Year: 2026))
+            ).Refusal
+        );
         Assert.NotNull((await _scene.Funds.Report(member, Branch.Id, null))!.PresentedAt);
         var books = await _scene.BalancesAsync();
-        Assert.Equal((170_00, -170_00, 0), (books.Report(Committee.Id, FundSource.Dues, 2027).Opening, books.On(FundAccount.Surplus), books.On(FundAccount.Dues)));
+        Assert.Equal(
+            (170_00, -170_00, 0),
+            (
+                books.Report(Committee.Id, FundSource.Dues, 2027).Opening,
+                books.On(FundAccount.Surplus),
+                books.On(FundAccount.Dues)
+            )
+        );
     }
 
     [Fact]
@@ -252,7 +457,8 @@ public abstract partial class DuesSuite
         await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: Committee.Id));
         Done(await CloseAsync(June.AddMonths(1)));
 
-        Task<Refusal?> CloseAsync(DateOnly month) => _scene.Get<Closing>().Close(west.Finance, west.Id, new(NewId(), month, 50_00));
+        Task<Refusal?> CloseAsync(DateOnly month) =>
+            _scene.Get<Closing>().Close(west.Finance, west.Id, new(NewId(), month, 50_00));
     }
 
     [Fact]
@@ -260,19 +466,33 @@ public abstract partial class DuesSuite
     {
         var (west, _) = await WestAsync();
         await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(NewId(), 50_00, 0)]);
-        Done((await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal);
+        Done(
+            (await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal
+        );
         Assert.NotEmpty((await _scene.Funds.Vouchers(west.Finance, Committee.Id, June, 0))!.Items);
         Assert.Null(await _scene.Funds.Vouchers(west.Secretary, Committee.Id, June, 0));
 
-        await _scene.EnterAsync(west, new(NewId(), FundKind.Keep, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Unmatched).Id));
+        await _scene.EnterAsync(
+            west,
+            new(NewId(), FundKind.Keep, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Unmatched).Id)
+        );
         await _scene.Get<BranchMoves>().Follow();
-        Assert.Equal((0, 50_00), ((await _scene.BalancesAsync()).On(FundAccount.HeldForPayer), (await _scene.BalancesAsync(west)).Of(west.Id, FundSource.Dues)));
+        Assert.Equal(
+            (0, 50_00),
+            (
+                (await _scene.BalancesAsync()).On(FundAccount.HeldForPayer),
+                (await _scene.BalancesAsync(west)).Of(west.Id, FundSource.Dues)
+            )
+        );
     }
 
     [Fact]
     public async Task The_successor_of_a_merged_committee_takes_over_its_cash_and_debts_and_closes_its_books()
     {
-        var ((west, _), north) = (await WestAsync(), await _scene.UnitAsync(_scene.Root, NodeKind.Committee, "北区党委"));
+        var ((west, _), north) = (
+            await WestAsync(),
+            await _scene.UnitAsync(_scene.Root, NodeKind.Committee, "北区党委")
+        );
         foreach (var home in new[] { west, north })
         {
             var newcomer = await _scene.MemberAsync(at: home);
@@ -282,28 +502,54 @@ public abstract partial class DuesSuite
 
         await PayersAsync(1, Branch, extra: 1_000_00);
         await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(NewId(), -1, 0)]);
-        Done((await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal);
+        Done(
+            (await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal
+        );
         await _scene.Get<BranchMoves>().Follow();
-        Assert.Equal([(west.Id, false), (Committee.Id, true)], (await _scene.Funds.Desks(west.Finance)).Desks.Select(static it => (it.Id, it.Merged)));
+        Assert.Equal(
+            [(west.Id, false), (Committee.Id, true)],
+            (await _scene.Funds.Desks(west.Finance)).Desks.Select(static it => (it.Id, it.Merged))
+        );
 
-        await _scene.EnterAsync(west, new(NewId(), FundKind.Adjust, Account: FundAccount.Bank, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Lines).Id));
+        await _scene.EnterAsync(
+            west,
+            new(
+                NewId(),
+                FundKind.Adjust,
+                Account: FundAccount.Bank,
+                Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Lines).Id
+            )
+        );
         await _scene.EnterAsync(Branch with { Finance = west.Finance }, new(NewId(), FundKind.Deposit));
         await _scene.EnterAsync(west, new(NewId(), FundKind.Centre));
-        Done(await _scene.SignAsync(north.Finance, await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: north.Id)), FundState.InTransit));
+        Done(
+            await _scene.SignAsync(
+                north.Finance,
+                await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: north.Id)),
+                FundState.InTransit
+            )
+        );
         _scene.SetClock("2027-01-05");
         Done(await _scene.Get<Closing>().Close(west.Finance, Committee.Id, new(NewId(), June, 0)));
 
-        foreach (var (books, keeper, bank) in new[] { (Committee, west, 0), (west, west, 100_00), (north, north, 50_00) })
+        foreach (
+            var (books, keeper, bank) in new[] { (Committee, west, 0), (west, west, 100_00), (north, north, 50_00) }
+        )
         {
             var view = (await _scene.Funds.Read(keeper.Finance, books.Id))!.Books!;
             Assert.All(view.Accounts, it => Assert.Equal(it.Account == FundAccount.Bank ? bank : 0, it.Fen));
-            Assert.Equal((0, bank / 5, books == Committee ? July : June), (view.Debts.Length, view.Remittance?.Fen ?? 0, view.OpenMonth));
+            Assert.Equal(
+                (0, bank / 5, books == Committee ? July : June),
+                (view.Debts.Length, view.Remittance?.Fen ?? 0, view.OpenMonth)
+            );
         }
     }
 
-    private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);
+    private static MakeFundEntry Spending(long fen) =>
+        new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);
 
     private Task<CommandOutcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.MakeAsync(at, entry);
 
-    private Task<string> IncomeAsync(DuesUnit at, long fen, FundSource source = FundSource.Company) => _scene.EnterAsync(at, new(NewId(), FundKind.Income, source, FundAccount.Other, fen));
+    private Task<string> IncomeAsync(DuesUnit at, long fen, FundSource source = FundSource.Company) =>
+        _scene.EnterAsync(at, new(NewId(), FundKind.Income, source, FundAccount.Other, fen));
 }

@@ -20,14 +20,22 @@ public abstract partial class DuesSuite
         foreach (var (nth, member) in (await MembersAsync(11)).Index())
         {
             await _scene.CashAsync(member);
-            long? released = nth < 4 ? null : nth < 9 ? 300_00 : 500_00;
-            foreach (var (reader, level) in new[] { (Branch.Secretary, Branch), (leader, Committee), (leader, _scene.Root) })
+            long? released =
+                nth < 4 ? null
+                : nth < 9 ? 300_00
+                : 500_00;
+            foreach (
+                var (reader, level) in new[] { (Branch.Secretary, Branch), (leader, Committee), (leader, _scene.Root) }
+            )
             {
                 var sum = (await _scene.Get<DuesDesk>().Read(reader, level.Id, June))!.Sums[0];
                 Assert.Equal((nth + 1, released, true), (sum.Paid, sum.Fen, sum.Batched));
             }
 
-            Assert.Equal((1_00 + released, 1_00 + released), (await BalanceAsync(leader), (await _scene.Funds.Read(leader, _scene.Root.Id))!.Balances[1].Dues));
+            Assert.Equal(
+                (1_00 + released, 1_00 + released),
+                (await BalanceAsync(leader), (await _scene.Funds.Read(leader, _scene.Root.Id))!.Balances[1].Dues)
+            );
             Assert.Equal(1_00 + ((nth + 1) * 50_00), await BalanceAsync(Committee.Finance));
         }
     }
@@ -41,14 +49,21 @@ public abstract partial class DuesSuite
             long? month = nth < 4 ? null : (nth + 1) * 50_00;
             foreach (var level in new[] { Committee, _scene.Root })
             {
-                Assert.All((await _scene.Get<DuesDesk>().Read(level.Secretary, level.Id, June))!.Sums, it => Assert.Equal((month, false), (it.Fen, it.Batched)));
+                Assert.All((await _scene.Get<DuesDesk>().Read(level.Secretary, level.Id, June))!.Sums, it =>
+                    Assert.Equal((month, false), (it.Fen, it.Batched))
+                );
                 Assert.Equal(2 * month, await BalanceAsync(level.Secretary));
-                Assert.DoesNotContain((await _scene.Funds.Read(level.Secretary, level.Id))!.Balances, static it => it.Batched);
+                Assert.DoesNotContain((await _scene.Funds.Read(level.Secretary, level.Id))!.Balances, static it =>
+                    it.Batched
+                );
                 Assert.False((await _scene.Funds.Report(level.Secretary, Committee.Id, 2026))!.Reports[0].Batched);
             }
         }
 
-        await _scene.EnterAsync(Committee, new(NewId(), FundKind.Spend, FundSource.Dues, FundAccount.Materials, 700_00, "买书", "发票", June));
+        await _scene.EnterAsync(
+            Committee,
+            new(NewId(), FundKind.Spend, FundSource.Dues, FundAccount.Materials, 700_00, "买书", "发票", June)
+        );
         Assert.Equal((0, 0), (await BalanceAsync(Committee.Secretary), await BalanceAsync(_scene.Root.Secretary)));
     }
 
@@ -91,7 +106,10 @@ public abstract partial class DuesSuite
         foreach (var filter in Enum.GetValues<PayerFilter>())
         {
             Assert.Null(await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Branch.Id, filter, June, null, 0));
-            Assert.Empty((await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0))?.Items ?? []);
+            Assert.Empty(
+                (await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0))?.Items
+                    ?? []
+            );
         }
 
         Assert.Equal(350_00, await BalanceAsync(Committee.Secretary));
@@ -99,7 +117,10 @@ public abstract partial class DuesSuite
         var objection = await AskAsync(deputy, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt));
         Assert.Equal("Objector", Assert.Single((await _scene.WorklistAsync(Committee.Secretary)).Requests).Name);
         Assert.Equal([300_00, 300_00], await SumsAsync(Committee, June));
-        Assert.Equal((300_00, 350_00), (await BalanceAsync(Committee.Secretary), await BalanceAsync(_scene.Root.Secretary)));
+        Assert.Equal(
+            (300_00, 350_00),
+            (await BalanceAsync(Committee.Secretary), await BalanceAsync(_scene.Root.Secretary))
+        );
 
         Done(await _scene.Get<DuesRequests>().Decide(Committee.Secretary, objection, new(NewId(), false, "收据无误")));
         Assert.Equal(300_00, await BalanceAsync(Committee.Secretary));
@@ -112,7 +133,10 @@ public abstract partial class DuesSuite
     {
         await PayersAsync(7, Committee);
         Assert.Equal([300_00], await SumsAsync(Committee, June));
-        Assert.Equal((300_00, 350_00), (await BalanceAsync(Committee.Secretary), await BalanceAsync(_scene.Root.Secretary)));
+        Assert.Equal(
+            (300_00, 350_00),
+            (await BalanceAsync(Committee.Secretary), await BalanceAsync(_scene.Root.Secretary))
+        );
     }
 
     [Fact]
@@ -122,7 +146,10 @@ public abstract partial class DuesSuite
         await PayersAsync(7, Branch);
         Assert.Equal(
             [(700_00, true), (350_00, false), (350_00, false)],
-            (await _scene.Get<DuesDesk>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(static it => ((int)it.Fen!, it.Rounded)));
+            (await _scene.Get<DuesDesk>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(static it =>
+                ((int)it.Fen!, it.Rounded)
+            )
+        );
     }
 
     [Fact]
@@ -130,19 +157,39 @@ public abstract partial class DuesSuite
     {
         var (late, others) = (await _scene.MemberAsync(4_321_00, Committee), await MembersAsync(4, Committee));
         await Task.WhenAll(others.Select(it => _scene.CashAsync(it)).Append(_scene.CashAsync(late, 43_21)));
-        Assert.Equal((200_00, 243_21), (await BalanceAsync(Committee.Secretary), await BalanceAsync(Committee.Finance)));
+        Assert.Equal(
+            (200_00, 243_21),
+            (await BalanceAsync(Committee.Secretary), await BalanceAsync(Committee.Finance))
+        );
 
         await _scene.OnAsync("2026-08-02");
-        await Task.WhenAll(others.Select(it => _scene.CashAsync(it, 50_00, July)).Append(_scene.CashAsync(late, 86_42, July.AddMonths(1))));
-        await _scene.EnterAsync(Committee, Spending(1_72) with { Source = FundSource.Dues, Account = FundAccount.Fees });
-        Assert.Equal((498_00, 527_91), (await BalanceAsync(Committee.Secretary), await BalanceAsync(Committee.Finance)));
-        Assert.True((await _scene.Funds.Report(Committee.Secretary, Committee.Id, 2026))!.Reports[0].Sources[0].Rough is
-        {
-            Opening: false, Income: true, Use: true, Accounts: [FundAccount.Dues, FundAccount.Fees],
-        });
+        await Task.WhenAll(
+            others
+                .Select(it => _scene.CashAsync(it, 50_00, July))
+                .Append(_scene.CashAsync(late, 86_42, July.AddMonths(1)))
+        );
+        await _scene.EnterAsync(
+            Committee,
+            Spending(1_72) with
+            {
+                Source = FundSource.Dues,
+                Account = FundAccount.Fees,
+            }
+        );
+        Assert.Equal(
+            (498_00, 527_91),
+            (await BalanceAsync(Committee.Secretary), await BalanceAsync(Committee.Finance))
+        );
+        Assert.True(
+            (await _scene.Funds.Report(Committee.Secretary, Committee.Id, 2026))!.Reports[0].Sources[0].Rough
+                is { Opening: false, Income: true, Use: true, Accounts: [FundAccount.Dues, FundAccount.Fees] }
+        );
 
         _scene.SetClock("2027-01-05");
-        Assert.True((await _scene.Funds.Report(Committee.Secretary, Committee.Id, 2027))!.Reports[0].Sources[0] is { Opening: 498_00, Rough: { Opening: true, Income: false, Use: false } });
+        Assert.True(
+            (await _scene.Funds.Report(Committee.Secretary, Committee.Id, 2027))!.Reports[0].Sources[0]
+                is { Opening: 498_00, Rough: { Opening: true, Income: false, Use: false } }
+        );
     }
 
     [Fact]
@@ -151,11 +198,15 @@ public abstract partial class DuesSuite
         var (relieved, others) = (await _scene.MemberAsync(4_321_00), await MembersAsync(9));
         var waiver = await AskAsync(relieved, new(NewId(), DuesRequestKind.Relief, July, 1, 0, "生病"));
         Done(await DecideAsync(Branch.Secretary, waiver) ?? await DecideAsync(Committee.Secretary, waiver));
-        await Task.WhenAll(others.Select(it => _scene.CashAsync(it, 100_00, July)).Append(_scene.CashAsync(relieved, 43_21)));
+        await Task.WhenAll(
+            others.Select(it => _scene.CashAsync(it, 100_00, July)).Append(_scene.CashAsync(relieved, 43_21))
+        );
         await _scene.OnAsync("2026-12-01");
 
         Assert.Equal([493_21, 493_21], await SumsAsync(Committee, June));
-        Assert.All((await _scene.Get<DuesDesk>().Read(Committee.Secretary, Committee.Id, July))!.Sums, static it => Assert.True(it is { Fen: 500_00, Rounded: true, Batched: false }));
+        Assert.All((await _scene.Get<DuesDesk>().Read(Committee.Secretary, Committee.Id, July))!.Sums, static it =>
+            Assert.True(it is { Fen: 500_00, Rounded: true, Batched: false })
+        );
         Assert.Equal([450_00, 450_00, 450_00], await SumsAsync(_scene.Root, July));
     }
 
@@ -170,7 +221,12 @@ public abstract partial class DuesSuite
 
         Assert.Equal(
             ("", DuesRequestState.Granted),
-            await _scene.Get<global::Storage.HubDatabase>().First<(string, DuesRequestState)>($"select note, state from dues_request where member = {relieved.Member}"));
+            await _scene
+                .Get<global::Storage.HubDatabase>()
+                .First<(string, DuesRequestState)>(
+                    $"select note, state from dues_request where member = {relieved.Member}"
+                )
+        );
     }
 
     [Fact]
@@ -187,11 +243,17 @@ public abstract partial class DuesSuite
         await Task.WhenAll(others[..5].Select(it => _scene.CashAsync(it, 100_00, July)));
         await _scene.OnAsync("2026-07-01");
         await _scene.CashAsync(late, 86_42, July);
-        Assert.Equal((500_00, null, 500_00), (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync())));
+        Assert.Equal(
+            (500_00, null, 500_00),
+            (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync()))
+        );
 
         // The batch is not split by the months it pays for, or June would move by the latecomer's part.
         await Task.WhenAll(others[5..].Select(it => _scene.CashAsync(it, 100_00, July)));
-        Assert.Equal((500_00, 500_00, 1_000_00), (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync())));
+        Assert.Equal(
+            (500_00, 500_00, 1_000_00),
+            (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync()))
+        );
     }
 
     [Fact]
@@ -202,14 +264,20 @@ public abstract partial class DuesSuite
         await _scene.CashAsync(members[5]);
         foreach (var member in new[] { members[0], members[5] })
         {
-            await _scene.EnterAsync(Branch, new(NewId(), FundKind.Void, Subject: (await _scene.MonthAsync(member)).Receipt));
+            await _scene.EnterAsync(
+                Branch,
+                new(NewId(), FundKind.Void, Subject: (await _scene.MonthAsync(member)).Receipt)
+            );
         }
 
         // A payment that was voided while it waited hides nobody, so it does not count towards the five.
         await Task.WhenAll(members[6..9].Select(it => _scene.CashAsync(it)));
         Assert.Equal((300_00, 300_00), (await SumAsync(June), await BalanceAsync(await LeaderOfAllAsync())));
         await _scene.CashAsync(members[9]);
-        Assert.Equal((400_00, 400_00, 400_00), (await SumAsync(June), await BalanceAsync(await LeaderOfAllAsync()), await BalanceAsync(Committee.Finance)));
+        Assert.Equal(
+            (400_00, 400_00, 400_00),
+            (await SumAsync(June), await BalanceAsync(await LeaderOfAllAsync()), await BalanceAsync(Committee.Finance))
+        );
     }
 
     [Fact]
@@ -224,8 +292,14 @@ public abstract partial class DuesSuite
         await Task.WhenAll(members.Select(it => _scene.CashAsync(it, 50_00, July)));
         await _scene.CashAsync(newcomer, 43_21, July);
 
-        Assert.Equal((300_00, 300_00, 500_00), (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync())));
-        Assert.Equal([293_21, 293_21], (await _scene.Get<DuesDesk>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it => it.Fen));
+        Assert.Equal(
+            (300_00, 300_00, 500_00),
+            (await SumAsync(June), await SumAsync(July), await BalanceAsync(await LeaderOfAllAsync()))
+        );
+        Assert.Equal(
+            [293_21, 293_21],
+            (await _scene.Get<DuesDesk>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it => it.Fen)
+        );
     }
 
     [Fact]
@@ -233,7 +307,10 @@ public abstract partial class DuesSuite
     {
         await PayersAsync(5, Branch);
         await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(NewId(), 93_00, 56)]);
-        Assert.Equal((300_00, 249_44), (await BalanceAsync(await LeaderOfAllAsync()), await BalanceAsync(Committee.Finance)));
+        Assert.Equal(
+            (300_00, 249_44),
+            (await BalanceAsync(await LeaderOfAllAsync()), await BalanceAsync(Committee.Finance))
+        );
     }
 
     [Fact]
@@ -250,8 +327,18 @@ public abstract partial class DuesSuite
             Done(await _scene.Get<Closing>().Close(Committee.Finance, Committee.Id, new(NewId(), month, 3_850_00)));
         }
 
-        Assert.Equal((3_900_00, 3_850_00, 3_850_00), (await SumAsync(december), await BalanceAsync(await LeaderOfAllAsync()), await BalanceAsync(Committee.Finance)));
-        Assert.True((await _scene.Funds.Read(await LeaderOfAllAsync(), Committee.Id))!.Balances[0] is { Rough: false, Batched: false });
+        Assert.Equal(
+            (3_900_00, 3_850_00, 3_850_00),
+            (
+                await SumAsync(december),
+                await BalanceAsync(await LeaderOfAllAsync()),
+                await BalanceAsync(Committee.Finance)
+            )
+        );
+        Assert.True(
+            (await _scene.Funds.Read(await LeaderOfAllAsync(), Committee.Id))!.Balances[0]
+                is { Rough: false, Batched: false }
+        );
     }
 
     [Fact]
@@ -259,9 +346,16 @@ public abstract partial class DuesSuite
     {
         var member = await _scene.MemberAsync(name: "Giver");
         await _scene.CashAsync(member, 1_050_00, extra: 1_000_00);
-        Assert.DoesNotContain("Giver", JsonSerializer.Serialize(await _scene.Funds.Read(Committee.Finance, Committee.Id)), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Giver",
+            JsonSerializer.Serialize(await _scene.Funds.Read(Committee.Finance, Committee.Id)),
+            StringComparison.Ordinal
+        );
         Assert.Equal((Rulebook.NotFound, null), await _scene.Dues.LookAtGifts(Committee.Secretary, Committee.Id));
-        Assert.Equal("Giver", Assert.Single((await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts).Name);
+        Assert.Equal(
+            "Giver",
+            Assert.Single((await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts).Name
+        );
         Assert.Single((await _scene.Dues.Own(member)).Notices, static it => it.Kind == DuesNoticeKind.Look);
     }
 
@@ -272,7 +366,10 @@ public abstract partial class DuesSuite
         await _scene.CashAsync(member);
         var receipt = (await _scene.MonthAsync(member)).Receipt!;
         var check = await NewCodeAsync();
-        Assert.Equal((Rulebook.NotFound, Rulebook.NotFound), (await DecideAsync(Branch.Secretary, check), await DecideAsync(member, check)));
+        Assert.Equal(
+            (Rulebook.NotFound, Rulebook.NotFound),
+            (await DecideAsync(Branch.Secretary, check), await DecideAsync(member, check))
+        );
         Done(await DecideAsync(Branch.Finance, check, grant: false));
 
         Assert.True(await _scene.Dues.Own(member) is { Locked: true, Months: [], Bills: [], Receipts: [] });
@@ -292,17 +389,29 @@ public abstract partial class DuesSuite
             return Assert.Single((await _scene.WorklistAsync(Branch.Finance)).Requests).Id;
         }
 
-        ValueTask<int> ExportedBasesAsync() => _scene.Get<MyDataQueries>().ReadAsync(_scene.Get<MyDataQueries>().Parts.Single(static it => it.Key == "duesBases"), member.Member).Skip(1).CountAsync();
+        ValueTask<int> ExportedBasesAsync() =>
+            _scene
+                .Get<MyDataQueries>()
+                .ReadAsync(_scene.Get<MyDataQueries>().Parts.Single(static it => it.Key == "duesBases"), member.Member)
+                .Skip(1)
+                .CountAsync();
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_finance_officer_with_a_code_from_a_secretary_has_no_desk_and_no_look_whether_the_post_or_the_code_came_first(bool postFirst)
+    public async Task A_finance_officer_with_a_code_from_a_secretary_has_no_desk_and_no_look_whether_the_post_or_the_code_came_first(
+        bool postFirst
+    )
     {
-        var (member, officer) = (await _scene.MemberAsync(), await _scene.MemberAsync(null, roles: postFirst ? [Role.Finance] : []));
+        var (member, officer) = (
+            await _scene.MemberAsync(),
+            await _scene.MemberAsync(null, roles: postFirst ? [Role.Finance] : [])
+        );
         await TakeOverAsync(officer, Committee.Secretary);
-        await hub.Database.Execute($"insert into office (member, node, role, since) values ({officer.Member}, {Committee.Id}, 'Finance', 0)");
+        await hub.Database.Execute(
+            $"insert into office (member, node, role, since) values ({officer.Member}, {Committee.Id}, 'Finance', 0)"
+        );
         officer = await _scene.ActorAsync(officer.Member);
 
         Assert.Equal((DuesRefusals.Locked, null), await _scene.Dues.Look(officer, member.Member));
@@ -313,7 +422,12 @@ public abstract partial class DuesSuite
         Assert.Null(await _scene.Get<BaseService>().People(officer, Committee.Id));
 
         Assert.Empty((await _scene.WorklistAsync(Committee.Secretary)).Requests);
-        Done(await DecideAsync(_scene.Root.Secretary, Assert.Single((await _scene.WorklistAsync(_scene.Root.Secretary)).Requests).Id));
+        Done(
+            await DecideAsync(
+                _scene.Root.Secretary,
+                Assert.Single((await _scene.WorklistAsync(_scene.Root.Secretary)).Requests).Id
+            )
+        );
         Assert.NotNull((await _scene.Dues.Look(officer, member.Member)).Item2);
     }
 
@@ -328,9 +442,20 @@ public abstract partial class DuesSuite
         }
 
         Assert.Equal(DuesRefusals.Locked, await _scene.SignAsync(Branch.Secretary, spending));
-        Assert.Equal(DuesRefusals.Locked, (await MakeAsync(Branch, new(NewId(), FundKind.Income, FundSource.Company, FundAccount.Other, 1, "说明"))).Refusal);
-        Assert.Equal(DuesRefusals.Locked, await _scene.Get<Closing>().Close(Branch.Finance, Committee.Id, new(NewId(), June, 0)));
-        Assert.Equal(DuesRefusals.Locked, await _scene.Get<DuesPolicies>().SetRate(_scene.Root.Secretary, new(NewId(), "USD", June, 1)));
+        Assert.Equal(
+            DuesRefusals.Locked,
+            (
+                await MakeAsync(Branch, new(NewId(), FundKind.Income, FundSource.Company, FundAccount.Other, 1, "说明"))
+            ).Refusal
+        );
+        Assert.Equal(
+            DuesRefusals.Locked,
+            await _scene.Get<Closing>().Close(Branch.Finance, Committee.Id, new(NewId(), June, 0))
+        );
+        Assert.Equal(
+            DuesRefusals.Locked,
+            await _scene.Get<DuesPolicies>().SetRate(_scene.Root.Secretary, new(NewId(), "USD", June, 1))
+        );
     }
 
     [Fact]
@@ -340,7 +465,10 @@ public abstract partial class DuesSuite
         await TakeOverAsync(deputy, Branch.Secretary);
         await TakeOverAsync(member, deputy);
         var check = (await _scene.WorklistAsync(Branch.Finance)).Requests.Single(it => it.Member == member.Member).Id;
-        Assert.Equal((Rulebook.NotFound, DuesRefusals.Locked), (await DecideAsync(Branch.Secretary, check), await DecideAsync(deputy, check)));
+        Assert.Equal(
+            (Rulebook.NotFound, DuesRefusals.Locked),
+            (await DecideAsync(Branch.Secretary, check), await DecideAsync(deputy, check))
+        );
     }
 
     [Fact]
@@ -348,30 +476,69 @@ public abstract partial class DuesSuite
     {
         var (officer, bases) = (await _scene.MemberAsync(null, roles: Role.Finance), _scene.Get<BaseService>());
         Assert.Equal(
-            DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 5_000_00, Since: June)));
+            DuesRefusals.OwnBase,
+            await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 5_000_00, Since: June))
+        );
         Assert.False(await ImportsAsync());
         await _scene.BaseAsync(officer, 5_000_00, June);
         Assert.True(await ImportsAsync());
 
-        Assert.Equal(CardRefusals.DuesOwnCash, await _scene.Dues.TakeCash(officer, officer.Member, new(NewId(), June, 50_00)));
+        Assert.Equal(
+            CardRefusals.DuesOwnCash,
+            await _scene.Dues.TakeCash(officer, officer.Member, new(NewId(), June, 50_00))
+        );
         var request = await AskAsync(officer, new(NewId(), DuesRequestKind.OwnCash, June, Fen: 50_00));
-        Assert.Equal((Rulebook.NotFound, 0), (await DecideAsync(officer, request), (await _scene.MonthAsync(officer)).Paid));
+        Assert.Equal(
+            (Rulebook.NotFound, 0),
+            (await DecideAsync(officer, request), (await _scene.MonthAsync(officer)).Paid)
+        );
         Done(await DecideAsync(Branch.Secretary, request));
         var receipt = Assert.Single((await _scene.Dues.Own(officer)).Receipts);
-        Assert.Equal((50_00, PayChannel.Cash, Branch.Secretary.Member), (receipt.Fen, receipt.Channel, receipt.EnteredBy));
+        Assert.Equal(
+            (50_00, PayChannel.Cash, Branch.Secretary.Member),
+            (receipt.Fen, receipt.Channel, receipt.EnteredBy)
+        );
 
-        async Task<bool> ImportsAsync() => (await bases.Import(
-            officer, (await bases.People(officer, Branch.Id))!, TableFile.Of("姓名,基数,起始月份\n顾心萱,5000,2026-06"),
-                write: true)).Item2!.Imported;
+        async Task<bool> ImportsAsync() =>
+            (
+                await bases.Import(
+                    officer,
+                    (await bases.People(officer, Branch.Id))!,
+                    TableFile.Of("姓名,基数,起始月份\n顾心萱,5000,2026-06"),
+                    write: true
+                )
+            )
+                .Item2!
+                .Imported;
     }
 
     [Fact]
     public async Task The_first_code_of_a_roster_that_an_officer_imported_locks_and_is_checked_once_it_has_been_used()
     {
         var id = $"m-{NewId()[..22]}";
-        await _scene.Get<RosterWriter>().ImportAsync(
-            RosterPlan.Empty with { Members = [new(id, RegistrationNumber.Mint(330_106, 2012, 7, 1), "顾心萱", Category.Full, Relation.Registered, Branch.Id, null, null, "code", true)] },
-            new RosterAct(Branch.Secretary.Member));
+        await _scene
+            .Get<RosterWriter>()
+            .ImportAsync(
+                RosterPlan.Empty with
+                {
+                    Members =
+                    [
+                        new(
+                            id,
+                            RegistrationNumber.Mint(330_106, 2012, 7, 1),
+                            "顾心萱",
+                            Category.Full,
+                            Relation.Registered,
+                            Branch.Id,
+                            null,
+                            null,
+                            "code",
+                            true
+                        ),
+                    ],
+                },
+                new RosterAct(Branch.Secretary.Member)
+            );
         var member = await _scene.ActorAsync(id);
         await _scene.BaseAsync(member, 5_000_00, June);
         Assert.Empty((await _scene.WorklistAsync(Branch.Finance)).Requests);
@@ -379,7 +546,9 @@ public abstract partial class DuesSuite
         await _scene.Get<AccountService>().Change(id, "code", "password", "", default);
         Assert.Null((await _scene.Dues.Price(member, June)).Price);
         Assert.Empty((await _scene.WorklistAsync(Branch.Secretary)).Requests);
-        Done(await DecideAsync(Branch.Finance, Assert.Single((await _scene.WorklistAsync(Branch.Finance)).Requests).Id));
+        Done(
+            await DecideAsync(Branch.Finance, Assert.Single((await _scene.WorklistAsync(Branch.Finance)).Requests).Id)
+        );
         Assert.NotNull((await _scene.Dues.Price(member, June)).Price);
     }
 
@@ -391,12 +560,29 @@ public abstract partial class DuesSuite
         var (officer, bases) = (await _scene.MemberAsync(roles: Role.Finance), _scene.Get<BaseService>());
         await (hasColleague ? Task.CompletedTask : ChangeAsync(Committee.Finance, Committee.Id, Category.Guest));
         Assert.Equal(
-            DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
-        Assert.Equal(DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
+            DuesRefusals.OwnBase,
+            await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June))
+        );
+        Assert.Equal(
+            DuesRefusals.OwnBase,
+            await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July))
+        );
         var file = TableFile.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
-        Assert.Equal(DuesRefusals.OwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);
+        Assert.Equal(
+            DuesRefusals.OwnBase.En,
+            Assert
+                .Single(
+                    (await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true))
+                        .Item2!
+                        .Problems
+                )
+                .En
+        );
 
-        var request = await AskAsync(officer, new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00));
+        var request = await AskAsync(
+            officer,
+            new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00)
+        );
         var second = hasColleague ? Committee.Finance : Branch.Secretary;
         Assert.Equal(Rulebook.NotFound, await DecideAsync(officer, request));
         Assert.Empty(Assert.Single((await _scene.WorklistAsync(second)).Requests).Note);
@@ -408,7 +594,12 @@ public abstract partial class DuesSuite
     private async Task TakeOverAsync(Actor account, Actor officer)
     {
         var accounts = _scene.Get<AccountService>();
-        await accounts.Reset(account.Member, "code", new(hub.Clock.Now(), officer.Member, AccountActions.Code, account.Member, ""), default);
+        await accounts.Reset(
+            account.Member,
+            "code",
+            new(hub.Clock.Now(), officer.Member, AccountActions.Code, account.Member, ""),
+            default
+        );
         await accounts.Change(account.Member, "code", "password", "", default);
     }
 
@@ -427,22 +618,37 @@ public abstract partial class DuesSuite
     private async Task<Actor> LeaderOfAllAsync()
     {
         var id = (await _scene.OfficerAsync(Branch.Id, Role.Deputy)).Member;
-        await hub.Database.Execute($"insert into office (member, node, role, since) values ({id}, {Committee.Id}, 'Deputy', 0), ({id}, {_scene.Root.Id}, 'Deputy', 0)");
+        await hub.Database.Execute(
+            $"insert into office (member, node, role, since) values ({id}, {Committee.Id}, 'Deputy', 0), ({id}, {_scene.Root.Id}, 'Deputy', 0)"
+        );
         return await _scene.ActorAsync(id);
     }
 
     private async Task<IEnumerable<long?>> SumsAsync(DuesUnit level, DateOnly month) =>
         (await _scene.Get<DuesDesk>().Read(level.Secretary, level.Id, month))!.Sums.Select(static it => it.Fen);
 
-    private async Task<long?> SumAsync(DateOnly month) => (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, month))!.Sums[0].Fen;
+    private async Task<long?> SumAsync(DateOnly month) =>
+        (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, month))!.Sums[0].Fen;
 
-    /// <summary>The committee's dues. The reader's balances and report have to agree, add up, and say so if they differ from the ledger.</summary>
+    /// <summary>
+    /// The committee's dues. The reader's balances and report have to agree, add up, and say so if they differ from the
+    /// ledger.
+    /// </summary>
     private async Task<long?> BalanceAsync(Actor reader)
     {
         var line = (await _scene.Funds.Read(reader, Committee.Id))!.Balances[0];
-        var report = Array.Find((await _scene.Funds.Report(reader, Committee.Id, 2026))!.Reports[0].Sources, static it => it.Source == FundSource.Dues);
-        Assert.Equal((line.Dues, line.Dues, line.Rough), (report?.Closing, report?.Opening + report?.Income - report?.Use, report?.Rough is not null));
-        Assert.True(line is { Dues: null } or { Rough: true } || line.Dues == (await _scene.BalancesAsync()).Of(Committee.Id, FundSource.Dues));
+        var report = Array.Find(
+            (await _scene.Funds.Report(reader, Committee.Id, 2026))!.Reports[0].Sources,
+            static it => it.Source == FundSource.Dues
+        );
+        Assert.Equal(
+            (line.Dues, line.Dues, line.Rough),
+            (report?.Closing, report?.Opening + report?.Income - report?.Use, report?.Rough is not null)
+        );
+        Assert.True(
+            line is { Dues: null } or { Rough: true }
+                || line.Dues == (await _scene.BalancesAsync()).Of(Committee.Id, FundSource.Dues)
+        );
         return line.Dues;
     }
 }

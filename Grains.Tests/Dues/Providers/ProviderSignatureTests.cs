@@ -15,22 +15,40 @@ public sealed class ProviderSignatureTests
     [Fact]
     public void An_empty_field_of_an_Alipay_callback_is_part_of_what_is_signed()
     {
-        var merchant = new Merchant { App = "1", Id = "2", ProviderKey = Key.ExportSubjectPublicKeyInfoPem() };
-        var fields = $"app_id=1&body=&notify_time={_clock.GetUtcNow().ToOffset(ProviderLink.China):yyyy-MM-dd HH:mm:ss}&out_trade_no=a&seller_id=2&trade_status=TRADE_CLOSED";
-        var callback = new ProviderMessage(200, static _ => null, Encoding.UTF8.GetBytes($"sign_type=RSA2&sign={Uri.EscapeDataString(Sign(fields))}&{fields}"));
+        var merchant = new Merchant
+        {
+            App = "1",
+            Id = "2",
+            ProviderKey = Key.ExportSubjectPublicKeyInfoPem(),
+        };
+        var fields =
+            $"app_id=1&body=&notify_time={_clock.GetUtcNow().ToOffset(ProviderLink.China):yyyy-MM-dd HH:mm:ss}&out_trade_no=a&seller_id=2&trade_status=TRADE_CLOSED";
+        var callback = new ProviderMessage(
+            200,
+            static _ => null,
+            Encoding.UTF8.GetBytes($"sign_type=RSA2&sign={Uri.EscapeDataString(Sign(fields))}&{fields}")
+        );
         Assert.Equal(new Trade("a", TradeState.Closed), new Alipay(LinkOf(merchant), merchant).ReadCallback(callback));
     }
 
     [Fact]
     public void A_platform_certificate_serves_as_the_providers_key()
     {
-        using var certificate = new CertificateRequest("CN=provider", Key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1).CreateSelfSigned(_clock.GetUtcNow(), _clock.GetUtcNow().AddDays(1));
+        using var certificate = new CertificateRequest(
+            "CN=provider",
+            Key,
+            HashAlgorithmName.SHA256,
+            RSASignaturePadding.Pkcs1
+        ).CreateSelfSigned(_clock.GetUtcNow(), _clock.GetUtcNow().AddDays(1));
         var link = LinkOf(new Merchant { ProviderKey = certificate.ExportCertificatePem() });
         link.Verify("paid", Sign("paid"));
         Assert.Throws<ProviderException>(() => link.Verify("paid", Sign("closed")));
     }
 
-    private static string Sign(string text) => Convert.ToBase64String(Key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
+    private static string Sign(string text) =>
+        Convert.ToBase64String(
+            Key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)
+        );
 
     private ProviderLink LinkOf(Merchant merchant) => new(merchant, Http, _clock, acceptsSimulator: false);
 }

@@ -18,12 +18,22 @@ public abstract partial class ElectionSuite
     public async Task Of_50_with_38_30_26_26_the_tied_stand_again_20_to_17_and_the_terms_change_in_one_instant()
     {
         await HoldAsync(members: 50, present: 40);
-        Assert.Null(await Get<OfficeService>().Appoint(_people.Above, Branch, new Appoint(Request, _members[9].Member, Role.Discipline, 3, "上级派驻")));
+        Assert.Null(
+            await Get<OfficeService>()
+                .Appoint(
+                    _people.Above,
+                    Branch,
+                    new Appoint(Request, _members[9].Member, Role.Discipline, 3, "上级派驻")
+                )
+        );
         var first = await BallotAsync(40, [38, 30, 26, 26]);
         Assert.Equal(Ids(0, 1), first.Result!.Elected);
         Assert.Equal(Ids(2, 3), first.Result.Tied);
         Assert.Equal(ElectionRefusals.Reduce, await OpenAsync(ElectionVotes.Reduce));
-        Assert.Equal(RightRefusals.SuperiorOnly, await Elections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
+        Assert.Equal(
+            RightRefusals.SuperiorOnly,
+            await Elections.Cancel(Secretary, _id, new GiveReason(Request, "不满意"))
+        );
 
         await MarkAsync(_meeting, [_members[20]], false);
         Assert.Equal(VoteRefusals.Gate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
@@ -33,18 +43,38 @@ public abstract partial class ElectionSuite
 
         var leader = await BallotAsync(3, [2]);
         Assert.Equal((3, 2), (leader.Base, leader.Needed));
-        Assert.Equal(ElectionRefusals.Portfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 3))));
-        Assert.Equal(ElectionRefusals.Portfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Deputy, 1))));
+        Assert.Equal(
+            ElectionRefusals.Portfolios,
+            await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 3)))
+        );
+        Assert.Equal(
+            ElectionRefusals.Portfolios,
+            await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Deputy, 1)))
+        );
         Assert.Null(await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 1))));
         Assert.Equal(RightRefusals.SuperiorOnly, await ConfirmAsync(Secretary));
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
         Assert.Equal([MatterKind.Elected], await WaitingAsync<ElectionQueries>(_people.Above));
 
-        Assert.Single(await Task.WhenAll(ConfirmAsync(_people.Above), ConfirmAsync(_people.Above)), static refusal => refusal is null);
-        Assert.Equal([(0, Role.Secretary, true), (1, Role.Organisation, true), (9, Role.Discipline, false), (2, Role.CommitteeMember, true)], await PostsAsync());
-        Assert.Single(await hub.Database.Query<long>($"""
-            select since from office where election = {_id} union select until from office where node = {Branch} and ended_why = 'succeeded'
-            """));
+        Assert.Single(await Task.WhenAll(ConfirmAsync(_people.Above), ConfirmAsync(_people.Above)), static refusal =>
+            refusal is null
+        );
+        Assert.Equal(
+            [
+                (0, Role.Secretary, true),
+                (1, Role.Organisation, true),
+                (9, Role.Discipline, false),
+                (2, Role.CommitteeMember, true),
+            ],
+            await PostsAsync()
+        );
+        Assert.Single(
+            await hub.Database.Query<long>(
+                $"""
+                select since from office where election = {_id} union select until from office where node = {Branch} and ended_why = 'succeeded'
+                """
+            )
+        );
         Assert.Equal(ElectionNews.Confirmed, await NewsAsync(_members[0]));
     }
 
@@ -68,14 +98,28 @@ public abstract partial class ElectionSuite
     public async Task Somebody_written_in_can_win_and_new_candidates_for_secretary_need_consent_from_above()
     {
         await HoldAsync(members: 7, present: 7);
-        Assert.Equal(Ids(1, 2, 4), (await BallotAsync(7, [2, 7, 6, 1], new WriteIn(_members[4].Member, 5))).Result!.Elected);
+        Assert.Equal(
+            Ids(1, 2, 4),
+            (await BallotAsync(7, [2, 7, 6, 1], new WriteIn(_members[4].Member, 5))).Result!.Elected
+        );
         Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
-        Assert.Equal(ElectionRefusals.Leaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 0))));
-        Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 2, 4))));
+        Assert.Equal(
+            ElectionRefusals.Leaders,
+            await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 0)))
+        );
+        Assert.Null(
+            await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 2, 4)))
+        );
         Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
         Assert.Empty((await ElectionAsync(_members[3])).Election.Races[1].Candidates);
 
-        Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true, null, Ids(4, 2))));
+        Assert.Null(
+            await Elections.Consent(
+                _people.Above,
+                _id,
+                new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true, null, Ids(4, 2))
+            )
+        );
         Assert.Equal(Ids(4), (await BallotAsync(3, [2, 1])).Result!.Elected);
     }
 
@@ -97,15 +141,29 @@ public abstract partial class ElectionSuite
     public async Task Six_full_members_elect_their_secretary_and_deputy_directly_in_the_approved_order()
     {
         await BranchOfAsync(6);
-        Assert.Equal(ElectionRefusals.Direct, (await Elections.Call(Secretary, Branch, new CallElection(Request, 3, 1, 3))).Refusal);
+        Assert.Equal(
+            ElectionRefusals.Direct,
+            (await Elections.Call(Secretary, Branch, new CallElection(Request, 3, 1, 3))).Refusal
+        );
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 0, 1, 3)));
-        Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, [.. Posts(Role.Secretary, 0, 1), .. Posts(Role.Deputy, 2)])));
-        Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true, null, Ids(1, 0))));
+        Assert.Null(
+            await Elections.Propose(
+                Secretary,
+                _id,
+                new ProposeCandidates(Request, [.. Posts(Role.Secretary, 0, 1), .. Posts(Role.Deputy, 2)])
+            )
+        );
+        Assert.Null(
+            await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true, null, Ids(1, 0)))
+        );
         await AdoptAsync(_members);
         await BallotAsync(6, [4, 2]);
         await BallotAsync(6, [4]);
         Assert.Null(await ConfirmAsync(_people.Above, keep: Posts(Role.Organisation, 4)));
-        Assert.Equal([(1, Role.Secretary, true), (2, Role.Deputy, true), (4, Role.Organisation, false)], await PostsAsync());
+        Assert.Equal(
+            [(1, Role.Secretary, true), (2, Role.Deputy, true), (4, Role.Organisation, false)],
+            await PostsAsync()
+        );
     }
 
     [Fact]
@@ -113,16 +171,31 @@ public abstract partial class ElectionSuite
     {
         await BranchOfAsync(6);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 0, 1, 3)));
-        Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, [.. Posts(Role.Secretary, 0), .. Posts(Role.Deputy, 1)])));
+        Assert.Null(
+            await Elections.Propose(
+                Secretary,
+                _id,
+                new ProposeCandidates(Request, [.. Posts(Role.Secretary, 0), .. Posts(Role.Deputy, 1)])
+            )
+        );
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true)));
         await AdoptAsync(_members);
         Assert.Equal(Ids(1), (await BallotAsync(6, [2], new WriteIn(_members[1].Member, 4))).Result!.Elected);
 
         Assert.Equal(ElectionStage.Nominating, (await ElectionAsync()).Election.Stage);
-        Assert.Equal(ElectionRefusals.Leaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 1))));
+        Assert.Equal(
+            ElectionRefusals.Leaders,
+            await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 1)))
+        );
         Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 0))));
         Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
-        Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true)));
+        Assert.Null(
+            await Elections.Consent(
+                _people.Above,
+                _id,
+                new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true)
+            )
+        );
         await BallotAsync(6, [4]);
         Assert.Null(await ConfirmAsync(_people.Above));
         Assert.Equal([(1, Role.Secretary, true), (0, Role.Deputy, true)], await PostsAsync());
@@ -132,7 +205,10 @@ public abstract partial class ElectionSuite
     public async Task No_ballot_opens_without_consent_from_above_and_an_adopted_method()
     {
         await BranchOfAsync(7);
-        Assert.Equal(ElectionRefusals.Seats, (await Elections.Call(Secretary, Branch, new CallElection(Request, 0, 0, 3))).Refusal);
+        Assert.Equal(
+            ElectionRefusals.Seats,
+            (await Elections.Call(Secretary, Branch, new CallElection(Request, 0, 0, 3))).Refusal
+        );
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 3, 0, 3)));
         Assert.Equal(ElectionRefusals.FewCandidates, await ProposeAsync(0, 1, 2));
         Assert.Equal(ElectionRefusals.Eligible, await ProposeAsync(0, 1, 2, 2));
@@ -146,12 +222,24 @@ public abstract partial class ElectionSuite
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, false, "再酝酿")));
         Assert.Equal(ElectionNews.Returned, await NewsAsync(Secretary));
         Assert.Null(await ProposeAsync(0, 1, 2, 4));
-        Assert.Equal(ElectionRefusals.Version, await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true)));
+        Assert.Equal(
+            ElectionRefusals.Version,
+            await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true))
+        );
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 3, true)));
 
-        Assert.Equal(ElectionRefusals.Scrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(4, 5))));
-        Assert.Equal(ElectionRefusals.Scrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(5))));
-        Assert.Equal(VoteRefusals.Phones, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, true, Ids(3, 5))));
+        Assert.Equal(
+            ElectionRefusals.Scrutineers,
+            await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(4, 5)))
+        );
+        Assert.Equal(
+            ElectionRefusals.Scrutineers,
+            await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(5)))
+        );
+        Assert.Equal(
+            VoteRefusals.Phones,
+            await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, true, Ids(3, 5)))
+        );
         Assert.Null(await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(3, 5))));
         await ShowHandsAsync(ElectionVotes.Method, 3);
         Assert.Equal(ElectionRefusals.Method, await OpenAsync(ElectionVotes.Ballot));
@@ -163,14 +251,22 @@ public abstract partial class ElectionSuite
         await BranchOfAsync(7);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 3, 0, 3)));
         var probationer = await _people.PersonAsync(Category.Probationary);
-        Assert.Equal(ElectionRefusals.Eligible, await Elections.Suggest(_members[0], _id, new SuggestNames(Request, [probationer.Member])));
+        Assert.Equal(
+            ElectionRefusals.Eligible,
+            await Elections.Suggest(_members[0], _id, new SuggestNames(Request, [probationer.Member]))
+        );
         Assert.Null(await Elections.Suggest(_members[0], _id, new SuggestNames(Request, Ids(1, 2))));
         Assert.Null(await Elections.Suggest(probationer, _id, new SuggestNames(Request, Ids(2))));
         Assert.Equal([(1, 1), (2, 2)], (await ElectionAsync()).Suggested.Select(it => (IndexOf(it.Member), it.Times)));
         Assert.Empty((await ElectionAsync(_members[1])).Suggested);
 
-        Assert.Null(await Get<PrivacyService>().Set(_members[2].Member, new SetPrivacy(Request, Audience.Officers, [])));
-        Assert.Equal(Ids(0, 1, 3, 4), (await Get<ElectionQueries>().People(_members[0], _id, "明", false))!.Select(static it => it.Member));
+        Assert.Null(
+            await Get<PrivacyService>().Set(_members[2].Member, new SetPrivacy(Request, Audience.Officers, []))
+        );
+        Assert.Equal(
+            Ids(0, 1, 3, 4),
+            (await Get<ElectionQueries>().People(_members[0], _id, "明", false))!.Select(static it => it.Member)
+        );
     }
 
     /// <summary>Four candidates for three seats, up to the first ballot.</summary>
@@ -186,15 +282,37 @@ public abstract partial class ElectionSuite
     private async Task AdoptAsync(Actor[] present)
     {
         _meeting = await MeetAsync(GatheringType.BranchMeeting, present);
-        Assert.Null(await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, [.. Scrutineers.Select(static it => it.Member)])));
+        Assert.Null(
+            await Elections.SetMethod(
+                Secretary,
+                _id,
+                new ProposeMethod(Request, false, [.. Scrutineers.Select(static it => it.Member)])
+            )
+        );
         await ShowHandsAsync(ElectionVotes.Method, present.Length);
     }
 
     private Task<Refusal?> ProposeAsync(params int[] committee) =>
-        Elections.Propose(Secretary, _id, new ProposeCandidates(Request, [.. Posts(Role.CommitteeMember, committee), .. Posts(Role.Secretary, 0)]));
+        Elections.Propose(
+            Secretary,
+            _id,
+            new ProposeCandidates(Request, [.. Posts(Role.CommitteeMember, committee), .. Posts(Role.Secretary, 0)])
+        );
 
-    private async Task<Refusal?> OpenAsync(string topic) => (await _meeting.Conduct(
-        Secretary, new OpenVote(new VoteRequest(_vote = Request, topic, topic == ElectionVotes.Ballot ? VoteMethod.Paper : VoteMethod.Open, _id)))).Refusal;
+    private async Task<Refusal?> OpenAsync(string topic) =>
+        (
+            await _meeting.Conduct(
+                Secretary,
+                new OpenVote(
+                    new VoteRequest(
+                        _vote = Request,
+                        topic,
+                        topic == ElectionVotes.Ballot ? VoteMethod.Paper : VoteMethod.Open,
+                        _id
+                    )
+                )
+            )
+        ).Refusal;
 
     private async Task ShowHandsAsync(string topic, int ayes)
     {
@@ -205,20 +323,37 @@ public abstract partial class ElectionSuite
     private async Task<VoteRecord> BallotAsync(int papers, int[] ayes, params WriteIn[] writeIns)
     {
         Assert.Null(await OpenAsync(ElectionVotes.Ballot));
-        var count = new PaperCount(new PaperSums(papers, papers, papers, 0), [.. ayes.Select(it => new Marks(it, papers - it, 0))], writeIns);
+        var count = new PaperCount(
+            new PaperSums(papers, papers, papers, 0),
+            [.. ayes.Select(it => new Marks(it, papers - it, 0))],
+            writeIns
+        );
         Assert.Null((await _meeting.Conduct(Secretary, new EnterCount(_vote, count))).Refusal);
         foreach (var scrutineer in Scrutineers)
         {
-            Assert.Null((await _meeting.Conduct(scrutineer, new ConfirmCount(_vote, (await _meeting.Votes(scrutineer))!.Entered!.Version))).Refusal);
+            Assert.Null(
+                (
+                    await _meeting.Conduct(
+                        scrutineer,
+                        new ConfirmCount(_vote, (await _meeting.Votes(scrutineer))!.Entered!.Version)
+                    )
+                ).Refusal
+            );
         }
 
         return (await ElectionAsync()).Votes[^1];
     }
 
     private async Task<Refusal?> ConfirmAsync(Actor by, HeldPost[]? keep = null) =>
-        await Elections.Confirm(by, _id, new ConfirmElection(Request, (await ElectionAsync()).Election.Version, null, keep));
+        await Elections.Confirm(
+            by,
+            _id,
+            new ConfirmElection(Request, (await ElectionAsync()).Election.Version, null, keep)
+        );
 
-    private async Task<ElectionDeskView> ElectionAsync(Actor? by = null) => (await Get<ElectionQueries>().Read(by ?? Secretary, _id))!;
+    private async Task<ElectionDeskView> ElectionAsync(Actor? by = null) =>
+        (await Get<ElectionQueries>().Read(by ?? Secretary, _id))!;
 
-    private HeldPost[] Posts(Role role, params int[] members) => Array.ConvertAll(Ids(members), id => new HeldPost(id, role));
+    private HeldPost[] Posts(Role role, params int[] members) =>
+        Array.ConvertAll(Ids(members), id => new HeldPost(id, role));
 }

@@ -13,31 +13,47 @@ public abstract partial class ElectionSuite
     {
         await BranchOfAsync(10);
         var probationer = await _people.PersonAsync(Category.Probationary);
-        Assert.Null(await Get<PrivacyService>().Set(_members[6].Member, new SetPrivacy(Request, Audience.Officers, [])));
+        Assert.Null(
+            await Get<PrivacyService>().Set(_members[6].Member, new SetPrivacy(Request, Audience.Officers, []))
+        );
         await MeetAsync(GatheringType.OrganisationalLife, _members[..5]);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: false));
         await RateAndCloseAsync([.. _members[..3], Secretary, probationer]);
-        var counts = (await EvaluationAsync(Secretary)).Lines.ToDictionary(it => IndexOf(it.Member), static it => it.Counts!);
+        var counts = (await EvaluationAsync(Secretary)).Lines.ToDictionary(
+            it => IndexOf(it.Member),
+            static it => it.Counts!
+        );
         Assert.Equal(10, counts.Count);
         Assert.Equal([0, 4, 0, 0], counts[5]);
         // Only the secretary had the hidden member on the form, so that count would be the secretary's ballot.
         Assert.Empty(counts[6]);
         Assert.All((await EvaluationAsync(_people.Above)).Lines, static line => Assert.Null(line.Counts));
 
-        var excellent = await Task.WhenAll(Enumerable.Range(0, 4).Select(n => GradeAsync(Secretary, n, Grade.Excellent)));
+        var excellent = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(n => GradeAsync(Secretary, n, Grade.Excellent))
+        );
         Assert.Equal(EvaluationRefusals.Excellent, Assert.Single(excellent, static refusal => refusal is not null));
         Assert.Equal(EvaluationRefusals.Own, await GradeAsync(Secretary, 9, Grade.Qualified));
         Assert.Equal(EvaluationRefusals.Ungraded, await Evaluations.Release(Secretary, _id, new Proceed(Request)));
         for (var n = 9; n >= 0; n--)
         {
-            Assert.Null(await GradeAsync(n == 9 ? _people.Officer : Secretary, n, n < 3 ? Grade.Excellent : Grade.BasicallyQualified));
+            Assert.Null(
+                await GradeAsync(
+                    n == 9 ? _people.Officer : Secretary,
+                    n,
+                    n < 3 ? Grade.Excellent : Grade.BasicallyQualified
+                )
+            );
         }
 
         Assert.Null((await EvaluationAsync(_members[4])).Own);
         Assert.Null(await Evaluations.Release(Secretary, _id, new Proceed(Request)));
         var end = Get<WorkingDays>().EndOf(Now, 5);
         await PassAsync<EvaluationService>(end - Now - TimeSpan.FromMinutes(1));
-        Assert.True(await EvaluationAsync(_members[4]) is { Own: { Grade: Grade.BasicallyQualified, Counts: null }, Lines: [], Excellent: [] });
+        Assert.True(
+            await EvaluationAsync(_members[4])
+                is { Own: { Grade: Grade.BasicallyQualified, Counts: null }, Lines: [], Excellent: [] }
+        );
         Assert.Equal(ElectionRefusals.Stage, await GradeAsync(Secretary, 4, Grade.Unqualified));
         Assert.Null(await Evaluations.Dispute(_members[4], _id, new GiveReason(Request, "缺席是因为出差")));
         Assert.Equal([MatterKind.Evaluation], await WaitingAsync<EvaluationQueries>(Secretary));
@@ -45,7 +61,10 @@ public abstract partial class ElectionSuite
         Assert.Equal(ElectionNews.GradeReviewed, await NewsAsync(_members[4]));
 
         await PassAsync<EvaluationService>(TimeSpan.FromMinutes(1));
-        Assert.Equal(EvaluationRefusals.Dispute, await Evaluations.Dispute(_members[5], _id, new GiveReason(Request, "晚了")));
+        Assert.Equal(
+            EvaluationRefusals.Dispute,
+            await Evaluations.Dispute(_members[5], _id, new GiveReason(Request, "晚了"))
+        );
         Assert.Equal(Ids(0, 1, 2), (await EvaluationAsync(probationer)).Excellent.Select(static it => it.Member));
     }
 
@@ -56,20 +75,28 @@ public abstract partial class ElectionSuite
         await MeetAsync(GatheringType.OrganisationalLife, _members);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: false));
         await RateAndCloseAsync(_members[..6]);
-        Assert.Equal(Enumerable.Repeat(5, 8), (await Get<SecretBoxes>().Find(_id))!.Counts!.Select(static row => row.Sum()));
+        Assert.Equal(
+            Enumerable.Repeat(5, 8),
+            (await Get<SecretBoxes>().Find(_id))!.Counts!.Select(static row => row.Sum())
+        );
     }
 
     [Theory]
     [InlineData(new[] { 1, 1, 1, 1, 1, 3 }, new[] { 0, 4, 0, 1 })]
     [InlineData(new[] { 0, 1, 1, 1, 3 }, new[] { 1, 2, 0, 1 })]
     [InlineData(new[] { 1, 1, 2, 3, 3, 3 }, new[] { 0, 2, 1, 2 })]
-    public async Task Those_who_sent_no_form_lose_their_median_rating_so_equal_ratings_give_equal_counts(int[] grades, int[] counts)
+    public async Task Those_who_sent_no_form_lose_their_median_rating_so_equal_ratings_give_equal_counts(
+        int[] grades,
+        int[] counts
+    )
     {
         await BranchOfAsync(20);
         await MeetAsync(GatheringType.OrganisationalLife, _members);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: false));
         await RateAndCloseAsync(_members[..grades.Length], rater => (Grade)grades[IndexOf(rater.Member)]);
-        var others = (await EvaluationAsync(Secretary)).Lines.Where(it => IndexOf(it.Member) >= grades.Length && it.Member != Secretary.Member);
+        var others = (await EvaluationAsync(Secretary)).Lines.Where(it =>
+            IndexOf(it.Member) >= grades.Length && it.Member != Secretary.Member
+        );
         Assert.Equal(Enumerable.Repeat(counts, 19 - grades.Length), others.Select(static it => it.Counts!));
     }
 
@@ -82,7 +109,10 @@ public abstract partial class ElectionSuite
         await MarkAsync(meeting, [Secretary], true);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: false));
         var withOwn = _members.ToDictionary(static it => it.Member, static _ => Grade.Excellent);
-        Assert.Equal(EvaluationRefusals.Form, await Evaluations.Rate(Secretary, _id, new RateMembers(Request, withOwn)));
+        Assert.Equal(
+            EvaluationRefusals.Form,
+            await Evaluations.Rate(Secretary, _id, new RateMembers(Request, withOwn))
+        );
         await RateAndCloseAsync(_members[..4]);
         Assert.True(await Get<SecretBoxes>().Find(_id) is { Ballots: 4, Result: null });
         Assert.Equal(ElectionRefusals.Stage, await Evaluations.Cancel(Secretary, _id, new Proceed(Request)));
@@ -95,7 +125,14 @@ public abstract partial class ElectionSuite
         await BranchOfAsync(3);
         var (home, mobile) = (Secretary, _members[0].Member);
         await BranchOfAsync(5);
-        Assert.Null(await Get<CommandRunner>().Run(new Changes().Must($"insert into membership (member, node, since, kind) values ({mobile}, {Branch}, {Now}, 'Card')")));
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"insert into membership (member, node, since, kind) values ({mobile}, {Branch}, {Now}, 'Card')"
+                    )
+                )
+        );
         Assert.Equal(EvaluationRefusals.Mobile, (await EvaluateAsync(Secretary, onPaper: true, Ids(0))).Refusal);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: true));
         Assert.Equal(EvaluationRefusals.Forms, await CountAsync(7, [1, 4, 0, 0]));
@@ -108,17 +145,25 @@ public abstract partial class ElectionSuite
         await StartedAsync(EvaluateAsync(home, onPaper: true));
         Assert.True(await EvaluationAsync(home) is { Lines.Length: 2, MaxExcellent: 0 });
 
-        Task<Refusal?> CountAsync(int forms, int[] row) => Evaluations.Close(Secretary, _id, new CloseForms(Request, forms, [.. Enumerable.Repeat(row, 6)]));
+        Task<Refusal?> CountAsync(int forms, int[] row) =>
+            Evaluations.Close(Secretary, _id, new CloseForms(Request, forms, [.. Enumerable.Repeat(row, 6)]));
     }
 
     private Task<CommandOutcome> EvaluateAsync(Actor by, bool onPaper, params string[] elsewhere) =>
-        Evaluations.Start(by, by.Node, new StartEvaluation(Request, Get<HubCalendar>().DateOf(Now).Year, onPaper, elsewhere));
+        Evaluations.Start(
+            by,
+            by.Node,
+            new StartEvaluation(Request, Get<HubCalendar>().DateOf(Now).Year, onPaper, elsewhere)
+        );
 
     private async Task RateAndCloseAsync(Actor[] raters, Func<Actor, Grade>? gives = null)
     {
         foreach (var rater in raters)
         {
-            var form = (await EvaluationAsync(rater)).Form.ToDictionary(static it => it.Member, _ => gives?.Invoke(rater) ?? Grade.Qualified);
+            var form = (await EvaluationAsync(rater)).Form.ToDictionary(
+                static it => it.Member,
+                _ => gives?.Invoke(rater) ?? Grade.Qualified
+            );
             Assert.Null(await Evaluations.Rate(rater, _id, new RateMembers(Request, form)));
         }
 
@@ -126,7 +171,8 @@ public abstract partial class ElectionSuite
         Assert.Null(await Evaluations.Close(Secretary, _id, new CloseForms(Request)));
     }
 
-    private Task<Refusal?> GradeAsync(Actor by, int member, Grade grade) => Evaluations.Set(by, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究"));
+    private Task<Refusal?> GradeAsync(Actor by, int member, Grade grade) =>
+        Evaluations.Set(by, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究"));
 
     private async Task<EvaluationView> EvaluationAsync(Actor by) => (await Get<EvaluationQueries>().Read(by, _id))!;
 }

@@ -47,9 +47,13 @@ public abstract partial class ElectionSuite
         var exclusions = Get<Exclusions>();
         foreach (var away in Ids(5, 6))
         {
-            Assert.Null(await exclusions.Ask(Secretary, Branch, new AskExclusion(Request, away, ExclusionGround.Abroad)));
+            Assert.Null(
+                await exclusions.Ask(Secretary, Branch, new AskExclusion(Request, away, ExclusionGround.Abroad))
+            );
             var asked = (await exclusions.Of(Branch)).Single(it => it.Member == away);
-            Assert.Null(await exclusions.Decide(_people.Above, asked.Id, new DecideExclusion(Request, ExclusionState.Consented)));
+            Assert.Null(
+                await exclusions.Decide(_people.Above, asked.Id, new DecideExclusion(Request, ExclusionState.Consented))
+            );
             await ShowHandsAsync(Exclusions.Topic, 7);
         }
 
@@ -71,6 +75,8 @@ public abstract partial class ElectionSuite
     {
         hub.Clock.Elapse(TimeSpan.FromMinutes(minutes));
         await _meeting.Tick();
-        return await hub.Database.First<string>($"select state from gathering where id = {_meeting.GetPrimaryKeyString()}") == "Open";
+        return await hub.Database.First<string>(
+                $"select state from gathering where id = {_meeting.GetPrimaryKeyString()}"
+            ) == "Open";
     }
 }

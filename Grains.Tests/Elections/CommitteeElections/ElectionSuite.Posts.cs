@@ -26,8 +26,14 @@ public abstract partial class ElectionSuite
         await PassAsync<PostClock>(TimeSpan.FromHours(24));
         Assert.Equal(ElectionNews.PostWon, await NewsAsync(_members[2]));
         Assert.Equal(new PostRound(2, 5, 3, null), (await PostAsync()).Rounds[1]);
-        Assert.Equal(ElectionRefusals.Stage, await PostElections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
-        Assert.Equal(ElectionRefusals.Winner, await PostElections.Accept(_members[0], _id, new WinnersAnswer(Request, true)));
+        Assert.Equal(
+            ElectionRefusals.Stage,
+            await PostElections.Cancel(Secretary, _id, new GiveReason(Request, "不满意"))
+        );
+        Assert.Equal(
+            ElectionRefusals.Winner,
+            await PostElections.Accept(_members[0], _id, new WinnersAnswer(Request, true))
+        );
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
         await PassAsync<PostClock>(HubCalendar.Usual.LastMoment(Now, 14).AddMinutes(-1) - Now);
         Assert.Null(await PostElections.Accept(_members[2], _id, new WinnersAnswer(Request, true)));
@@ -45,7 +51,10 @@ public abstract partial class ElectionSuite
         Assert.Null(await PostElections.Vote(Secretary, _id, ballot));
         Assert.Null(await PostElections.Vote(Secretary, _id, ballot));
         Assert.Equal(BoxRefusals.Voted, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
-        Assert.Equal(BoxRefusals.NoVote, await PostElections.Vote(await _people.PersonAsync(), _id, new VoteForPost(Request, 1, 0)));
+        Assert.Equal(
+            BoxRefusals.NoVote,
+            await PostElections.Vote(await _people.PersonAsync(), _id, new VoteForPost(Request, 1, 0))
+        );
         await VoteAsync(1, new int[19]);
         var logged = await hub.Database.First<string>($"select counts from ballot_count where gathering = {box}");
 
@@ -56,9 +65,13 @@ public abstract partial class ElectionSuite
         Assert.Null(await PollSeals.Of(hub.Database).Open(box, SecretBoxGrain.Seal, logged!));
         await PassAsync<SecretBoxes>(TimeSpan.FromHours(24));
         var voter = _members[5].Member;
-        Assert.Empty(await hub.Database.Query<string>($"""
-            select member from secret_box_voter where box = {box} union select actor from command where actor = {voter} union select actor from audit where actor = {voter}
-            """));
+        Assert.Empty(
+            await hub.Database.Query<string>(
+                $"""
+                select member from secret_box_voter where box = {box} union select actor from command where actor = {voter} union select actor from audit where actor = {voter}
+                """
+            )
+        );
     }
 
     [Fact]
@@ -79,7 +92,14 @@ public abstract partial class ElectionSuite
         Assert.True(await Get<SecretBoxes>().Find(box) is { Ballots: 2, Counts: [[1, 1, 0]] });
         Assert.Equal(before, await Rows());
 
-        async Task<string[]> Rows() => [.. (await hub.Database.Query<dynamic>($"select * from secret_box_voter where box = {box} and member like 'm-%' order by member")).Select(static row => (string)row.ToString())];
+        async Task<string[]> Rows() =>
+            [
+                .. (
+                    await hub.Database.Query<dynamic>(
+                        $"select * from secret_box_voter where box = {box} and member like 'm-%' order by member"
+                    )
+                ).Select(static row => (string)row.ToString()),
+            ];
     }
 
     [Fact]
@@ -88,7 +108,10 @@ public abstract partial class ElectionSuite
         await OpenPostVoteAsync(members: 5, 0);
         await VoteAsync(1, 0);
         var (box, unreadable) = ($"{_id}-1", Convert.ToBase64String(new byte[40]));
-        Assert.Null(await Get<CommandRunner>().Run(new Changes().Must($"update ballot_count set counts = {unreadable} where gathering = {box}")));
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(new Changes().Must($"update ballot_count set counts = {unreadable} where gathering = {box}"))
+        );
         Assert.Equal(BoxRefusals.Lost, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
         await PassAsync<PostClock>(TimeSpan.FromDays(2));
         Assert.True((await PostAsync()).Election is { Stage: PostStage.Voting, Round: 2 });
@@ -101,13 +124,29 @@ public abstract partial class ElectionSuite
         var staff = await _people.PersonAsync(Category.Guest);
         Assert.Equal(ElectionRefusals.FewMembers, (await CallPostAsync(Role.Operations)).Refusal);
         await _people.PersonAsync(Category.Probationary);
-        Assert.Equal(ElectionRefusals.NominationDays, (await CallPostAsync(Role.Operations, nominationDays: 2)).Refusal);
+        Assert.Equal(
+            ElectionRefusals.NominationDays,
+            (await CallPostAsync(Role.Operations, nominationDays: 2)).Refusal
+        );
         Assert.Equal(OfficeRefusals.Role, (await CallPostAsync(Role.Secretary)).Refusal);
         Assert.Equal(ElectionRefusals.Staff, await StandAsync(Role.Operations));
         Assert.Equal(ElectionRefusals.Running, (await CallPostAsync(Role.Operations)).Refusal);
 
         var root = _people.Above with { Offices = [new Office(Role.Secretary, _people.Root.Id, _people.Root.Path)] };
-        Assert.Null(await Get<MeetingPolicies>().Set(root, new SetMeetingPolicy(Request, 0, new() { StaffMayStand = true }, "试点", "党委会", Get<HubCalendar>().DateOf(Now))));
+        Assert.Null(
+            await Get<MeetingPolicies>()
+                .Set(
+                    root,
+                    new SetMeetingPolicy(
+                        Request,
+                        0,
+                        new() { StaffMayStand = true },
+                        "试点",
+                        "党委会",
+                        Get<HubCalendar>().DateOf(Now)
+                    )
+                )
+        );
         Assert.Null(await StandAsync(Role.Publicist));
         Assert.Equal(OfficeRefusals.Finance, await StandAsync(Role.Finance));
         await PassAsync<PostClock>(TimeSpan.FromDays(3));
@@ -120,18 +159,31 @@ public abstract partial class ElectionSuite
         }
     }
 
-    private Task<CommandOutcome> CallPostAsync(Role role, int nominationDays = 3) => PostElections.Call(Secretary, Branch, new CallPostElection(Request, role, nominationDays, 2, 1));
+    private Task<CommandOutcome> CallPostAsync(Role role, int nominationDays = 3) =>
+        PostElections.Call(Secretary, Branch, new CallPostElection(Request, role, nominationDays, 2, 1));
 
     private async Task OpenPostVoteAsync(int members, params int[] candidates)
     {
         await BranchOfAsync(members);
         await StartedAsync(CallPostAsync(Role.Publicist));
-        Assert.All(await Task.WhenAll(candidates.Select(n => PostElections.Stand(_members[n], _id, new NominateSelf(Request, true)))), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(
+                candidates.Select(n => PostElections.Stand(_members[n], _id, new NominateSelf(Request, true)))
+            ),
+            Assert.Null
+        );
         await PassAsync<PostClock>(TimeSpan.FromDays(3));
     }
 
     private async Task VoteAsync(int round, params int[] choices) =>
-        Assert.All(await Task.WhenAll(choices.Select((choice, n) => PostElections.Vote(_members[n], _id, new VoteForPost(Request, round, choice)))), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(
+                choices.Select(
+                    (choice, n) => PostElections.Vote(_members[n], _id, new VoteForPost(Request, round, choice))
+                )
+            ),
+            Assert.Null
+        );
 
     private async Task<PostElectionView> PostAsync() => (await Get<PostQueries>().Read(Secretary, _id))!;
 }

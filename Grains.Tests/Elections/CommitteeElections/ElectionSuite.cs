@@ -15,7 +15,10 @@ public sealed class PostgresElectionTests(PostgresGrains hub) : ElectionSuite(hu
 public abstract partial class ElectionSuite(GrainsOverStorage hub)
 {
     private People _people = null!;
-    /// <summary>In stroke order for the first six. The last two are the organisation officer and the secretary.</summary>
+
+    /// <summary>
+    /// In stroke order for the first six. The last two are the organisation officer and the secretary.
+    /// </summary>
     private Actor[] _members = [];
     private string _id = "";
 
@@ -27,13 +30,23 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
 
     private DateTimeOffset Now => hub.Clock.GetUtcNow();
 
-    private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    private T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     private async Task BranchOfAsync(int fullMembers)
     {
         _people = await People.SetAsync(hub.Database, hub.Clock);
-        RosterMember[] added = [.. Enumerable.Range(0, fullMembers - 2).Select(n => Scene.Person(Branch, $"{"丁王牛毛方尹"[n % 6]}明"))];
-        await _people.Scene.WriteAsync(RosterPlan.Empty with { Members = added, Offices = [new RosterOffice(_people.Member.Member, Role.Secretary, Branch)] });
+        RosterMember[] added =
+        [
+            .. Enumerable.Range(0, fullMembers - 2).Select(n => Scene.Person(Branch, $"{"丁王牛毛方尹"[n % 6]}明")),
+        ];
+        await _people.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Members = added,
+                Offices = [new RosterOffice(_people.Member.Member, Role.Secretary, Branch)],
+            }
+        );
         string[] ids = [.. added.Select(static it => it.Id), _people.Officer.Member, _people.Member.Member];
         var actors = await Get<IOrganisationStore>().Actors(ids, default);
         _members = Array.ConvertAll(ids, id => actors[id]);
@@ -49,7 +62,10 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
     }
 
     private async Task MarkAsync(IGatheringGrain meeting, IEnumerable<Actor> people, bool on) =>
-        Assert.All(await meeting.Submit("test", [.. people.Select(it => new MarkOnSite(Secretary, it.Member, on))]), static answer => Assert.Null(answer.Refusal));
+        Assert.All(
+            await meeting.Submit("test", [.. people.Select(it => new MarkOnSite(Secretary, it.Member, on))]),
+            static answer => Assert.Null(answer.Refusal)
+        );
 
     private async Task StartedAsync(Task<CommandOutcome> command)
     {
@@ -57,16 +73,20 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
         Assert.Null(refusal);
     }
 
-    private Task PassAsync<T>(TimeSpan time) where T : IDueSource
+    private Task PassAsync<T>(TimeSpan time)
+        where T : IDueSource
     {
         hub.Clock.Advance(time);
         return Get<T>().Wake(hub.Grains, Now, default);
     }
 
-    private async Task<MatterKind[]> WaitingAsync<T>(Actor officer) where T : IDesk => [.. (await Get<T>().Waits(officer, Now, default)).Select(static it => it.Kind)];
+    private async Task<MatterKind[]> WaitingAsync<T>(Actor officer)
+        where T : IDesk => [.. (await Get<T>().Waits(officer, Now, default)).Select(static it => it.Kind)];
 
     private async Task<ElectionNews?> NewsAsync(Actor member) =>
-        (await Get<ElectionNotices>().Of(member.Member, DateTimeOffset.UnixEpoch)).SingleOrDefault(it => it.Subject == _id)?.News;
+        (await Get<ElectionNotices>().Of(member.Member, DateTimeOffset.UnixEpoch))
+            .SingleOrDefault(it => it.Subject == _id)
+            ?.News;
 
     private async Task<(int Member, Role Role, bool Elected)[]> PostsAsync() =>
         [.. (await Get<OfficeService>().Running(Branch, Now)).Select(it => (IndexOf(it.Member), it.Role, it.Elected))];

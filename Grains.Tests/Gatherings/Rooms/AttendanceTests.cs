@@ -70,7 +70,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await Opened(2);
         await gathering.Enter("m-1");
-        Assert.Equal("gathering.excuse-present", (await gathering.Do(new ExcuseMember(HubFixture.Secretary, "m-1", "病假"))).Refusal!.Rule);
+        Assert.Equal(
+            "gathering.excuse-present",
+            (await gathering.Do(new ExcuseMember(HubFixture.Secretary, "m-1", "病假"))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new ExcuseMember(HubFixture.Secretary, "m-2", "病假"))).Refusal);
         Assert.Equal(1, (await gathering.Counts()).Excused);
         await gathering.Enter("m-2");
@@ -91,7 +94,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Null((await gathering.Do(new WithdrawExcuse(HubFixture.Actor("m-1"), "m-1"))).Refusal);
         await gathering.Pass(TimeSpan.FromHours(1));
         Assert.Equal((1, 1), ((await gathering.Counts()).Excused, (await gathering.Counts()).Absent));
-        Assert.Equal("right.officer-only", (await gathering.Do(new WithdrawExcuse(HubFixture.Actor("m-1"), "m-2"))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new WithdrawExcuse(HubFixture.Actor("m-1"), "m-2"))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new WithdrawExcuse(HubFixture.Secretary, "m-2"))).Refusal);
         Assert.Equal((0, 2), ((await gathering.Counts()).Excused, (await gathering.Counts()).Absent));
     }
@@ -120,7 +126,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
 
         Assert.True((await gathering.Do(new Enter(HubFixture.Secretary, "desk", Watching: true))).Entrance!.MaySpeak);
         Assert.Equal(1, (await gathering.Counts()).Inside);
-        Assert.Equal(RightRefusals.OfficerOnly, (await gathering.Do(new Enter(HubFixture.Actor("m-1"), "desk", Watching: true))).Refusal);
+        Assert.Equal(
+            RightRefusals.OfficerOnly,
+            (await gathering.Do(new Enter(HubFixture.Actor("m-1"), "desk", Watching: true))).Refusal
+        );
     }
 
     [Fact]
@@ -133,7 +142,14 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
             await gathering.Enter($"m-{member}");
         }
 
-        foreach (var (only, expected) in new (Presence?, int)[] { (null, Members), (Presence.Present, 100), (Presence.Absent, Members - 100) })
+        foreach (
+            var (only, expected) in new (Presence?, int)[]
+            {
+                (null, Members),
+                (Presence.Present, 100),
+                (Presence.Absent, Members - 100),
+            }
+        )
         {
             var (read, next) = (new HashSet<string>(), (int?)0);
             while (next is { } after)
@@ -162,12 +178,24 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
             var device = $"d-{random.Next(3)}";
             switch (random.Next(7))
             {
-                case 0 or 1: await gathering.Enter(member, device); break;
-                case 2: await gathering.Exit(member, device); break;
-                case 3: await gathering.Exit(member, device, lost: true); break;
-                case 4: await gathering.Do(new ExcuseMember(HubFixture.Secretary, member, "事假")); break;
-                case 5: await gathering.Pass(TimeSpan.FromSeconds(random.Next(1, 3))); break;
-                default: await gathering.Post(member, $"c-{step}"); break;
+                case 0 or 1:
+                    await gathering.Enter(member, device);
+                    break;
+                case 2:
+                    await gathering.Exit(member, device);
+                    break;
+                case 3:
+                    await gathering.Exit(member, device, lost: true);
+                    break;
+                case 4:
+                    await gathering.Do(new ExcuseMember(HubFixture.Secretary, member, "事假"));
+                    break;
+                case 5:
+                    await gathering.Pass(TimeSpan.FromSeconds(random.Next(1, 3)));
+                    break;
+                default:
+                    await gathering.Post(member, $"c-{step}");
+                    break;
             }
 
             var counts = await gathering.Counts();
@@ -184,7 +212,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         gathering.Stored.Marks.ForEach(book.Apply);
         gathering.Stored.Excuses.ForEach(book.Apply);
         var live = await gathering.Counts();
-        Assert.Equal((live.Present, live.Excused, live.Inside), (book.Counts.Present, book.Counts.Excused, book.Counts.Inside));
+        Assert.Equal(
+            (live.Present, live.Excused, live.Inside),
+            (book.Counts.Present, book.Counts.Excused, book.Counts.Inside)
+        );
     }
 
     [Fact]

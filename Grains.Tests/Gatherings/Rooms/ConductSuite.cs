@@ -7,7 +7,9 @@ namespace Grains.Tests.Gatherings;
 
 public sealed class SqliteConductTests(SqliteFixture fixture) : ConductSuite(fixture), IClassFixture<SqliteFixture>;
 
-public sealed class PostgresConductTests(PostgresFixture fixture) : ConductSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresConductTests(PostgresFixture fixture)
+    : ConductSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 public abstract class ConductSuite(DatabaseFixture fixture)
 {
@@ -24,13 +26,30 @@ public abstract class ConductSuite(DatabaseFixture fixture)
 
         var above = new PostingRules(committee.Id, 3, "上级规则");
         var consent = new ConsentFact(committee.Id, 3, "m-1", Scene.Noon);
-        await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesFact(above, "m-9", Scene.Noon), consent, consent with { At = Scene.Noon.AddDays(1) }] });
+        await journal.AppendAsync(
+            Scene.Facts(row, 0) with
+            {
+                Facts = [new RulesFact(above, "m-9", Scene.Noon), consent, consent with { At = Scene.Noon.AddDays(1) }],
+            }
+        );
         Assert.Equivalent(new RulesRows(above, 0, [consent]), await Rows(), strict: true);
 
         var own = new PostingRules(branch.Id, 2, "本级规则");
-        await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesFact(own with { Version = 1 }, "m-9", Scene.Noon), new RulesFact(own, "m-9", Scene.Noon)] });
+        await journal.AppendAsync(
+            Scene.Facts(row, 0) with
+            {
+                Facts =
+                [
+                    new RulesFact(own with { Version = 1 }, "m-9", Scene.Noon),
+                    new RulesFact(own, "m-9", Scene.Noon),
+                ],
+            }
+        );
         Assert.Equivalent(new RulesRows(own, 2, [consent]), await Rows(), strict: true);
-        Assert.Equal(Commit.Fenced, await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesFact(own, "m-8", Scene.Noon)] }));
+        Assert.Equal(
+            Commit.Fenced,
+            await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesFact(own, "m-8", Scene.Noon)] })
+        );
 
         Task<RulesRows> Rows() => _scene.Gatherings.PostingRules(row.Charter, Scene.None);
     }

@@ -12,14 +12,23 @@ public sealed class ConductTests(HubFixture hub) : IClassFixture<HubFixture>
         var first = await new TestGathering(hub).Opened(2);
         await first.Enter("m-1");
         Assert.Null((await first.Post("m-1", "c-1")).Refusal);
-        Assert.Equal("right.officer-only", (await first.Do(new SetPostingRules(HubFixture.Actor("m-1"), "文明发言"))).Refusal!.Rule);
-        Assert.Equal("rules.text", (await first.Do(new SetPostingRules(HubFixture.Secretary, new string('长', 1_001)))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await first.Do(new SetPostingRules(HubFixture.Actor("m-1"), "文明发言"))).Refusal!.Rule
+        );
+        Assert.Equal(
+            "rules.text",
+            (await first.Do(new SetPostingRules(HubFixture.Secretary, new string('长', 1_001)))).Refusal!.Rule
+        );
         Assert.Null((await first.Do(new SetPostingRules(HubFixture.Secretary, "文明发言"))).Refusal);
         Assert.Null((await first.Do(new SetPostingRules(HubFixture.Secretary, "文明发言"))).Refusal);
         Assert.Equal(1, Assert.Single(first.Stored.Log, static e => e.Kind == EntryKind.PostingRules).Value);
 
         Assert.Equal("post.rules", (await first.Post("m-1", "c-2")).Refusal!.Rule);
-        Assert.Equal("post.rules", (await first.Do(new AskQuestion(HubFixture.Actor("m-1"), "q-1", "问"))).Refusal!.Rule);
+        Assert.Equal(
+            "post.rules",
+            (await first.Do(new AskQuestion(HubFixture.Actor("m-1"), "q-1", "问"))).Refusal!.Rule
+        );
         Assert.Equal("rules.version", (await first.Do(new AcceptRules(HubFixture.Actor("m-1"), 7))).Refusal!.Rule);
         Assert.Equal("request.not-found", (await first.Do(new AcceptRules(HubFixture.Actor("m-77"), 1))).Refusal!.Rule);
         Assert.Null((await first.Do(new AcceptRules(HubFixture.Actor("m-1"), 1))).Refusal);

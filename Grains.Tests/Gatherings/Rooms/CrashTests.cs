@@ -3,7 +3,10 @@ using Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>R3–R5 at the grain: what is acknowledged is there, what is not is not claimed, and a stale activation writes nothing.</summary>
+/// <summary>
+/// R3–R5 at the grain: what is acknowledged is there, what is not is not claimed, and a stale activation writes
+/// nothing.
+/// </summary>
 public sealed class CrashTests(HubFixture hub) : IClassFixture<HubFixture>
 {
     private async Task<TestGathering> Inside()

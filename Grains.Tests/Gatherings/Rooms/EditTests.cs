@@ -16,7 +16,10 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
         var message = await Shown(gathering, seq);
         Assert.Equal("改过的话", message.Entry.Text);
         Assert.NotNull(message.Entry.EditedAt);
-        Assert.Equal(["原话", "改过的话"], gathering.Stored.Log.Where(e => e.Seq == seq || e.Target == seq).Select(e => e.Text));
+        Assert.Equal(
+            ["原话", "改过的话"],
+            gathering.Stored.Log.Where(e => e.Seq == seq || e.Target == seq).Select(e => e.Text)
+        );
 
         await gathering.Pass(RoomLimits.EditWithin + TimeSpan.FromSeconds(1));
         Assert.Equal("edit.late", (await Edit(gathering, "m-1", seq, "c-f", "太晚了")).Refusal?.Rule);
@@ -29,7 +32,10 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Enter("m-2");
         Assert.Equal("edit.other", (await Edit(gathering, "m-2", seq, "c-e", "冒充")).Refusal?.Rule);
         Assert.Equal("post.empty", (await Edit(gathering, "m-1", seq, "c-e", " ")).Refusal?.Rule);
-        Assert.Equal("post.too-long", (await Edit(gathering, "m-1", seq, "c-e", new string('长', 2_001))).Refusal?.Rule);
+        Assert.Equal(
+            "post.too-long",
+            (await Edit(gathering, "m-1", seq, "c-e", new string('长', 2_001))).Refusal?.Rule
+        );
         Assert.Equal("post.client-id", (await Edit(gathering, "m-1", seq, "c e", "x")).Refusal?.Rule);
         Assert.Equal("post.target", (await Edit(gathering, "m-1", 1, "c-e", "开场")).Refusal?.Rule);
         await gathering.Do(new Hide(HubFixture.Secretary, seq, "离题"));
@@ -67,15 +73,29 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
 
             var told = log.ConvertAll(retractions.Told);
             var hiding = log.Where(e => e.Kind == EntryKind.Hidden).ToDictionary(e => e.Target!.Value, e => e.Seq);
-            var hidden = hiding.Keys.Where(t => !log.Exists(e => e.Kind == EntryKind.Restored && e.Target == t)).Cast<long?>().ToHashSet();
+            var hidden = hiding
+                .Keys.Where(t => !log.Exists(e => e.Kind == EntryKind.Restored && e.Target == t))
+                .Cast<long?>()
+                .ToHashSet();
             var overwritten = log.Where(e => e.Kind == EntryKind.Message || e.Kind == EntryKind.Edited)
-                .Where(e => log.Exists(later => later.Kind == EntryKind.Edited && later.Seq > e.Seq && later.Target == (e.Target ?? e.Seq)
-                    && (e.Kind == EntryKind.Edited || later.Target == e.Seq)))
+                .Where(e =>
+                    log.Exists(later =>
+                        later.Kind == EntryKind.Edited
+                        && later.Seq > e.Seq
+                        && later.Target == (e.Target ?? e.Seq)
+                        && (e.Kind == EntryKind.Edited || later.Target == e.Seq)
+                    )
+                )
                 .Select(e => e.Text);
             var texts = told.Select(e => e.Text).ToHashSet();
             Assert.All(overwritten, text => Assert.DoesNotContain(text, texts));
-            Assert.All(told.Where(e => hidden.Contains(e.Seq) || (e.Kind == EntryKind.Edited && hidden.Contains(e.Target))), e => Assert.Null(e.Text));
-            Assert.All(told.Where(e => e.Target is { } t && hiding.TryGetValue(t, out var at) && e.Seq < at), e => Assert.Null(e.Quote));
+            Assert.All(
+                told.Where(e => hidden.Contains(e.Seq) || (e.Kind == EntryKind.Edited && hidden.Contains(e.Target))),
+                e => Assert.Null(e.Text)
+            );
+            Assert.All(told.Where(e => e.Target is { } t && hiding.TryGetValue(t, out var at) && e.Seq < at), e =>
+                Assert.Null(e.Quote)
+            );
             Assert.Equal(Visible(log), Visible(told));
         }
     }
@@ -101,16 +121,26 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
 
     private static string Visible(List<Entry> log)
     {
-        var state = RoomState.Before(new GatheringTerms(GatheringState.Planned, null, DateTimeOffset.UnixEpoch, null, 0)).Apply(log);
-        return string.Join('\n', state.Messages.Select(m => m.Hidden
-            ? $"{m.Entry.Seq} hidden"
-            : $"{m.Entry.Seq} {m.Entry.Text} {m.Entry.EditedAt} {m.Entry.Quote} {m.Replies}"));
+        var state = RoomState
+            .Before(new GatheringTerms(GatheringState.Planned, null, DateTimeOffset.UnixEpoch, null, 0))
+            .Apply(log);
+        return string.Join(
+            '\n',
+            state.Messages.Select(m =>
+                m.Hidden
+                    ? $"{m.Entry.Seq} hidden"
+                    : $"{m.Entry.Seq} {m.Entry.Text} {m.Entry.EditedAt} {m.Entry.Quote} {m.Replies}"
+            )
+        );
     }
 
     // Rules hold here as the room holds them: what is hidden is neither changed nor answered.
     private static List<Entry> Log(Random random)
     {
-        var log = new List<Entry> { new(1, EntryKind.Message, DateTimeOffset.UnixEpoch, "m-1", "名", "c-1", Text: "t1") };
+        var log = new List<Entry>
+        {
+            new(1, EntryKind.Message, DateTimeOffset.UnixEpoch, "m-1", "名", "c-1", Text: "t1"),
+        };
         var standing = new List<long> { 1 };
         var restored = new HashSet<long>();
         for (var seq = 2L; seq <= 25; seq++)
@@ -119,11 +149,38 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
             var at = DateTimeOffset.UnixEpoch.AddSeconds(seq);
             var entry = (target, random.Next(6)) switch
             {
-                ({ } t, 0) when !restored.Contains(t) => new Entry(seq, EntryKind.Hidden, at, "m-9", Target: t, Text: "理由"),
+                ({ } t, 0) when !restored.Contains(t) => new Entry(
+                    seq,
+                    EntryKind.Hidden,
+                    at,
+                    "m-9",
+                    Target: t,
+                    Text: "理由"
+                ),
                 ({ } t, 1 or 2) => new Entry(seq, EntryKind.Edited, at, "m-1", "名", $"c-{seq}", t, Text: $"t{seq}"),
-                ({ } t, 3) => new Entry(seq, EntryKind.Message, at, "m-1", "名", $"c-{seq}", t, Text: $"t{seq}", Quote: new Quote("名", $"q{t}")),
-                (_, 4) when log.Find(e => e.Kind == EntryKind.Hidden && restored.Add(e.Target!.Value)) is { Target: { } back } =>
-                    Said(log, back) with { Seq = seq, Kind = EntryKind.Restored, At = at, Author = "m-9", ClientId = null, Target = back, Quote = null },
+                ({ } t, 3) => new Entry(
+                    seq,
+                    EntryKind.Message,
+                    at,
+                    "m-1",
+                    "名",
+                    $"c-{seq}",
+                    t,
+                    Text: $"t{seq}",
+                    Quote: new Quote("名", $"q{t}")
+                ),
+                (_, 4)
+                    when log.Find(e => e.Kind == EntryKind.Hidden && restored.Add(e.Target!.Value))
+                        is { Target: { } back } => Said(log, back) with
+                {
+                    Seq = seq,
+                    Kind = EntryKind.Restored,
+                    At = at,
+                    Author = "m-9",
+                    ClientId = null,
+                    Target = back,
+                    Quote = null,
+                },
                 _ => new Entry(seq, EntryKind.Message, at, "m-1", "名", $"c-{seq}", Text: $"t{seq}"),
             };
             _ = entry.Kind switch
@@ -140,7 +197,9 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     private static Entry Said(List<Entry> log, long seq) =>
-        log.FindLast(e => e.Kind == EntryKind.Edited && e.Target == seq) is { } edit ? log[(int)seq - 1].ChangedBy(edit) : log[(int)seq - 1];
+        log.FindLast(e => e.Kind == EntryKind.Edited && e.Target == seq) is { } edit
+            ? log[(int)seq - 1].ChangedBy(edit)
+            : log[(int)seq - 1];
 
     private static bool Stands(List<long> standing, long seq)
     {
@@ -155,8 +214,13 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
         return (gathering, (await gathering.Post("m-1", "c-1", text)).Seq);
     }
 
-    private static Task<RoomAnswer> Edit(TestGathering gathering, string member, long seq, string clientId, string text) =>
-        gathering.Do(new Edit(HubFixture.Actor(member), seq, clientId, text));
+    private static Task<RoomAnswer> Edit(
+        TestGathering gathering,
+        string member,
+        long seq,
+        string clientId,
+        string text
+    ) => gathering.Do(new Edit(HubFixture.Actor(member), seq, clientId, text));
 
     private async Task<RoomMessage> Shown(TestGathering gathering, long seq)
     {

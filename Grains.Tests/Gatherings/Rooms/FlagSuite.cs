@@ -21,31 +21,57 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         var id = row.Charter.Id;
         var log = new LogQueries(fixture.Database);
         var appeal = new AppealFact(1, "m-1", "断章取义", Scene.Noon);
-        await Write(Scene.Facts(row, 0, Scene.Message(1), Scene.Message(2)) with
-        {
-            Facts = [new FlagFact(1, "m-2", "离题", Scene.Noon), new FlagFact(1, "m-3", "不实", Scene.Noon.AddSeconds(1)), new FlagFact(2, "m-2", "广告", Scene.Noon), new FlagFact(1, "m-2", "又一次", Scene.Noon)],
-        });
-        await Write(Scene.Facts(row, 2, new Entry(3, EntryKind.Edited, Scene.Noon, "m-1", "王芳", "c-e", 1, Text: "您好")));
-        await Write(Scene.Facts(row, 3, new Entry(4, EntryKind.Hidden, Scene.Noon, "m-9", Target: 1, Text: "离题")) with
-        {
-            Facts = [new FlagsSettled(1, FlagsSettled.Hidden), appeal],
-        });
+        await Write(
+            Scene.Facts(row, 0, Scene.Message(1), Scene.Message(2)) with
+            {
+                Facts =
+                [
+                    new FlagFact(1, "m-2", "离题", Scene.Noon),
+                    new FlagFact(1, "m-3", "不实", Scene.Noon.AddSeconds(1)),
+                    new FlagFact(2, "m-2", "广告", Scene.Noon),
+                    new FlagFact(1, "m-2", "又一次", Scene.Noon),
+                ],
+            }
+        );
+        await Write(
+            Scene.Facts(row, 2, new Entry(3, EntryKind.Edited, Scene.Noon, "m-1", "王芳", "c-e", 1, Text: "您好"))
+        );
+        await Write(
+            Scene.Facts(row, 3, new Entry(4, EntryKind.Hidden, Scene.Noon, "m-9", Target: 1, Text: "离题")) with
+            {
+                Facts = [new FlagsSettled(1, FlagsSettled.Hidden), appeal],
+            }
+        );
 
         var flags = await log.Flags(id, "m-officer");
         Assert.Equal([(1L, "hidden"), (2L, null)], flags.Select(static f => (f.Seq, f.Settled)));
         Assert.Equal(["离题", "不实"], flags[0].Reasons);
         Assert.Equal("您好", flags[0].Text);
-        Assert.Equal(new AppealedMessage(1, "王芳", "您好", null, "断章取义", Scene.Noon, "离题", Mine: true, null), Assert.Single(await log.Appeals(id, "m-9")));
+        Assert.Equal(
+            new AppealedMessage(1, "王芳", "您好", null, "断章取义", Scene.Noon, "离题", Mine: true, null),
+            Assert.Single(await log.Appeals(id, "m-9"))
+        );
         Assert.False(Assert.Single(await log.Appeals(id, "m-8")).Mine);
         Assert.True((await log.Edits(id, 1)).Hidden);
         Assert.Null((await log.About(id, [Scene.Message(1)])).Told(Scene.Message(1)).Text);
 
         var decided = appeal with { Restored = true, DecidedBy = "m-8", DecidedAt = Scene.Noon };
-        await Write(Scene.Facts(row, 4, new Entry(5, EntryKind.Restored, Scene.Noon, "m-8", Target: 1, Text: "您好")) with { Facts = [decided] });
-        Assert.Equal(Commit.Fenced, await journal.AppendAsync(Scene.Facts(row, 5) with { Facts = [decided with { Restored = false }] }));
+        await Write(
+            Scene.Facts(row, 4, new Entry(5, EntryKind.Restored, Scene.Noon, "m-8", Target: 1, Text: "您好")) with
+            {
+                Facts = [decided],
+            }
+        );
+        Assert.Equal(
+            Commit.Fenced,
+            await journal.AppendAsync(Scene.Facts(row, 5) with { Facts = [decided with { Restored = false }] })
+        );
 
         Assert.Equal(decided, Assert.Single((await _scene.Gatherings.Flags(id, Scene.None)).Appeals));
-        Assert.Equal([(1L, "m-2", true), (1L, "m-3", true), (2L, "m-2", false)], (await _scene.Gatherings.Flags(id, Scene.None)).Flags);
+        Assert.Equal(
+            [(1L, "m-2", true), (1L, "m-3", true), (2L, "m-2", false)],
+            (await _scene.Gatherings.Flags(id, Scene.None)).Flags
+        );
         Assert.False((await log.Edits(id, 1)).Hidden);
         Assert.Equal("您好", (await log.About(id, [Scene.Message(1)])).Told(Scene.Message(1)).Text);
 

@@ -17,8 +17,12 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         return (gathering, (await gathering.Post("m-1", "c-1", "不当言论")).Seq);
     }
 
-    private static Task<RoomAnswer> Flag(TestGathering gathering, string member, long seq, string reason = "与主题无关") =>
-        gathering.Do(new Flag(HubFixture.Actor(member), seq, reason));
+    private static Task<RoomAnswer> Flag(
+        TestGathering gathering,
+        string member,
+        long seq,
+        string reason = "与主题无关"
+    ) => gathering.Do(new Flag(HubFixture.Actor(member), seq, reason));
 
     private static Task<RoomAnswer> Appeal(TestGathering gathering, long seq, string member = "m-1") =>
         gathering.Do(new Appeal(HubFixture.Actor(member), seq, "断章取义"));
@@ -47,7 +51,10 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var (gathering, seq) = await Said();
         await Flag(gathering, "m-2", seq);
-        Assert.Equal("right.officer-only", (await gathering.Do(new DismissFlags(HubFixture.Actor("m-2"), seq))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new DismissFlags(HubFixture.Actor("m-2"), seq))).Refusal!.Rule
+        );
         await gathering.Do(new DismissFlags(HubFixture.Secretary, seq));
         await gathering.Enter("m-3");
         await Flag(gathering, "m-3", seq);
@@ -74,7 +81,10 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Null((await Appeal(gathering, seq)).Refusal);
         Assert.Null((await gathering.Do(new DecideAppeal(Deputy, seq, false, "确实离题"))).Refusal);
         Assert.Null((await Appeal(gathering, seq)).Refusal);
-        Assert.Equal("appeal.decided", (await gathering.Do(new Appeal(HubFixture.Actor("m-1"), seq, "还有一点要说"))).Refusal!.Rule);
+        Assert.Equal(
+            "appeal.decided",
+            (await gathering.Do(new Appeal(HubFixture.Actor("m-1"), seq, "还有一点要说"))).Refusal!.Rule
+        );
     }
 
     [Fact]
@@ -89,7 +99,10 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Null((await Appeal(gathering, seq)).Refusal);
         Assert.Equal([seq], (await gathering.Enter("m-1", "d-2")).Entrance!.Appealed);
 
-        Assert.Equal("appeal.same-officer", (await gathering.Do(new DecideAppeal(HubFixture.Secretary, seq, true, ""))).Refusal!.Rule);
+        Assert.Equal(
+            "appeal.same-officer",
+            (await gathering.Do(new DecideAppeal(HubFixture.Secretary, seq, true, ""))).Refusal!.Rule
+        );
         Assert.Equal("appeal.note", (await gathering.Do(new DecideAppeal(Deputy, seq, false, ""))).Refusal!.Rule);
         Assert.Null((await gathering.Do(new DecideAppeal(Deputy, seq, true, ""))).Refusal);
         Assert.Null((await gathering.Do(new DecideAppeal(Deputy, seq, true, ""))).Refusal);
@@ -132,7 +145,10 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Do(new DecideAppeal(Deputy, seq, false, "确属离题"));
 
         Assert.Null((await gathering.Do(new DecideAppeal(Deputy, seq, false, "确属离题"))).Refusal);
-        Assert.Equal("确属离题", Assert.Single(gathering.Stored.Log, static e => e.Kind == EntryKind.AppealDenied).Text);
+        Assert.Equal(
+            "确属离题",
+            Assert.Single(gathering.Stored.Log, static e => e.Kind == EntryKind.AppealDenied).Text
+        );
         Assert.False(gathering.Stored.Appeals[seq].Restored);
     }
 
@@ -143,8 +159,15 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         await Flag(gathering, "m-2", seq);
         await gathering.Do(new DismissFlags(HubFixture.Secretary, seq));
 
-        Assert.Equal([(HubFixture.Secretary.Member, "message.dismiss-flags")], gathering.Stored.Audit.Select(static a => (a.Actor, a.Action)));
-        Assert.DoesNotContain("m-2", new Flag(HubFixture.Actor("m-2"), seq, "离题").ToString(), StringComparison.Ordinal);
+        Assert.Equal(
+            [(HubFixture.Secretary.Member, "message.dismiss-flags")],
+            gathering.Stored.Audit.Select(static a => (a.Actor, a.Action))
+        );
+        Assert.DoesNotContain(
+            "m-2",
+            new Flag(HubFixture.Actor("m-2"), seq, "离题").ToString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -162,15 +185,27 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
             Assert.Null((await gathering.Grain.Sign(HubFixture.Secretary, 1, "", null)).Refusal);
         }
 
-        Assert.Equal("right.officer-only", (await gathering.Do(new Hide(HubFixture.Actor("m-2"), seq, "离题"))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new Hide(HubFixture.Actor("m-2"), seq, "离题"))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new Hide(HubFixture.Secretary, seq, "离题"))).Refusal);
         Assert.Null((await gathering.Do(new DismissFlags(HubFixture.Secretary, other))).Refusal);
         Assert.Null((await Appeal(gathering, seq)).Refusal);
         Assert.Null((await gathering.Do(new DecideAppeal(Deputy, seq, true, ""))).Refusal);
 
-        Assert.Equal([FlagsSettled.Hidden, FlagsSettled.Dismissed], gathering.Stored.Flags.OrderBy(static f => f.Key.Seq).Select(static f => f.Value));
-        Assert.Equal([EntryKind.Closed, EntryKind.Hidden, EntryKind.Restored], gathering.Stored.Log.TakeLast(3).Select(static e => e.Kind));
+        Assert.Equal(
+            [FlagsSettled.Hidden, FlagsSettled.Dismissed],
+            gathering.Stored.Flags.OrderBy(static f => f.Key.Seq).Select(static f => f.Value)
+        );
+        Assert.Equal(
+            [EntryKind.Closed, EntryKind.Hidden, EntryKind.Restored],
+            gathering.Stored.Log.TakeLast(3).Select(static e => e.Kind)
+        );
         Assert.Equal("gathering.not-open", (await gathering.Post("m-1", "c-3")).Refusal!.Rule);
-        Assert.Equal("gathering.not-open", (await gathering.Do(new Mute(HubFixture.Secretary, "m-1", "离题"))).Refusal!.Rule);
+        Assert.Equal(
+            "gathering.not-open",
+            (await gathering.Do(new Mute(HubFixture.Secretary, "m-1", "离题"))).Refusal!.Rule
+        );
     }
 }

@@ -20,12 +20,14 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
     private static Task<RoomAnswer> Raise(TestGathering gathering, string member, bool order = false) =>
         gathering.Do(new RaiseHand(HubFixture.Actor(member), order));
 
-    private static Task<RoomAnswer> Give(TestGathering gathering, string member = "") => gathering.Do(new GiveFloor(HubFixture.Secretary, member));
+    private static Task<RoomAnswer> Give(TestGathering gathering, string member = "") =>
+        gathering.Do(new GiveFloor(HubFixture.Secretary, member));
 
     private async Task<FloorState> Floor(TestGathering gathering) =>
         (await gathering.Grain.Subscribe("n-9", hub.Grains.Listen<IRelayObserver>(new TestRelay())))!.State.Floor;
 
-    private async Task<string[]> Queue(TestGathering gathering) => [.. (await Floor(gathering)).Queue.Select(static h => h.Member)];
+    private async Task<string[]> Queue(TestGathering gathering) =>
+        [.. (await Floor(gathering)).Queue.Select(static h => h.Member)];
 
     [Fact]
     public async Task An_officer_clears_the_queue_and_who_speaks_goes_on()
@@ -35,7 +37,10 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         await Give(gathering);
         await Raise(gathering, "m-2");
         await Raise(gathering, "m-3", order: true);
-        Assert.Equal(RightRefusals.OfficerOnly, (await gathering.Do(new LowerAllHands(HubFixture.Actor("m-2")))).Refusal);
+        Assert.Equal(
+            RightRefusals.OfficerOnly,
+            (await gathering.Do(new LowerAllHands(HubFixture.Actor("m-2")))).Refusal
+        );
 
         Assert.Null((await gathering.Do(new LowerAllHands(HubFixture.Secretary))).Refusal);
         Assert.Null((await gathering.Do(new LowerAllHands(HubFixture.Secretary))).Refusal);
@@ -65,7 +70,10 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         await Give(gathering);
         Assert.Equal("m-3", (await Floor(gathering)).Speaker!.Member);
         await Give(gathering);
-        Assert.Equal(("m-2", "名m-2"), ((await Floor(gathering)).Speaker!.Member, (await Floor(gathering)).Speaker!.Name));
+        Assert.Equal(
+            ("m-2", "名m-2"),
+            ((await Floor(gathering)).Speaker!.Member, (await Floor(gathering)).Speaker!.Name)
+        );
         Assert.Equal(["m-1"], await Queue(gathering));
     }
 
@@ -77,8 +85,14 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Equal(first.Seq, (await Raise(gathering, "m-1")).Seq);
         Assert.NotEqual(first.Seq, (await Raise(gathering, "m-1", order: true)).Seq);
         Assert.Single((await Floor(gathering)).Hands);
-        Assert.Equal("right.officer-only", (await gathering.Do(new LowerHand(HubFixture.Actor("m-2"), "m-1"))).Refusal!.Rule);
-        Assert.Equal("request.not-found", (await gathering.Do(new LowerHand(HubFixture.Actor("m-77"), ""))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new LowerHand(HubFixture.Actor("m-2"), "m-1"))).Refusal!.Rule
+        );
+        Assert.Equal(
+            "request.not-found",
+            (await gathering.Do(new LowerHand(HubFixture.Actor("m-77"), ""))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new LowerHand(HubFixture.Secretary, "m-1"))).Refusal);
         await Raise(gathering, "m-2");
         Assert.Null((await gathering.Do(new LowerHand(HubFixture.Actor("m-2"), ""))).Refusal);
@@ -109,7 +123,10 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
     public async Task A_pause_takes_nothing_of_the_speakers_time()
     {
         var gathering = await With(1);
-        Assert.Equal("floor.seconds", (await gathering.Do(new SetFloorRules(HubFixture.Secretary, false, 901))).Refusal!.Rule);
+        Assert.Equal(
+            "floor.seconds",
+            (await gathering.Do(new SetFloorRules(HubFixture.Secretary, false, 901))).Refusal!.Rule
+        );
         await gathering.Do(new SetFloorRules(HubFixture.Secretary, Fair: false, 120));
         await Raise(gathering, "m-1");
         await Give(gathering, "m-1");
@@ -136,7 +153,10 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         await Raise(gathering, "m-1");
         await Give(gathering);
         Assert.Equal("right.officer-only", (await gathering.Do(new EndFloor(HubFixture.Actor("m-2")))).Refusal!.Rule);
-        await gathering.Grain.Submit("n-1", [.. Enumerable.Range(2, 200).Select(n => new RaiseHand(HubFixture.Actor($"m-{n}"), false))]);
+        await gathering.Grain.Submit(
+            "n-1",
+            [.. Enumerable.Range(2, 200).Select(n => new RaiseHand(HubFixture.Actor($"m-{n}"), false))]
+        );
         Assert.Equal("hand.full", (await Raise(gathering, "m-202")).Refusal!.Rule);
         Assert.Null((await Raise(gathering, "m-2", order: true)).Refusal);
     }

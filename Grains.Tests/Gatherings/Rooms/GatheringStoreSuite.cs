@@ -7,9 +7,13 @@ using Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 
-public sealed class SqliteGatheringStoreTests(SqliteFixture fixture) : GatheringStoreSuite(fixture), IClassFixture<SqliteFixture>;
+public sealed class SqliteGatheringStoreTests(SqliteFixture fixture)
+    : GatheringStoreSuite(fixture),
+        IClassFixture<SqliteFixture>;
 
-public sealed class PostgresGatheringStoreTests(PostgresFixture fixture) : GatheringStoreSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresGatheringStoreTests(PostgresFixture fixture)
+    : GatheringStoreSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 public abstract class GatheringStoreSuite(DatabaseFixture fixture)
 {
@@ -22,7 +26,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var charter = Scene.Charter(node);
 
         Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
-        Assert.False(await _scene.Gatherings.Create(charter with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None));
+        Assert.False(
+            await _scene.Gatherings.Create(charter with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None)
+        );
 
         var row = (await _scene.Gatherings.Take(charter.Id, Scene.None))!;
         Assert.Equal(new GatheringRow(charter, Scene.Terms(), "e-1", 0, 1, charter.SummonedAt), row);
@@ -37,8 +43,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
     {
         var row = await _scene.GatheringAsync();
 
-        var fences = await Task.WhenAll(Enumerable.Range(0, 20).Select(async _ =>
-            (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!.Fence));
+        var fences = await Task.WhenAll(
+            Enumerable.Range(0, 20).Select(async _ => (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!.Fence)
+        );
 
         Assert.Equal(Enumerable.Range(2, 20).Select(fence => (long)fence), fences.Order());
     }
@@ -70,8 +77,14 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         Assert.Equal(["甲"], below.Where(line => line.Eligible).Select(line => line.Name));
         Assert.Equal("软件园支部", below.Single(line => line.Name == "乙").Unit);
         Assert.Equal(6, invited.Count);
-        Assert.Equal(["己", "戊"], invited.Where(line => !line.Expected).Select(line => line.Name).Order(StringComparer.Ordinal));
-        Assert.Equal(below.Select(line => line.Member).Order(StringComparer.Ordinal), below.Select(line => line.Member));
+        Assert.Equal(
+            ["己", "戊"],
+            invited.Where(line => !line.Expected).Select(line => line.Name).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            below.Select(line => line.Member).Order(StringComparer.Ordinal),
+            below.Select(line => line.Member)
+        );
     }
 
     [Fact]
@@ -83,7 +96,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var first = await FreezeAsync(charter);
 
         await _scene.MemberAsync(branch, "乙");
-        var again = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(charter, Scene.None)));
+        var again = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(charter, Scene.None))
+        );
 
         Assert.Single(first);
         Assert.All(again, lines => Assert.Equal(first, lines));
@@ -103,7 +118,12 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var owing = await _scene.GatheringAsync(node, GatheringState.Closed);
         await using (var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance))
         {
-            await journal.AppendAsync(Scene.Facts(owing, 0) with { Awards = [new Award("m-1", "flash.attended", owing.Charter.Id, now)] });
+            await journal.AppendAsync(
+                Scene.Facts(owing, 0) with
+                {
+                    Awards = [new Award("m-1", "flash.attended", owing.Charter.Id, now)],
+                }
+            );
         }
 
         var pending = await _scene.Gatherings.Pending(now, Scene.None);
@@ -113,8 +133,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         Assert.Equal(ids.Order(StringComparer.Ordinal), Mine(pending));
         Assert.Equal(ids.Append(owing.Charter.Id).Order(StringComparer.Ordinal), Mine(afterGrace));
 
-        IEnumerable<string> Mine(IReadOnlyList<string> all) => all
-            .Intersect([later.Id, due.Id, open.Charter.Id, closed.Charter.Id, owing.Charter.Id]).Order(StringComparer.Ordinal);
+        IEnumerable<string> Mine(IReadOnlyList<string> all) =>
+            all.Intersect([later.Id, due.Id, open.Charter.Id, closed.Charter.Id, owing.Charter.Id])
+                .Order(StringComparer.Ordinal);
     }
 
     [Fact]
@@ -123,14 +144,19 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var row = await _scene.GatheringAsync();
         await using (var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance))
         {
-            await journal.AppendAsync(Scene.Facts(row, 0, [.. Enumerable.Range(1, 120).Select(seq => Scene.Message(seq))]));
+            await journal.AppendAsync(
+                Scene.Facts(row, 0, [.. Enumerable.Range(1, 120).Select(seq => Scene.Message(seq))])
+            );
         }
 
         var page = await _scene.Gatherings.Entries(row.Charter.Id, 100, 50, Scene.None);
         var log = new LogQueries(fixture.Database);
 
         Assert.Equal(Enumerable.Range(101, 20).Select(seq => (long)seq), page.Select(entry => entry.Seq));
-        Assert.Equal([11L, 12L], (await _scene.Gatherings.Entries(row.Charter.Id, 10, 2, Scene.None)).Select(entry => entry.Seq));
+        Assert.Equal(
+            [11L, 12L],
+            (await _scene.Gatherings.Entries(row.Charter.Id, 10, 2, Scene.None)).Select(entry => entry.Seq)
+        );
         Assert.Equal("c-7", (await log.One(row.Charter.Id, 7))?.ClientId);
         Assert.Null(await log.One(row.Charter.Id, 121));
     }

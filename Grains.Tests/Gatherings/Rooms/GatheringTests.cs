@@ -111,14 +111,23 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await New().Opened(members);
         TestRelay[] relays = [.. Enumerable.Range(0, nodes).Select(static _ => new TestRelay())];
-        await Task.WhenAll(relays.Select((relay, nth) => gathering.Grain.Subscribe($"n-{nth}", hub.Grains.Listen<IRelayObserver>(relay))));
-        await Task.WhenAll(Enumerable.Range(1, members).Select(nth => gathering.Enter($"m-{nth}", node: $"n-{nth % nodes}")));
+        await Task.WhenAll(
+            relays.Select(
+                (relay, nth) => gathering.Grain.Subscribe($"n-{nth}", hub.Grains.Listen<IRelayObserver>(relay))
+            )
+        );
+        await Task.WhenAll(
+            Enumerable.Range(1, members).Select(nth => gathering.Enter($"m-{nth}", node: $"n-{nth % nodes}"))
+        );
 
         var (first, second) = (await gathering.Post("m-1", "c-1"), await gathering.Post("m-2", "c-2"));
 
         foreach (var relay in relays)
         {
-            Assert.Equal((first.Seq, second.Seq), (Assert.Single((await relay.Entries()).Entries).Seq, Assert.Single((await relay.Entries()).Entries).Seq));
+            Assert.Equal(
+                (first.Seq, second.Seq),
+                (Assert.Single((await relay.Entries()).Entries).Seq, Assert.Single((await relay.Entries()).Entries).Seq)
+            );
         }
     }
 
@@ -128,10 +137,19 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await New().Opened(2);
         await gathering.Enter("m-1");
         var post = await gathering.Post("m-1", "c-1");
-        Assert.Equal("gathering.not-inside", (await gathering.Do(new React(HubFixture.Actor("m-2"), post.Seq, "👍", true))).Refusal!.Rule);
-        Assert.Equal("right.officer-only", (await gathering.Do(new Hide(HubFixture.Actor("m-2"), post.Seq, "x"))).Refusal!.Rule);
+        Assert.Equal(
+            "gathering.not-inside",
+            (await gathering.Do(new React(HubFixture.Actor("m-2"), post.Seq, "👍", true))).Refusal!.Rule
+        );
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new Hide(HubFixture.Actor("m-2"), post.Seq, "x"))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new Hide(HubFixture.Secretary, post.Seq, "偏题"))).Refusal);
-        Assert.Equal("hide.target", (await gathering.Do(new Hide(HubFixture.Secretary, post.Seq, "偏题"))).Refusal!.Rule);
+        Assert.Equal(
+            "hide.target",
+            (await gathering.Do(new Hide(HubFixture.Secretary, post.Seq, "偏题"))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new SetSlowMode(HubFixture.Secretary, 30))).Refusal);
         Assert.Equal("post.slow-mode", (await gathering.Post("m-1", "c-2")).Refusal!.Rule);
         Assert.Null((await gathering.Do(new SetSlowMode(HubFixture.Secretary, 0))).Refusal);
@@ -175,9 +193,15 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         }
 
         await gathering.Grain.Tick();
-        var counters = gathering.Stored.Log.Where(e => e.Kind == EntryKind.Reactions).SelectMany(e => e.Counters!).ToList();
+        var counters = gathering
+            .Stored.Log.Where(e => e.Kind == EntryKind.Reactions)
+            .SelectMany(e => e.Counters!)
+            .ToList();
         Assert.Equal(new ReactionCount(post.Seq, "👏", 2), counters[^1]);
-        Assert.Equal("react.emoji", (await gathering.Do(new React(HubFixture.Actor("m-1"), post.Seq, "💣", true))).Refusal!.Rule);
+        Assert.Equal(
+            "react.emoji",
+            (await gathering.Do(new React(HubFixture.Actor("m-1"), post.Seq, "💣", true))).Refusal!.Rule
+        );
     }
 
     [Fact]
@@ -205,18 +229,30 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Do(new ExcuseMember(HubFixture.Secretary, "m-2", "出差"));
         await gathering.Do(new Close(HubFixture.Secretary));
         var draft = gathering.Stored.Minutes.Single();
-        Assert.Equal((3, 1, 1, 1), (draft.Body.Counts.Expected, draft.Body.Counts.Present, draft.Body.Counts.Excused, draft.Body.Counts.Absent));
+        Assert.Equal(
+            (3, 1, 1, 1),
+            (draft.Body.Counts.Expected, draft.Body.Counts.Present, draft.Body.Counts.Excused, draft.Body.Counts.Absent)
+        );
         Assert.Equal(["成立学习小组"], draft.Body.Decisions);
 
-        Assert.Equal("request.not-found", (await gathering.Grain.Sign(HubFixture.Actor("m-1"), 1, "", null)).Refusal!.Rule);
+        Assert.Equal(
+            "request.not-found",
+            (await gathering.Grain.Sign(HubFixture.Actor("m-1"), 1, "", null)).Refusal!.Rule
+        );
         var signed = await gathering.Grain.Sign(HubFixture.Secretary, 1, "到会踊跃", null);
         var again = await gathering.Grain.Sign(HubFixture.Secretary, 1, "到会踊跃", null);
         Assert.Equal(signed.Minutes!.Version, again.Minutes!.Version);
         Assert.Equal("minutes.reason", (await gathering.Grain.Sign(HubFixture.Secretary, 2, "改", null)).Refusal!.Rule);
-        Assert.Equal("minutes.version", (await gathering.Grain.Sign(HubFixture.Secretary, 1, "改", "笔误")).Refusal!.Rule);
+        Assert.Equal(
+            "minutes.version",
+            (await gathering.Grain.Sign(HubFixture.Secretary, 1, "改", "笔误")).Refusal!.Rule
+        );
         var amended = await gathering.Grain.Sign(HubFixture.Secretary, 2, "改", "笔误");
         Assert.Equal((3, "笔误"), (amended.Minutes!.Version, amended.Minutes.Reason));
-        Assert.Equal([null, "到会踊跃", "改"], gathering.Stored.Minutes.Select(m => m.SignedBy is null ? null : m.Body.Remarks));
+        Assert.Equal(
+            [null, "到会踊跃", "改"],
+            gathering.Stored.Minutes.Select(m => m.SignedBy is null ? null : m.Body.Remarks)
+        );
     }
 
     [Fact]
@@ -293,7 +329,13 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Do(new Close(HubFixture.Secretary));
 
         var due = await Earned(gathering, members[0]);
-        Assert.Equal((spoke, attended > 0 ? 1 : 0), (due.Count(static e => e.Rule == PointRules.Spoke), due.Count(static e => e.Rule == PointRules.FlashAttended)));
+        Assert.Equal(
+            (spoke, attended > 0 ? 1 : 0),
+            (
+                due.Count(static e => e.Rule == PointRules.Spoke),
+                due.Count(static e => e.Rule == PointRules.FlashAttended)
+            )
+        );
     }
 
     [Theory]
@@ -301,7 +343,10 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
     [InlineData(-1, false)]
     [InlineData(1, true)]
     [InlineData(-1, true)]
-    public async Task R28_a_clock_that_is_set_closes_no_room_silences_nobody_and_adds_no_attendance(int hours, bool crash)
+    public async Task R28_a_clock_that_is_set_closes_no_room_silences_nobody_and_adds_no_attendance(
+        int hours,
+        bool crash
+    )
     {
         var gathering = await New().Opened(2);
         await gathering.Enter("m-1");
@@ -321,7 +366,10 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
             await gathering.Pass(RoomLimits.Linger);
             Assert.Null((await gathering.Post("m-2", "c-2")).Refusal);
             Assert.Equal(closesAt.AddHours(hours), gathering.Stored.Row.Terms.ClosesAt);
-            Assert.Equal(closesAt.AddHours(hours).ToUnixTimeMilliseconds(), gathering.Stored.Log.Single(static e => e.Kind == EntryKind.Extended).Value);
+            Assert.Equal(
+                closesAt.AddHours(hours).ToUnixTimeMilliseconds(),
+                gathering.Stored.Log.Single(static e => e.Kind == EntryKind.Extended).Value
+            );
             if (crash)
             {
                 hub.Database.FailNext(gathering.Id, Commit.Unavailable, written: false);

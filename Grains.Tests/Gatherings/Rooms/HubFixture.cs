@@ -15,7 +15,10 @@ public sealed class HubFixture : IAsyncLifetime
 
     private void AddServices(IServiceCollection services)
     {
-        services.AddSingleton<IGatheringStore>(Database).AddSingleton<ILedgerStore>(Database).AddSingleton<IJournal>(Database);
+        services
+            .AddSingleton<IGatheringStore>(Database)
+            .AddSingleton<ILedgerStore>(Database)
+            .AddSingleton<IJournal>(Database);
         services.AddSingleton<HubCalendar>().AddSingleton<IVoteStore, NoVotes>();
         services.AddSingleton(Microsoft.Extensions.Options.Options.Create(Options));
     }
@@ -37,9 +40,13 @@ public sealed class HubFixture : IAsyncLifetime
     private sealed class NoVotes : IVoteStore
     {
         public Task<VoteRows> Load(string gathering) => Task.FromResult(new VoteRows([], [], Late: false));
+
         public Task<MeetingPolicy> Policy(DateTimeOffset heldAt) => Task.FromResult(new MeetingPolicy());
+
         public Task<bool> IsUnfinished(string election) => Task.FromResult(false);
+
         public Task<long> LastChange() => Task.FromResult(0L);
+
         public Task<IReadOnlyList<string>> Lost(GatheringCharter charter) => Task.FromResult<IReadOnlyList<string>>([]);
     }
 }

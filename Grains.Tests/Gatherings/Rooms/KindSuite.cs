@@ -30,14 +30,20 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var plain = await Holder(far, committee, Role.CommitteeMember);
         var suspended = await _scene.MemberAsync(branch, category: Category.Disciplined);
         await _scene.OfficeAsync(suspended, committee, Role.Discipline);
-        var (operations, below) = (await Holder(branch, committee, Role.Operations), await Holder(branch, branch, Role.Secretary));
+        var (operations, below) = (
+            await Holder(branch, committee, Role.Operations),
+            await Holder(branch, branch, Role.Secretary)
+        );
 
         var planned = await Call(secretary, committee, PartyCommittee, planned: true);
         Assert.Equal((true, false), (await IsListed(planned, plain), await IsListed(planned, below)));
         var meeting = await Call(secretary, committee, PartyCommittee);
 
         var roster = await Roster(meeting);
-        Assert.Equal(new[] { secretary.Member, plain.Member, suspended.Id }.Order(), roster.Lines.Select(static it => it.Line.Member).Order());
+        Assert.Equal(
+            new[] { secretary.Member, plain.Member, suspended.Id }.Order(),
+            roster.Lines.Select(static it => it.Line.Member).Order()
+        );
         Assert.Equal((3, 2), (roster.Counts.Expected, roster.Counts.Eligible));
         Assert.Equal("request.not-found", await Do(meeting, new Enter(operations, "d")));
         Assert.Equal("request.not-found", await Do(meeting, new Enter(below, "d")));
@@ -53,11 +59,20 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var caller = await Holder(root, cluster, Role.Secretary);
 
         var planned = await Call(caller, cluster, GatheringType.Secretaries, planned: true);
-        Assert.Equal((true, false), (await IsListed(planned, await Actor(units[0].Secretary)), await IsListed(planned, await Actor(other.Secretary))));
+        Assert.Equal(
+            (true, false),
+            (
+                await IsListed(planned, await Actor(units[0].Secretary)),
+                await IsListed(planned, await Actor(other.Secretary))
+            )
+        );
 
         var roster = await Roster(await Call(caller, cluster, GatheringType.Secretaries));
         Assert.Equal(19, roster.Counts.Expected);
-        Assert.Equal(units.Select(static it => it.Secretary).Order(), roster.Lines.Select(static it => it.Line.Member).Order());
+        Assert.Equal(
+            units.Select(static it => it.Secretary).Order(),
+            roster.Lines.Select(static it => it.Line.Member).Order()
+        );
     }
 
     [Fact]
@@ -65,14 +80,31 @@ public abstract class KindSuite(GrainsOverStorage hub)
     {
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
         var ((unit, former), now) = ((await Units(1, root))[0], hub.Clock.GetUtcNow());
-        await hub.Database.Execute($"update office set since = 0, until = {now.AddDays(-1)}, ended_at = {now.AddDays(-1)} where member = {former}");
+        await hub.Database.Execute(
+            $"update office set since = 0, until = {now.AddDays(-1)}, ended_at = {now.AddDays(-1)} where member = {former}"
+        );
         var (successor, caller) = (await Holder(unit, unit, Role.Secretary), await Holder(root, root, Role.Secretary));
         await hub.Database.Execute($"update office set since = {now.AddDays(-1)} where member = {successor.Member}");
 
         Assert.Equal((VoteRefusals.LatePeople, null), (await EnterWith(successor.Member), await EnterWith(former)));
 
-        async Task<Refusal?> EnterWith(string present) => (await hub.Services.GetRequiredService<LateEntries>().Enter(
-            caller, root.Id, new EnterLate(People.Request(), GatheringType.Secretaries, "联席会", now.AddDays(-2).ToUnixTimeMilliseconds(), 60, [present]))).Refusal;
+        async Task<Refusal?> EnterWith(string present) =>
+            (
+                await hub
+                    .Services.GetRequiredService<LateEntries>()
+                    .Enter(
+                        caller,
+                        root.Id,
+                        new EnterLate(
+                            People.Request(),
+                            GatheringType.Secretaries,
+                            "联席会",
+                            now.AddDays(-2).ToUnixTimeMilliseconds(),
+                            60,
+                            [present]
+                        )
+                    )
+            ).Refusal;
     }
 
     [Fact]
@@ -81,8 +113,18 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
         var grid = await _scene.NodeAsync(root, kind: NodeKind.Grid);
         await Units(8, grid, sector: grid);
-        await _scene.WriteAsync(RosterPlan.Empty with { Members = [.. Enumerable.Range(0, 37).Select(_ => Scene.Person(root.Id, category: Category.SeatHolder))] });
-        await hub.Database.Execute($"insert into membership (member, node, since, kind) select id, {grid.Id}, 0, 'Seat' from member where node = {root.Id}");
+        await _scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Members =
+                [
+                    .. Enumerable.Range(0, 37).Select(_ => Scene.Person(root.Id, category: Category.SeatHolder)),
+                ],
+            }
+        );
+        await hub.Database.Execute(
+            $"insert into membership (member, node, since, kind) select id, {grid.Id}, 0, 'Seat' from member where node = {root.Id}"
+        );
 
         var meeting = await Call(await Holder(root, grid, Role.Secretary), grid, GatheringType.Secretaries);
 
@@ -95,7 +137,11 @@ public abstract class KindSuite(GrainsOverStorage hub)
     public async Task A_deputy_stands_in_a_person_counts_once_and_a_unit_with_nobody_is_a_gap()
     {
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
-        var (first, second, headless) = (await _scene.NodeAsync(root), await _scene.NodeAsync(root), await _scene.NodeAsync(root));
+        var (first, second, headless) = (
+            await _scene.NodeAsync(root),
+            await _scene.NodeAsync(root),
+            await _scene.NodeAsync(root)
+        );
         await _scene.NodeAsync(root, "空缺支部");
         await _scene.NodeAsync(first, kind: NodeKind.Group);
         var both = await _scene.MemberAsync(first);
@@ -106,7 +152,10 @@ public abstract class KindSuite(GrainsOverStorage hub)
 
         var meeting = await Call(await Holder(root, root, Role.Secretary), root, GatheringType.Secretaries);
 
-        Assert.Equal(new[] { both.Id, deputy.Member }.Order(), (await Roster(meeting)).Lines.Select(static it => it.Line.Member).Order());
+        Assert.Equal(
+            new[] { both.Id, deputy.Member }.Order(),
+            (await Roster(meeting)).Lines.Select(static it => it.Line.Member).Order()
+        );
         Assert.Equal(["空缺支部"], (await Summoning.Gaps(meeting)).Names);
         Assert.Equal(1, (await Summoning.Preview(meeting)).Gaps.Count);
     }
@@ -118,12 +167,24 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var grid = await _scene.NodeAsync(root, kind: NodeKind.Grid);
         var units = await Units(2, root, grid);
         var above = await Holder(root, root, Role.Secretary);
-        var (comes, stays, stranger) = (await Holder(units[1].Node, root), await Holder(units[1].Node, root), await Holder(root, root));
+        var (comes, stays, stranger) = (
+            await Holder(units[1].Node, root),
+            await Holder(units[1].Node, root),
+            await Holder(root, root)
+        );
         Assert.Null(await Summoning.Find(await Actor(units[0].Secretary), grid.Id));
-        Assert.Equal("grid.centre", (await Summoning.Name(above, grid.Id, new NameCentre(People.Request(), root.Id)))?.Rule);
+        Assert.Equal(
+            "grid.centre",
+            (await Summoning.Name(above, grid.Id, new NameCentre(People.Request(), root.Id)))?.Rule
+        );
         Assert.Null(await Summoning.Name(above, grid.Id, new NameCentre(People.Request(), units[0].Node.Id)));
         var centre = await Actor(units[0].Secretary);
-        Assert.Equal([GatheringType.Secretaries, JointActivity], (await Summoning.Offer(centre, Row(grid))).Kinds.Where(static it => it.Refusal is null).Select(static it => it.Type));
+        Assert.Equal(
+            [GatheringType.Secretaries, JointActivity],
+            (await Summoning.Offer(centre, Row(grid)))
+                .Kinds.Where(static it => it.Refusal is null)
+                .Select(static it => it.Type)
+        );
 
         var activity = await Call(centre, grid, JointActivity);
         Assert.Null(await Do(activity, new Enter(comes, "d")));
@@ -131,7 +192,10 @@ public abstract class KindSuite(GrainsOverStorage hub)
 
         var roster = await Roster(activity);
         Assert.Equal((0, 4), (roster.Counts.Expected, (await Summoning.Preview(activity)).Invited));
-        Assert.Equal(new[] { centre.Member, units[1].Secretary, comes.Member }.Order(), roster.Lines.Select(static it => it.Line.Member).Order());
+        Assert.Equal(
+            new[] { centre.Member, units[1].Secretary, comes.Member }.Order(),
+            roster.Lines.Select(static it => it.Line.Member).Order()
+        );
         Assert.Equal([stays.Member], (await Queries.Invited(activity.Id, [stays.Member, stranger.Member])).Keys);
         Assert.Null(await Do(activity, new Close(centre)));
     }
@@ -141,10 +205,21 @@ public abstract class KindSuite(GrainsOverStorage hub)
     {
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
         var branch = await _scene.NodeAsync(root);
-        var (secretary, plain) = (await Holder(branch, branch, Role.Secretary, Role.Organisation), await Holder(branch, branch, Role.CommitteeMember));
+        var (secretary, plain) = (
+            await Holder(branch, branch, Role.Secretary, Role.Organisation),
+            await Holder(branch, branch, Role.CommitteeMember)
+        );
         var operations = await Holder(branch, branch, Role.Operations);
         Assert.Equal("kind.small-committee", await Ask(secretary, BranchCommittee));
-        foreach (var other in new[] { plain, operations, await Holder(branch, branch, Role.Deputy), await Holder(root, root, Role.Secretary) })
+        foreach (
+            var other in new[]
+            {
+                plain,
+                operations,
+                await Holder(branch, branch, Role.Deputy),
+                await Holder(root, root, Role.Secretary),
+            }
+        )
         {
             Assert.Equal("chair.named", await Ask(other, BranchMeeting));
         }
@@ -156,9 +231,11 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Null(await Name(secretary, plain, named: false));
         Assert.Equal("chair.named", await Ask(plain, BranchCommittee));
 
-        async Task<string?> Ask(Actor by, GatheringType type) => (await Summoning.Ask(await Actor(by.Member), Row(branch), type))?.Rule;
+        async Task<string?> Ask(Actor by, GatheringType type) =>
+            (await Summoning.Ask(await Actor(by.Member), Row(branch), type))?.Rule;
 
-        async Task<string?> Name(Actor by, Actor whom, bool named) => (await Summoning.Name(by, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
+        async Task<string?> Name(Actor by, Actor whom, bool named) =>
+            (await Summoning.Name(by, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
     }
 
     [Theory]
@@ -168,19 +245,32 @@ public abstract class KindSuite(GrainsOverStorage hub)
     public async Task A_post_of_work_gives_no_power_in_meetings_that_others_called(Role post)
     {
         var branch = await _scene.NodeAsync();
-        var (secretary, holder, member) = (await Holder(branch, branch, Role.Secretary), await Holder(branch, branch, post), await Holder(branch, branch));
+        var (secretary, holder, member) = (
+            await Holder(branch, branch, Role.Secretary),
+            await Holder(branch, branch, post),
+            await Holder(branch, branch)
+        );
         foreach (var type in new[] { BranchMeeting, Lesson, OrganisationalLife })
         {
             var meeting = await Call(secretary, branch, type);
             Assert.Null(await Do(meeting, new Enter(holder, "d")));
-            RoomCommand[] orders = [new MarkOnSite(holder, member.Member, On: true), new ExcuseMember(holder, member.Member, "出差"), new Mute(holder, secretary.Member, "跑题"), new Close(holder)];
+            RoomCommand[] orders =
+            [
+                new MarkOnSite(holder, member.Member, On: true),
+                new ExcuseMember(holder, member.Member, "出差"),
+                new Mute(holder, secretary.Member, "跑题"),
+                new Close(holder),
+            ];
             foreach (var order in orders)
             {
                 Assert.Equal("right.officer-only", await Do(meeting, order));
             }
 
             // Reasons for 请假 are on the roster, for those who keep the attendance.
-            Assert.Equal((RightRefusals.OfficerOnly, false), (RosterScope.AskRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder)));
+            Assert.Equal(
+                (RightRefusals.OfficerOnly, false),
+                (RosterScope.AskRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder))
+            );
             Assert.Null(await Do(meeting, new Close(secretary)));
             Assert.Equal(Rulebook.NotFound, await Sign(meeting, holder));
         }
@@ -198,7 +288,14 @@ public abstract class KindSuite(GrainsOverStorage hub)
         {
             Assert.Equal(RightRefusals.OfficerOnly, await Summoning.Ask(holder, Row(branch), type));
             var charter = Summoning.Charter(holder, Row(branch), type) with { Id = Scene.Id("g-"), Topic = "例会" };
-            Assert.Equal(RightRefusals.OfficerOnly, (await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(holder, charter, RoomLimits.DefaultLength)).Refusal);
+            Assert.Equal(
+                RightRefusals.OfficerOnly,
+                (
+                    await hub
+                        .Grains.GetGrain<IGatheringGrain>(charter.Id)
+                        .Summon(holder, charter, RoomLimits.DefaultLength)
+                ).Refusal
+            );
         }
 
         foreach (var type in new[] { Lesson, OrganisationalLife })
@@ -207,8 +304,23 @@ public abstract class KindSuite(GrainsOverStorage hub)
             Assert.Null(await EnterLater(secretary, type));
         }
 
-        async Task<Refusal?> EnterLater(Actor by, GatheringType type) => (await hub.Services.GetRequiredService<LateEntries>().Enter(
-            by, branch.Id, new EnterLate(People.Request(), type, "例会", hub.Clock.GetUtcNow().AddDays(-1).ToUnixTimeMilliseconds(), 60, [by.Member]))).Refusal;
+        async Task<Refusal?> EnterLater(Actor by, GatheringType type) =>
+            (
+                await hub
+                    .Services.GetRequiredService<LateEntries>()
+                    .Enter(
+                        by,
+                        branch.Id,
+                        new EnterLate(
+                            People.Request(),
+                            type,
+                            "例会",
+                            hub.Clock.GetUtcNow().AddDays(-1).ToUnixTimeMilliseconds(),
+                            60,
+                            [by.Member]
+                        )
+                    )
+            ).Refusal;
     }
 
     [Fact]
@@ -220,7 +332,13 @@ public abstract class KindSuite(GrainsOverStorage hub)
 
         Assert.Null(await Do(lesson, new MarkOnSite(operations, member.Member, On: true)));
         Assert.True(RosterScope.KeepsAttendance(lesson, operations));
-        Assert.Equal((false, true), (RosterScope.ReadsReasons(lesson, operations), RosterScope.ReadsReasons(lesson, await Holder(branch, branch, Role.Secretary))));
+        Assert.Equal(
+            (false, true),
+            (
+                RosterScope.ReadsReasons(lesson, operations),
+                RosterScope.ReadsReasons(lesson, await Holder(branch, branch, Role.Secretary))
+            )
+        );
         Assert.Equal("right.officer-only", await Do(lesson, new SetPostingRules(operations, "以后都照此办理")));
         Assert.Null(await Do(lesson, new Close(operations)));
         Assert.Null(await Sign(lesson, operations));
@@ -232,7 +350,16 @@ public abstract class KindSuite(GrainsOverStorage hub)
     {
         var branch = await _scene.NodeAsync();
         var group = await _scene.NodeAsync(branch, kind: NodeKind.Group);
-        await _scene.WriteAsync(RosterPlan.Empty with { Members = [.. Enumerable.Range(0, 12).Select(_ => Scene.Person(group.Id)), Scene.Person(group.Id, category: Category.Probationary)] });
+        await _scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Members =
+                [
+                    .. Enumerable.Range(0, 12).Select(_ => Scene.Person(group.Id)),
+                    Scene.Person(group.Id, category: Category.Probationary),
+                ],
+            }
+        );
 
         var meeting = await Call(await Holder(branch, branch, Role.Secretary), branch, BranchMeeting);
 
@@ -249,35 +376,72 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var meeting = await Call(secretary, branch, Flash);
         RoomCommand[] commands =
         [
-            new SetAgenda(secretary, [new("学习", "s-1"), new("讨论")]), new NameRecorder(secretary, NamedPerson.Of(member)), new GoToItem(secretary, 2),
-            new WriteGist(member, 2, "初稿"), new WriteGist(member, 2, "周五前换灯"), new MarkOnSite(secretary, member.Member, On: true),
+            new SetAgenda(secretary, [new("学习", "s-1"), new("讨论")]),
+            new NameRecorder(secretary, NamedPerson.Of(member)),
+            new GoToItem(secretary, 2),
+            new WriteGist(member, 2, "初稿"),
+            new WriteGist(member, 2, "周五前换灯"),
+            new MarkOnSite(secretary, member.Member, On: true),
         ];
-        Assert.All(await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", commands), static answer => Assert.Null(answer.Refusal));
+        Assert.All(await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", commands), static answer =>
+            Assert.Null(answer.Refusal)
+        );
 
-        var (stored, proceedings) = ((await Queries.One(meeting.Id))!, hub.Services.GetRequiredService<ProceedingsQueries>());
-        Assert.Equal((2, member.Member, 1), (stored.Terms.Proceedings.Current, stored.Terms.Proceedings.Recorder?.Member, stored.Present));
+        var (stored, proceedings) = (
+            (await Queries.One(meeting.Id))!,
+            hub.Services.GetRequiredService<ProceedingsQueries>()
+        );
+        Assert.Equal(
+            (2, member.Member, 1),
+            (stored.Terms.Proceedings.Current, stored.Terms.Proceedings.Recorder?.Member, stored.Present)
+        );
         Assert.Equal([new ItemGist(2, "周五前换灯")], await proceedings.Gists(meeting.Id));
-        Assert.Equal(member.Member, Assert.Single(await _scene.Gatherings.Freeze(meeting, default), static line => line.OnSite).Member);
-        Assert.True(await hub.Services.GetRequiredService<DutyProofs>().Of(secretary, meeting) is { GroupStudy: true, EnoughPresent: true });
+        Assert.Equal(
+            member.Member,
+            Assert.Single(await _scene.Gatherings.Freeze(meeting, default), static line => line.OnSite).Member
+        );
+        Assert.True(
+            await hub.Services.GetRequiredService<DutyProofs>().Of(secretary, meeting)
+                is { GroupStudy: true, EnoughPresent: true }
+        );
     }
 
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
-    private async Task<Actor> Actor(string member) => (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
+    private async Task<Actor> Actor(string member) =>
+        (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
 
     private async Task<Actor> Holder(RosterNode home, RosterNode of, params Role[] roles)
     {
         var person = Scene.Person(home.Id);
-        await _scene.WriteAsync(new RosterPlan([], [person], [.. roles.Select(role => new RosterOffice(person.Id, role, of.Id))]));
+        await _scene.WriteAsync(
+            new RosterPlan([], [person], [.. roles.Select(role => new RosterOffice(person.Id, role, of.Id))])
+        );
         return await Actor(person.Id);
     }
 
-    private async Task<(RosterNode Node, string Secretary)[]> Units(int count, RosterNode parent, RosterNode? sector = null)
+    private async Task<(RosterNode Node, string Secretary)[]> Units(
+        int count,
+        RosterNode parent,
+        RosterNode? sector = null
+    )
     {
-        var nodes = Enumerable.Range(0, count).Select(static _ => Scene.Id("b-"))
-            .Select(id => new RosterNode(id, parent.Id, NodeKind.Branch, id, $"{parent.Path}{id}/") { Sector = sector?.Id }).ToArray();
+        var nodes = Enumerable
+            .Range(0, count)
+            .Select(static _ => Scene.Id("b-"))
+            .Select(id => new RosterNode(id, parent.Id, NodeKind.Branch, id, $"{parent.Path}{id}/")
+            {
+                Sector = sector?.Id,
+            })
+            .ToArray();
         var people = Array.ConvertAll(nodes, static node => Scene.Person(node.Id));
-        await _scene.WriteAsync(new RosterPlan(nodes, people, [.. people.Select(static it => new RosterOffice(it.Id, Role.Secretary, it.Node))]));
+        await _scene.WriteAsync(
+            new RosterPlan(
+                nodes,
+                people,
+                [.. people.Select(static it => new RosterOffice(it.Id, Role.Secretary, it.Node))]
+            )
+        );
         return [.. nodes.Zip(people.Select(static it => it.Id))];
     }
 
@@ -285,17 +449,28 @@ public abstract class KindSuite(GrainsOverStorage hub)
     {
         Assert.Null(await Summoning.Ask(by, Row(node), type));
         var blank = Summoning.Charter(by, Row(node), type);
-        var charter = blank with { Id = Scene.Id("g-"), Topic = "例会", OpensAt = blank.OpensAt.AddDays(planned ? 1 : 0) };
-        var answer = await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, RoomLimits.DefaultLength);
+        var charter = blank with
+        {
+            Id = Scene.Id("g-"),
+            Topic = "例会",
+            OpensAt = blank.OpensAt.AddDays(planned ? 1 : 0),
+        };
+        var answer = await hub
+            .Grains.GetGrain<IGatheringGrain>(charter.Id)
+            .Summon(by, charter, RoomLimits.DefaultLength);
         Assert.Null(answer.Refusal);
         return answer.Gathering!.Charter;
     }
 
-    private async Task<bool> IsListed(GatheringCharter planned, Actor who) => (await Queries.OfMember(who.Member, GatheringScope.Planned)).Any(it => it.Charter.Id == planned.Id);
+    private async Task<bool> IsListed(GatheringCharter planned, Actor who) =>
+        (await Queries.OfMember(who.Member, GatheringScope.Planned)).Any(it => it.Charter.Id == planned.Id);
 
-    private Task<RosterPage> Roster(GatheringCharter meeting) => hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Roster(0, RoomLimits.RosterPage, null);
+    private Task<RosterPage> Roster(GatheringCharter meeting) =>
+        hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Roster(0, RoomLimits.RosterPage, null);
 
-    private async Task<Refusal?> Sign(GatheringCharter meeting, Actor by) => (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(by, 1, "", null)).Refusal;
+    private async Task<Refusal?> Sign(GatheringCharter meeting, Actor by) =>
+        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(by, 1, "", null)).Refusal;
 
-    private async Task<string?> Do(GatheringCharter meeting, RoomCommand command) => (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", [command]))[0].Refusal?.Rule;
+    private async Task<string?> Do(GatheringCharter meeting, RoomCommand command) =>
+        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", [command]))[0].Refusal?.Rule;
 }

@@ -57,23 +57,50 @@ public sealed class LargeRoomTests
 
             var counts = votes.Count();
             Assert.Equal(
-                (votes.Base.Count(), votes.Base.Count(static it => it.OnSite || it.Connected), votes.Base.Count(static it => it.OnSite)),
-                (counts.Base, counts.Present, counts.OnSite));
-            came.UnionWith(attendance.People.Where(static it => it.OnSite || it.Connected).Select(static it => it.Member));
+                (
+                    votes.Base.Count(),
+                    votes.Base.Count(static it => it.OnSite || it.Connected),
+                    votes.Base.Count(static it => it.OnSite)
+                ),
+                (counts.Base, counts.Present, counts.OnSite)
+            );
+            came.UnionWith(
+                attendance.People.Where(static it => it.OnSite || it.Connected).Select(static it => it.Member)
+            );
             votes.NoteArrivals();
             Assert.True(came.SetEquals(votes.Open!.Rolls.Came));
         }
     }
 
-    private static RosterLine Line(string member) => new(member, "王芳", "", Category.Full, Relation.Registered, Expected: true, Eligible: true);
+    private static RosterLine Line(string member) =>
+        new(member, "王芳", "", Category.Full, Relation.Registered, Expected: true, Eligible: true);
 
     private static (AttendanceBook, VoteBook) Meeting(int members)
     {
-        var (attendance, ids) = (new AttendanceBook(), Enumerable.Range(0, members).Select(static nth => $"m-{nth}").ToHashSet());
+        var (attendance, ids) = (
+            new AttendanceBook(),
+            Enumerable.Range(0, members).Select(static nth => $"m-{nth}").ToHashSet()
+        );
         attendance.Load([.. ids.Select(Line)]);
         var votes = new VoteBook(attendance);
-        votes.Add(new BallotBox(
-            new VoteRecord("v-1", "resolution", "", "决议", VoteRule.Resolution, VoteMethod.Open, VoteState.Open, members, 0, 0, 0), new VoteRolls(ids, [], [], Majority.Base, [])));
+        votes.Add(
+            new BallotBox(
+                new VoteRecord(
+                    "v-1",
+                    "resolution",
+                    "",
+                    "决议",
+                    VoteRule.Resolution,
+                    VoteMethod.Open,
+                    VoteState.Open,
+                    members,
+                    0,
+                    0,
+                    0
+                ),
+                new VoteRolls(ids, [], [], Majority.Base, [])
+            )
+        );
         return (attendance, votes);
     }
 }

@@ -13,7 +13,9 @@ public sealed class SqlitePollTests(SqliteFixture fixture) : PollSuite(fixture),
     private protected override Task AssertNowhereAsync(byte[] key, string gathering)
     {
         AssertNowhere(key, gathering, fixture.Options.Data);
-        Assert.DoesNotContain(Directory.GetFiles(Path.Combine(fixture.Options.Data, "poll-keys")), file => file.Contains(gathering, StringComparison.Ordinal));
+        Assert.DoesNotContain(Directory.GetFiles(Path.Combine(fixture.Options.Data, "poll-keys")), file =>
+            file.Contains(gathering, StringComparison.Ordinal)
+        );
         return Task.CompletedTask;
     }
 }
@@ -22,7 +24,13 @@ public sealed class PostgresPollTests(PostgresFixture fixture) : PollSuite(fixtu
 {
     private protected override async Task AssertNowhereAsync(byte[] key, string gathering)
     {
-        Assert.Equal(0, await Scene.ScalarAsync<long>("select count(*) from poll_key where gathering = @gathering", new { gathering }));
+        Assert.Equal(
+            0,
+            await Scene.ScalarAsync<long>(
+                "select count(*) from poll_key where gathering = @gathering",
+                new { gathering }
+            )
+        );
         // The deleted row's bytes go with the file that they were in: the table gets a new one.
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         while (await Scene.ScalarAsync<bool>("select pg_relation_filenode('poll_key') = 'poll_key'::regclass::oid"))
@@ -42,14 +50,30 @@ public sealed class PostgresPollTests(PostgresFixture fixture) : PollSuite(fixtu
         var id = await AnonymousAsync();
 
         // The one row of counts carries the version of the last batch, whichever option that was for.
-        Assert.Equal(1, await Scene.ScalarAsync<long>("select count(distinct xmin::text) from ballot_count where gathering = @id", new { id }));
-        Assert.Equal(1, await Scene.ScalarAsync<long>("select count(*) from ballot_count where gathering = @id", new { id }));
+        Assert.Equal(
+            1,
+            await Scene.ScalarAsync<long>(
+                "select count(distinct xmin::text) from ballot_count where gathering = @id",
+                new { id }
+            )
+        );
+        Assert.Equal(
+            1,
+            await Scene.ScalarAsync<long>("select count(*) from ballot_count where gathering = @id", new { id })
+        );
     }
 }
 
 public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
 {
-    private static readonly PollForm Form = new("p-1", "活动“时间”", ["周三", "周五"], 1, Anonymous: true, Electorate.Voters);
+    private static readonly PollForm Form = new(
+        "p-1",
+        "活动“时间”",
+        ["周三", "周五"],
+        1,
+        Anonymous: true,
+        Electorate.Voters
+    );
     private readonly JournalWriter _journal = new(fixture.Database, NullLogger<JournalWriter>.Instance);
 
     private protected Scene Scene { get; } = new(fixture.Database);
@@ -62,8 +86,18 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_prepared_poll_is_replaced_and_taken_back()
     {
         var row = await Scene.GatheringAsync();
-        await Write(Scene.Facts(row, 0) with { Facts = [new PollDraft("p-1", Form), new PollDraft("p-2", Form with { Id = "p-2" })] });
-        await Write(Scene.Facts(row, 0) with { Facts = [new PollDraft("p-1", Form with { Title = "新" }), new PollDraft("p-2", null)] });
+        await Write(
+            Scene.Facts(row, 0) with
+            {
+                Facts = [new PollDraft("p-1", Form), new PollDraft("p-2", Form with { Id = "p-2" })],
+            }
+        );
+        await Write(
+            Scene.Facts(row, 0) with
+            {
+                Facts = [new PollDraft("p-1", Form with { Title = "新" }), new PollDraft("p-2", null)],
+            }
+        );
 
         var rows = await Scene.Gatherings.Polls(row.Charter.Id, Scene.None);
         Assert.Equivalent(new[] { Form with { Title = "新" } }, rows.Prepared, strict: true);
@@ -92,11 +126,18 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var row = await Scene.GatheringAsync();
         await Write(Scene.Facts(row, 0) with { Ballots = [new("p-1", "m-1", "b-1", [0])] });
-        await Write(Scene.Facts(row, 0) with { Ballots = [new("p-1", "m-1", "b-2", [1]), new("p-1", "m-2", "b-1", [0])] });
+        await Write(
+            Scene.Facts(row, 0) with
+            {
+                Ballots = [new("p-1", "m-1", "b-2", [1]), new("p-1", "m-2", "b-1", [0])],
+            }
+        );
 
         Assert.Equivalent(
             new Ballot[] { new("p-1", "m-1", "b-2", [1]), new("p-1", "m-2", "b-1", [0]) },
-            (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Ballots, strict: true);
+            (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Ballots,
+            strict: true
+        );
     }
 
     [Fact]
@@ -105,7 +146,10 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         var row = await Scene.GatheringAsync();
         await Write(Scene.Facts(row, 0) with { Ballots = [new("p-1", "m-1", "b-1", null)] });
 
-        var second = Scene.Facts(row, 0, Scene.Message(1)) with { Ballots = [new("p-1", "m-2", "b-2", null), new("p-1", "m-1", "b-3", null)] };
+        var second = Scene.Facts(row, 0, Scene.Message(1)) with
+        {
+            Ballots = [new("p-1", "m-2", "b-2", null), new("p-1", "m-1", "b-3", null)],
+        };
         Assert.Equal(Commit.Fenced, await _journal.AppendAsync(second));
 
         var kept = Assert.Single((await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Ballots);
@@ -118,8 +162,18 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var id = await AnonymousAsync();
 
-        Assert.Equal(4, await Scene.ScalarAsync<long>("select count(*) from ballot where gathering = @id and choices is null", new { id }));
-        Assert.DoesNotContain("[", await Scene.ScalarAsync<string>("select counts from ballot_count where gathering = @id", new { id }), StringComparison.Ordinal);
+        Assert.Equal(
+            4,
+            await Scene.ScalarAsync<long>(
+                "select count(*) from ballot where gathering = @id and choices is null",
+                new { id }
+            )
+        );
+        Assert.DoesNotContain(
+            "[",
+            await Scene.ScalarAsync<string>("select counts from ballot_count where gathering = @id", new { id }),
+            StringComparison.Ordinal
+        );
         // The rows of one batch lie by member id, not in the order of the votes.
         var rows = await Scene.Gatherings.Polls(id, Scene.None);
         Assert.Equal(["m-1", "m-2", "m-3", "m-4"], rows.Ballots.Select(static b => b.Member));
@@ -134,21 +188,35 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         var kept = new List<string>();
         for (var n = 1; n <= 4; n++)
         {
-            await Write(Scene.Facts(row, 0) with { Ballots = [new("p-1", $"m-{n}", "b-1", null)], BallotCounts = [new("p-1", [n, 0])] });
-            kept.Add((await Scene.ScalarAsync<string>("select counts from ballot_count where gathering = @id", new { id }))!);
+            await Write(
+                Scene.Facts(row, 0) with
+                {
+                    Ballots = [new("p-1", $"m-{n}", "b-1", null)],
+                    BallotCounts = [new("p-1", [n, 0])],
+                }
+            );
+            kept.Add(
+                (await Scene.ScalarAsync<string>("select counts from ballot_count where gathering = @id", new { id }))!
+            );
         }
 
         var seals = PollSeals.Of(fixture.Database);
         var key = Assert.Single(await seals.Keys(id, "p-1")).ToArray();
         Assert.Equal([null, null, null, 4], await Opened());
         Assert.Single(kept.Select(static text => text.Length).Distinct());
-        await Write(Scene.Facts(row, 0, new Entry(1, EntryKind.PollClosed, Scene.Noon, Target: 1, Value: 4, Tally: [4, 0])) with { BallotCounts = [new("p-1", null)] });
+        await Write(
+            Scene.Facts(row, 0, new Entry(1, EntryKind.PollClosed, Scene.Noon, Target: 1, Value: 4, Tally: [4, 0])) with
+            {
+                BallotCounts = [new("p-1", null)],
+            }
+        );
 
         Assert.Empty((await Scene.Gatherings.Polls(id, Scene.None)).Counts);
         Assert.Equal([null, null, null, null], await Opened());
         await AssertNowhereAsync(key, id);
 
-        Task<int?[]> Opened() => Task.WhenAll(kept.Select(async text => PollSeals.Numbers(await seals.Open(id, "p-1", text))?[0]));
+        Task<int?[]> Opened() =>
+            Task.WhenAll(kept.Select(async text => PollSeals.Numbers(await seals.Open(id, "p-1", text))?[0]));
     }
 
     [Fact]
@@ -172,7 +240,8 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         GatheringFacts Counted(int ballots) => Scene.Facts(row, 0) with { BallotCounts = [new("p-1", [ballots])] };
 
-        async Task<int> Stored() => (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts!.Single();
+        async Task<int> Stored() =>
+            (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts!.Single();
     }
 
     [Fact]
@@ -183,7 +252,9 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal([1, 3], (await new GatheringStore(another).Polls(id, Scene.None)).Counts.Single().Counts!.Take(2));
     }
 
-    /// <summary>The key is in no file of the database; what else was written is, so the search finds what is there.</summary>
+    /// <summary>
+    /// The key is in no file of the database; what else was written is, so the search finds what is there.
+    /// </summary>
     private protected abstract Task AssertNowhereAsync(byte[] key, string gathering);
 
     private protected static void AssertNowhere(byte[] key, string gathering, string folder)
@@ -204,10 +275,30 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
     private protected async Task<string> AnonymousAsync()
     {
         var row = await Scene.GatheringAsync();
-        await Write(Scene.Facts(row, 0, new Entry(1, EntryKind.PollOpened, Scene.Noon, "m-9", "书记", Value: 4, Poll: Form)));
-        await Write(Scene.Facts(row, 1) with { Ballots = [new("p-1", "m-1", "b-1", null), new("p-1", "m-4", "b-1", null)], BallotCounts = [new("p-1", [0, 2])] });
-        await Write(Scene.Facts(row, 1) with { Ballots = [new("p-1", "m-2", "b-1", null)], BallotCounts = [new("p-1", [1, 2])] });
-        await Write(Scene.Facts(row, 1) with { Ballots = [new("p-1", "m-3", "b-1", null)], BallotCounts = [new("p-1", [1, 3])] });
+        await Write(
+            Scene.Facts(row, 0, new Entry(1, EntryKind.PollOpened, Scene.Noon, "m-9", "书记", Value: 4, Poll: Form))
+        );
+        await Write(
+            Scene.Facts(row, 1) with
+            {
+                Ballots = [new("p-1", "m-1", "b-1", null), new("p-1", "m-4", "b-1", null)],
+                BallotCounts = [new("p-1", [0, 2])],
+            }
+        );
+        await Write(
+            Scene.Facts(row, 1) with
+            {
+                Ballots = [new("p-1", "m-2", "b-1", null)],
+                BallotCounts = [new("p-1", [1, 2])],
+            }
+        );
+        await Write(
+            Scene.Facts(row, 1) with
+            {
+                Ballots = [new("p-1", "m-3", "b-1", null)],
+                BallotCounts = [new("p-1", [1, 3])],
+            }
+        );
         return row.Charter.Id;
     }
 

@@ -4,10 +4,19 @@ using Storage.Journal;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>Polls: one ballot each, by those who may, told to the room within a second, and secret where they say so.</summary>
+/// <summary>
+/// Polls: one ballot each, by those who may, told to the room within a second, and secret where they say so.
+/// </summary>
 public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
 {
-    private static readonly PollForm Form = new("p-1", "活动时间", ["周三", "周五", "周日"], 1, Anonymous: false, Electorate.Everyone);
+    private static readonly PollForm Form = new(
+        "p-1",
+        "活动时间",
+        ["周三", "周五", "周日"],
+        1,
+        Anonymous: false,
+        Electorate.Everyone
+    );
 
     private async Task<TestGathering> With(PollForm form, int members = 5)
     {
@@ -36,7 +45,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = new TestGathering(hub);
         gathering.Enrol(2);
         await gathering.Summon(opensIn: TimeSpan.FromHours(1));
-        Assert.Equal("right.officer-only", (await gathering.Do(new PreparePoll(HubFixture.Actor("m-1"), Form))).Refusal!.Rule);
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new PreparePoll(HubFixture.Actor("m-1"), Form))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new PreparePoll(HubFixture.Secretary, Form))).Refusal);
         Assert.Null((await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Title = "改过" }))).Refusal);
         await gathering.Pass(TimeSpan.FromHours(1));
@@ -59,7 +71,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Pass(RoomLimits.Beat);
         Assert.Null((await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-again", [2]))).Refusal);
         await gathering.Pass(RoomLimits.Beat);
-        Assert.Equal((2L, "1 0 1"), (gathering.Stored.Log[^1].Value, string.Join(' ', gathering.Stored.Log[^1].Tally!)));
+        Assert.Equal(
+            (2L, "1 0 1"),
+            (gathering.Stored.Log[^1].Value, string.Join(' ', gathering.Stored.Log[^1].Tally!))
+        );
 
         // The first ballot's retry comes late: the newer one stands.
         Assert.Null((await Vote(gathering, "m-1", 0, 1)).Refusal);
@@ -70,7 +85,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Equal([2], voted.Choices!);
         await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"));
         Assert.Equal([1, 0, 1], gathering.Stored.Log[^1].Tally!);
-        Assert.Equal("poll.closed", (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-late", [0]))).Refusal!.Rule);
+        Assert.Equal(
+            "poll.closed",
+            (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-late", [0]))).Refusal!.Rule
+        );
     }
 
     [Fact]
@@ -79,7 +97,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await With(Form with { Anonymous = true });
         Assert.Null((await Vote(gathering, "m-1", 0)).Refusal);
         Assert.Null((await Vote(gathering, "m-1", 0)).Refusal);
-        Assert.Equal("poll.voted", (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-other", [1]))).Refusal!.Rule);
+        Assert.Equal(
+            "poll.voted",
+            (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-other", [1]))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"))).Refusal);
         Assert.Null((await Vote(gathering, "m-1", 0)).Refusal);
         Assert.Equal("poll.closed", (await Vote(gathering, "m-2", 0)).Refusal!.Rule);
@@ -103,7 +124,12 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     [InlineData(Category.Probationary, Relation.Registered, Electorate.Members, null)]
     [InlineData(Category.Activist, Relation.Registered, Electorate.Members, "right.not-member")]
     [InlineData(Category.Activist, Relation.Registered, Electorate.Everyone, null)]
-    public async Task Who_may_vote_follows_category_and_relation(Category category, Relation relation, Electorate electorate, string? rule)
+    public async Task Who_may_vote_follows_category_and_relation(
+        Category category,
+        Relation relation,
+        Electorate electorate,
+        string? rule
+    )
     {
         var gathering = new TestGathering(hub);
         gathering.Enrol(1);
@@ -121,7 +147,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await With(Form, 60);
         var before = gathering.Stored.Log.Count;
-        await gathering.Grain.Submit("n-1", [.. Enumerable.Range(1, 60).Select(n => new Vote(HubFixture.Actor($"m-{n}"), "p-1", "b", [n % 3]))]);
+        await gathering.Grain.Submit(
+            "n-1",
+            [.. Enumerable.Range(1, 60).Select(n => new Vote(HubFixture.Actor($"m-{n}"), "p-1", "b", [n % 3]))]
+        );
         await gathering.Pass(RoomLimits.Beat);
         var told = gathering.Stored.Log.Skip(before).ToArray();
         Assert.All(told, static e => Assert.Equal(EntryKind.PollTally, e.Kind));
@@ -134,7 +163,12 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     public async Task A_poll_cannot_be_limited_to_voters()
     {
         var gathering = await new TestGathering(hub).Opened(1);
-        Assert.Equal("poll.voters", (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Electorate = Electorate.Voters }))).Refusal?.Rule);
+        Assert.Equal(
+            "poll.voters",
+            (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Electorate = Electorate.Voters })))
+                .Refusal
+                ?.Rule
+        );
     }
 
     [Fact]
@@ -149,16 +183,24 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         await Vote(gathering, "m-5", 0);
         await gathering.Pass(RoomLimits.Beat);
         Assert.All(gathering.Stored.Ballots, static b => Assert.Null(b.Choices));
-        Assert.All(gathering.Stored.Log.Where(static e => e.Kind == EntryKind.PollTally), static e => Assert.Null(e.Tally));
+        Assert.All(gathering.Stored.Log.Where(static e => e.Kind == EntryKind.PollTally), static e =>
+            Assert.Null(e.Tally)
+        );
         Assert.Equal(5, gathering.Stored.Log[^1].Value);
         Assert.Null((await Poll(gathering, Observer())).Counts);
-        Assert.DoesNotContain("2", new Vote(HubFixture.Actor("m-x"), "p", "b", [2]).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "2",
+            new Vote(HubFixture.Actor("m-x"), "p", "b", [2]).ToString(),
+            StringComparison.Ordinal
+        );
 
         await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"));
 
         var closed = await Poll(gathering, Observer());
         Assert.Equal([3, 0, 2], closed.Counts!);
-        Assert.DoesNotContain(gathering.Stored.Log, static e => e.Kind == EntryKind.PollTally && (e.Author ?? e.Subject) is not null);
+        Assert.DoesNotContain(gathering.Stored.Log, static e =>
+            e.Kind == EntryKind.PollTally && (e.Author ?? e.Subject) is not null
+        );
     }
 
     [Theory]
@@ -175,7 +217,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Null((await Vote(gathering, "m-3", 0)).Refusal);
         var voted = await gathering.Enter("m-1", "d-2");
 
-        Assert.Equal(("p-1", anonymous), (voted.Entrance!.Voted.Single().Poll, voted.Entrance.Voted.Single().Choices is null));
+        Assert.Equal(
+            ("p-1", anonymous),
+            (voted.Entrance!.Voted.Single().Poll, voted.Entrance.Voted.Single().Choices is null)
+        );
         await gathering.Enter("m-4");
         await Vote(gathering, "m-4", 2);
         await gathering.Enter("m-5");
@@ -196,7 +241,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         }
 
         await gathering.Do(new Close(HubFixture.Secretary));
-        Assert.Equal([EntryKind.PollClosed, EntryKind.Closed], gathering.Stored.Log.TakeLast(2).Select(static e => e.Kind));
+        Assert.Equal(
+            [EntryKind.PollClosed, EntryKind.Closed],
+            gathering.Stored.Log.TakeLast(2).Select(static e => e.Kind)
+        );
         Assert.Equal([2, 3, 0], gathering.Stored.Log[^2].Tally!);
         Assert.Empty(gathering.Stored.BallotCounts);
     }
@@ -228,7 +276,12 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     [InlineData("活动时间", 5, false)]
     [InlineData("活动时间", 10, true)]
     [InlineData("活动地点", 6, true)]
-    public async Task Asked_again_an_anonymous_poll_does_not_give_away_who_voted_only_once(string title, int ballots, bool told, bool restart = true)
+    public async Task Asked_again_an_anonymous_poll_does_not_give_away_who_voted_only_once(
+        string title,
+        int ballots,
+        bool told,
+        bool restart = true
+    )
     {
         var gathering = await With(Form with { Anonymous = true }, 10);
         for (var n = 1; n <= 5; n++)
@@ -243,12 +296,16 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
             await gathering.Post("m-1", "c-crash");
         }
 
-        await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = "p-2", Title = title, Anonymous = true }));
+        await gathering.Do(
+            new PreparePoll(HubFixture.Secretary, Form with { Id = "p-2", Title = title, Anonymous = true })
+        );
         await gathering.Do(new OpenPoll(HubFixture.Secretary, "p-2"));
         for (var n = 1; n <= ballots; n++)
         {
             await gathering.Enter($"m-{n}");
-            Assert.Null((await gathering.Do(new Vote(HubFixture.Actor($"m-{n}"), "p-2", "b", [n > 5 ? 2 : 1]))).Refusal);
+            Assert.Null(
+                (await gathering.Do(new Vote(HubFixture.Actor($"m-{n}"), "p-2", "b", [n > 5 ? 2 : 1]))).Refusal
+            );
         }
 
         await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-2"));
@@ -283,8 +340,38 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await new TestGathering(hub).Opened(1);
         PollForm[] bad =
         [
-            Form with { Title = " " }, Form with { Title = new string('长', 101) }, Form with { Options = ["一"] }, Form with { Options = ["一", "一 "] },
-            Form with { Options = [.. Enumerable.Range(0, 21).Select(n => $"{n}")] }, Form with { Most = 4 }, Form with { Most = 0 }, Form with { Id = "有 空" },
+            Form with
+            {
+                Title = " ",
+            },
+            Form with
+            {
+                Title = new string('长', 101),
+            },
+            Form with
+            {
+                Options = ["一"],
+            },
+            Form with
+            {
+                Options = ["一", "一 "],
+            },
+            Form with
+            {
+                Options = [.. Enumerable.Range(0, 21).Select(n => $"{n}")],
+            },
+            Form with
+            {
+                Most = 4,
+            },
+            Form with
+            {
+                Most = 0,
+            },
+            Form with
+            {
+                Id = "有 空",
+            },
         ];
         foreach (var form in bad)
         {
@@ -293,9 +380,14 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
 
         for (var n = 0; n < RoomLimits.PollsMost; n++)
         {
-            Assert.Null((await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = $"p-{n}" }))).Refusal);
+            Assert.Null(
+                (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = $"p-{n}" }))).Refusal
+            );
         }
 
-        Assert.Equal("poll.too-many", (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = "p-more" }))).Refusal!.Rule);
+        Assert.Equal(
+            "poll.too-many",
+            (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Id = "p-more" }))).Refusal!.Rule
+        );
     }
 }

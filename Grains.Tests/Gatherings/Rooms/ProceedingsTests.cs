@@ -6,16 +6,31 @@ using static Grains.Core.GatheringType;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>How a room runs by its kind. A room decides without a grain or a database, so these tests need neither.</summary>
+/// <summary>
+/// How a room runs by its kind. A room decides without a grain or a database, so these tests need neither.
+/// </summary>
 public sealed class ProceedingsTests
 {
     private static readonly RosterNode Branch = new("b-1", "b-0", NodeKind.Branch, "一支部", "/b-0/b-1/");
-    private static readonly Actor Secretary = HubFixture.Actor("m-1", new Office(Role.Secretary, Branch.Id, Branch.Path));
-    private static readonly Actor Named = HubFixture.Actor("m-2", new Office(Role.CommitteeMember, Branch.Id, Branch.Path) { StandsIn = true });
+    private static readonly Actor Secretary = HubFixture.Actor(
+        "m-1",
+        new Office(Role.Secretary, Branch.Id, Branch.Path)
+    );
+    private static readonly Actor Named = HubFixture.Actor(
+        "m-2",
+        new Office(Role.CommitteeMember, Branch.Id, Branch.Path) { StandsIn = true }
+    );
     private static readonly Actor Deputy = HubFixture.Actor("m-3", new Office(Role.Deputy, Branch.Id, Branch.Path));
     private static readonly Actor Member = HubFixture.Actor("m-4");
     private static readonly Actor Above = HubFixture.Actor("m-above", new Office(Role.Secretary, "b-0", "/b-0/"));
-    private static readonly PollForm Poll = new("p", "哪天", ["周三", "周五"], 1, Anonymous: false, Electorate.Everyone);
+    private static readonly PollForm Poll = new(
+        "p",
+        "哪天",
+        ["周三", "周五"],
+        1,
+        Anonymous: false,
+        Electorate.Everyone
+    );
 
     private readonly List<Award> _awards = [];
     private DateTimeOffset _now = Scene.Noon;
@@ -77,7 +92,12 @@ public sealed class ProceedingsTests
         Do(new Enter(Above, "d"));
         Assert.Equal("gathering.two-thirds", Try(new GoToItem(Secretary, 1)));
         Assert.Equal("gathering.two-thirds", Try(new Post(Member, "c", "我先说", null, null)));
-        Do(new MarkOnSite(Secretary, "m-5", On: true), new GoToItem(Secretary, 1), new Exit(Member, "d", Lost: false), new GoToItem(Secretary, 2));
+        Do(
+            new MarkOnSite(Secretary, "m-5", On: true),
+            new GoToItem(Secretary, 1),
+            new Exit(Member, "d", Lost: false),
+            new GoToItem(Secretary, 2)
+        );
     }
 
     [Fact]
@@ -85,10 +105,17 @@ public sealed class ProceedingsTests
     {
         Open(Lesson, inside: 4);
         Assert.Equal("agenda.fixed", Try(new SetAgenda(Secretary, [new("讨论"), new("授课")])));
-        Assert.Equal("agenda.form", Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)])));
+        Assert.Equal(
+            "agenda.form",
+            Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)]))
+        );
         Assert.Equal("agenda.item", Try(new GoToItem(Secretary, 3)));
         Assert.Equal("agenda.recorder-only", Try(new WriteGist(Member, 1, "要点")));
-        Do(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")]), new GoToItem(Secretary, 3), new Decide(Secretary, "c", "周五交"));
+        Do(
+            new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")]),
+            new GoToItem(Secretary, 3),
+            new Decide(Secretary, "c", "周五交")
+        );
         Assert.Equal(3, _room.Decisions[0].Value);
         Do(new NameRecorder(Secretary, NamedPerson.Of(Member)), new Close(Secretary), new WriteGist(Member, 1, "要点"));
     }
@@ -98,13 +125,22 @@ public sealed class ProceedingsTests
     {
         var attended = new Dictionary<GatheringType, string>
         {
-            [Flash] = "flash.attended", [Lesson] = "lesson.attended", [ThemeDay] = "theme-day.attended", [JointActivity] = "joint.attended",
+            [Flash] = "flash.attended",
+            [Lesson] = "lesson.attended",
+            [ThemeDay] = "theme-day.attended",
+            [JointActivity] = "joint.attended",
         };
         foreach (var type in Enum.GetValues<GatheringType>())
         {
             _awards.Clear();
             Open(type, inside: 5);
-            Do(new Post(Member, "c", "同意", null, null), new PreparePoll(Secretary, Poll), new OpenPoll(Secretary, "p"), new Vote(Member, "p", "a", [0]), new Vote(Member, "p", "b", [1]));
+            Do(
+                new Post(Member, "c", "同意", null, null),
+                new PreparePoll(Secretary, Poll),
+                new OpenPoll(Secretary, "p"),
+                new Vote(Member, "p", "a", [0]),
+                new Vote(Member, "p", "b", [1])
+            );
             Pass(600);
             Do(new Close(Secretary));
             string[] expected = attended.TryGetValue(type, out var rule) ? ["spoke", "poll", rule] : [];
@@ -118,7 +154,12 @@ public sealed class ProceedingsTests
         for (var round = 0; round < 2; round++)
         {
             Open(Flash, inside: 1);
-            Do(new Post(Secretary, "c", "到", null, null), new PreparePoll(Secretary, Poll), new OpenPoll(Secretary, "p"), new Vote(Secretary, "p", "a", [0]));
+            Do(
+                new Post(Secretary, "c", "到", null, null),
+                new PreparePoll(Secretary, Poll),
+                new OpenPoll(Secretary, "p"),
+                new Vote(Secretary, "p", "a", [0])
+            );
             Pass(1.5);
             Do(new Close(Secretary));
         }
@@ -130,8 +171,22 @@ public sealed class ProceedingsTests
     public void Activists_and_guests_do_not_make_up_the_three_party_members()
     {
         Open(Flash, inside: 2);
-        _room.Attendance.Load([new RosterLine("m-activist", "积极", "", Category.Activist, Relation.Registered, Expected: false, Eligible: false)]);
-        Do(new Enter(HubFixture.Actor("m-activist"), "d"), new AdmitGuest(Guests.New("token", "客人")!), new Post(Secretary, "c", "开始", null, null));
+        _room.Attendance.Load([
+            new RosterLine(
+                "m-activist",
+                "积极",
+                "",
+                Category.Activist,
+                Relation.Registered,
+                Expected: false,
+                Eligible: false
+            ),
+        ]);
+        Do(
+            new Enter(HubFixture.Actor("m-activist"), "d"),
+            new AdmitGuest(Guests.New("token", "客人")!),
+            new Post(Secretary, "c", "开始", null, null)
+        );
         Pass(600);
         Do(new Close(Secretary));
         Assert.Empty(_awards);
@@ -142,7 +197,12 @@ public sealed class ProceedingsTests
     {
         Open(Flash, inside: 3);
         var guest = Guests.New("token", "客人")!;
-        Do(new AdmitGuest(guest), new Post(guest, "c", "大家好", null, null), new PreparePoll(Secretary, Poll), new OpenPoll(Secretary, "p"));
+        Do(
+            new AdmitGuest(guest),
+            new Post(guest, "c", "大家好", null, null),
+            new PreparePoll(Secretary, Poll),
+            new OpenPoll(Secretary, "p")
+        );
         Assert.Equal("poll.not-on-roster", Try(new Vote(guest, "p", "a", [0])));
         Pass(10);
         Do(new GuestHere(guest));
@@ -157,7 +217,11 @@ public sealed class ProceedingsTests
     public void The_point_for_an_anonymous_poll_comes_at_its_close()
     {
         Open(Flash, inside: 4);
-        Do(new PreparePoll(Secretary, Poll with { Anonymous = true }), new OpenPoll(Secretary, "p"), new Vote(Member, "p", "a", [0]));
+        Do(
+            new PreparePoll(Secretary, Poll with { Anonymous = true }),
+            new OpenPoll(Secretary, "p"),
+            new Vote(Member, "p", "a", [0])
+        );
         Assert.Empty(_awards);
         Do(new ClosePoll(Secretary, "p"));
         Assert.Equal(Member.Member, Assert.Single(_awards).Member);
@@ -167,7 +231,17 @@ public sealed class ProceedingsTests
     public void All_kinds_share_the_daily_cap_for_attending()
     {
         var lesson = new PointRule(PointRules.LessonAttended, 1, 5, 10, null, default, null, "", "");
-        Assert.Equal(0, Caps.Worth(lesson, [Scene.Earned("m", 1, "a", 5, PointRules.FlashAttended), Scene.Earned("m", 2, "b", 5, PointRules.JointAttended)], 0));
+        Assert.Equal(
+            0,
+            Caps.Worth(
+                lesson,
+                [
+                    Scene.Earned("m", 1, "a", 5, PointRules.FlashAttended),
+                    Scene.Earned("m", 2, "b", 5, PointRules.JointAttended),
+                ],
+                0
+            )
+        );
     }
 
     [Theory]
@@ -175,19 +249,50 @@ public sealed class ProceedingsTests
     [InlineData(NodeKind.LifeGroup, new GatheringType[0])]
     [InlineData(NodeKind.Group, new[] { GroupMeeting, OrganisationalLife })]
     [InlineData(NodeKind.Branch, new[] { BranchMeeting, BranchCommittee, OrganisationalLife, DemocraticLife })]
-    [InlineData(NodeKind.Committee, new[] { BranchMeeting, PartyCommittee, DemocraticLife, GatheringType.Secretaries, JointActivity })]
+    [InlineData(
+        NodeKind.Committee,
+        new[] { BranchMeeting, PartyCommittee, DemocraticLife, GatheringType.Secretaries, JointActivity }
+    )]
     [InlineData(NodeKind.Grid, new[] { GatheringType.Secretaries, JointActivity })]
     public void Each_kind_of_organisation_is_offered_its_own_kinds_of_meeting(NodeKind node, GatheringType[] own) =>
-        Assert.Equal(own.Concat([Flash, Lesson, ThemeDay]).Order(), Enum.GetValues<GatheringType>().Where(type => type.AskOffered(node, committee: 3) is null));
+        Assert.Equal(
+            own.Concat([Flash, Lesson, ThemeDay]).Order(),
+            Enum.GetValues<GatheringType>().Where(type => type.AskOffered(node, committee: 3) is null)
+        );
 
     /// <summary>Opens a room of seven members, the first of whom come in.</summary>
     private void Open(GatheringType type, int inside)
     {
-        var charter = Scene.Charter(Branch, opens: _now) with { Type = type, Summoner = Secretary.Member, SummonerName = Secretary.Name, Guests = true };
-        var terms = Scene.Terms(opens: _now) with { Proceedings = Proceedings.None with { Agenda = type.OfferedAgenda() } };
-        Actor[] people = [Secretary, Named, Deputy, .. Enumerable.Range(4, 4).Select(static n => HubFixture.Actor($"m-{n}"))];
+        var charter = Scene.Charter(Branch, opens: _now) with
+        {
+            Type = type,
+            Summoner = Secretary.Member,
+            SummonerName = Secretary.Name,
+            Guests = true,
+        };
+        var terms = Scene.Terms(opens: _now) with
+        {
+            Proceedings = Proceedings.None with { Agenda = type.OfferedAgenda() },
+        };
+        Actor[] people =
+        [
+            Secretary,
+            Named,
+            Deputy,
+            .. Enumerable.Range(4, 4).Select(static n => HubFixture.Actor($"m-{n}")),
+        ];
         _room = new Room(new GatheringRow(charter, terms, "e", 0, 1, _now), new RoomOptions());
-        _room.Attendance.Load([.. people.Select(static it => new RosterLine(it.Member, it.Name, "", it.Category, it.Relation, Expected: true, Eligible: true))]);
+        _room.Attendance.Load([
+            .. people.Select(static it => new RosterLine(
+                it.Member,
+                it.Name,
+                "",
+                it.Category,
+                it.Relation,
+                Expected: true,
+                Eligible: true
+            )),
+        ]);
         _room.Open(_room.Begin(_now));
         Do([.. people.Take(inside).Select(static it => new Enter(it, "d"))]);
     }

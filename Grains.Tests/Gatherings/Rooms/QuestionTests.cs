@@ -38,8 +38,14 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
         await Vote(gathering, "m-2", seq);
         await Vote(gathering, "m-3", seq);
         await Vote(gathering, "m-3", seq);
-        Assert.Equal("react.emoji", (await gathering.Do(new React(HubFixture.Actor("m-2"), seq, "❓", true))).Refusal!.Rule);
-        Assert.Equal("right.officer-only", (await gathering.Do(new AnswerQuestion(HubFixture.Actor("m-2"), seq, ""))).Refusal!.Rule);
+        Assert.Equal(
+            "react.emoji",
+            (await gathering.Do(new React(HubFixture.Actor("m-2"), seq, "❓", true))).Refusal!.Rule
+        );
+        Assert.Equal(
+            "right.officer-only",
+            (await gathering.Do(new AnswerQuestion(HubFixture.Actor("m-2"), seq, ""))).Refusal!.Rule
+        );
         await gathering.Do(new AnswerQuestion(HubFixture.Secretary, seq, "下周三"));
         await gathering.Pass(RoomLimits.Beat);
 
@@ -64,8 +70,14 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
         var questions = await Questions(gathering);
         Assert.Equal((3, first), (questions[0].Votes, questions[1].MergedInto));
         Assert.Equal("question.target", (await Vote(gathering, "m-1", second)).Refusal!.Rule);
-        Assert.Equal("question.target", (await gathering.Do(new MergeQuestion(HubFixture.Secretary, second, first))).Refusal!.Rule);
-        Assert.Equal("question.target", (await gathering.Do(new MergeQuestion(HubFixture.Secretary, first, first))).Refusal!.Rule);
+        Assert.Equal(
+            "question.target",
+            (await gathering.Do(new MergeQuestion(HubFixture.Secretary, second, first))).Refusal!.Rule
+        );
+        Assert.Equal(
+            "question.target",
+            (await gathering.Do(new MergeQuestion(HubFixture.Secretary, first, first))).Refusal!.Rule
+        );
     }
 
     [Fact]
@@ -73,7 +85,10 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await With(2);
         var seq = await Ask(gathering, "m-1", "q-1");
-        Assert.Equal("post.target", (await gathering.Do(new Post(HubFixture.Actor("m-2"), "c-1", "回", seq, null))).Refusal!.Rule);
+        Assert.Equal(
+            "post.target",
+            (await gathering.Do(new Post(HubFixture.Actor("m-2"), "c-1", "回", seq, null))).Refusal!.Rule
+        );
         Assert.Null((await gathering.Do(new Hide(HubFixture.Secretary, seq, "离题"))).Refusal);
         Assert.True(Assert.Single(await Questions(gathering)).Hidden);
         Assert.DoesNotContain(gathering.Stored.Log, static entry => entry.Kind == EntryKind.Message);
@@ -85,13 +100,29 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await With(1);
         var me = HubFixture.Actor("m-1");
         Assert.Equal("question.text", (await gathering.Do(new AskQuestion(me, "q-0", " "))).Refusal!.Rule);
-        Assert.Equal("question.text", (await gathering.Do(new AskQuestion(me, "q-0", new string('问', 201)))).Refusal!.Rule);
+        Assert.Equal(
+            "question.text",
+            (await gathering.Do(new AskQuestion(me, "q-0", new string('问', 201)))).Refusal!.Rule
+        );
         for (var n = 0; n < RoomLimits.QuestionsMost; n++)
         {
             await Ask(gathering, "m-1", $"q-{n}");
         }
 
         Assert.Equal("question.too-many", (await gathering.Do(new AskQuestion(me, "q-more", "还有"))).Refusal!.Rule);
-        Assert.Equal("question.answer", (await gathering.Do(new AnswerQuestion(HubFixture.Secretary, (await Questions(gathering))[0].Entry.Seq, new string('答', 501)))).Refusal!.Rule);
+        Assert.Equal(
+            "question.answer",
+            (
+                await gathering.Do(
+                    new AnswerQuestion(
+                        HubFixture.Secretary,
+                        (await Questions(gathering))[0].Entry.Seq,
+                        new string('答', 501)
+                    )
+                )
+            )
+                .Refusal!
+                .Rule
+        );
     }
 }

@@ -2,7 +2,9 @@ using Grains.Gatherings;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>S9: the pace is the member's and the room's, whatever connection, device or web node a message comes through.</summary>
+/// <summary>
+/// S9: the pace is the member's and the room's, whatever connection, device or web node a message comes through.
+/// </summary>
 public sealed class RateTests : IClassFixture<HubFixture>
 {
     private readonly HubFixture _hub;
@@ -46,10 +48,15 @@ public sealed class RateTests : IClassFixture<HubFixture>
             await gathering.Enter($"m-{n}");
         }
 
-        var answers = await gathering.Grain.Submit("n-1", [.. Enumerable.Range(0, members * 2).Select(i => Message($"m-{(i % members) + 1}", $"c-{i}"))]);
+        var answers = await gathering.Grain.Submit(
+            "n-1",
+            [.. Enumerable.Range(0, members * 2).Select(i => Message($"m-{(i % members) + 1}", $"c-{i}"))]
+        );
 
         Assert.InRange(answers.Count(static a => a.Refusal is null), 50, 52);
-        Assert.All(answers.Where(static a => a.Refusal is not null), static a => Assert.Equal("room.busy", a.Refusal!.Rule));
+        Assert.All(answers.Where(static a => a.Refusal is not null), static a =>
+            Assert.Equal("room.busy", a.Refusal!.Rule)
+        );
     }
 
     [Fact]
@@ -72,5 +79,6 @@ public sealed class RateTests : IClassFixture<HubFixture>
         Assert.Null((await gathering.Post("m-1", "c-refused")).Refusal);
     }
 
-    private static Post Message(string member, string clientId) => new(HubFixture.Actor(member), clientId, "同意", null, null);
+    private static Post Message(string member, string clientId) =>
+        new(HubFixture.Actor(member), clientId, "同意", null, null);
 }

@@ -8,10 +8,16 @@ public sealed class RoomFoldTests
 {
     private const int Logs = 10_000;
     private const int ShortLog = 30;
+
     /// <summary>Longer than what a snapshot carries, so that the oldest messages fall out of it.</summary>
     private const int LongLog = 120;
-    private static readonly GatheringTerms Terms =
-        new(GatheringState.Planned, null, DateTimeOffset.UnixEpoch.AddHours(1), null, 0);
+    private static readonly GatheringTerms Terms = new(
+        GatheringState.Planned,
+        null,
+        DateTimeOffset.UnixEpoch.AddHours(1),
+        null,
+        0
+    );
 
     [Fact]
     public void A_snapshot_and_its_tail_make_the_room_that_the_whole_log_makes()
@@ -46,13 +52,29 @@ public sealed class RoomFoldTests
         for (var seq = 1; seq <= length; seq++)
         {
             var kind = random.Next(3) == 0 ? kinds[random.Next(kinds.Length)] : EntryKind.Message;
-            log.Add(new Entry(
-                seq, kind, DateTimeOffset.UnixEpoch.AddSeconds(seq), $"m-{random.Next(4)}", "名",
-                Target: random.Next(2) == 0 ? random.Next(1, seq + 1) : kind == EntryKind.Hidden ? 1 : null,
-                Subject: $"m-{random.Next(4)}", Text: $"t{seq}", Quote: new Quote("名", "引"), Value: random.Next(0, 60),
-                Counters: kind == EntryKind.Reactions ? [new ReactionCount(random.Next(1, seq + 1), "👍", random.Next(0, 3))] : null,
-                Poll: kind == EntryKind.PollOpened ? new PollForm($"p-{seq}", "题", ["甲", "乙"], 1, random.Next(2) == 0, Electorate.Everyone) : null,
-                Tally: random.Next(2) == 0 ? [random.Next(9), random.Next(9)] : null));
+            log.Add(
+                new Entry(
+                    seq,
+                    kind,
+                    DateTimeOffset.UnixEpoch.AddSeconds(seq),
+                    $"m-{random.Next(4)}",
+                    "名",
+                    Target: random.Next(2) == 0 ? random.Next(1, seq + 1)
+                        : kind == EntryKind.Hidden ? 1
+                        : null,
+                    Subject: $"m-{random.Next(4)}",
+                    Text: $"t{seq}",
+                    Quote: new Quote("名", "引"),
+                    Value: random.Next(0, 60),
+                    Counters: kind == EntryKind.Reactions
+                        ? [new ReactionCount(random.Next(1, seq + 1), "👍", random.Next(0, 3))]
+                        : null,
+                    Poll: kind == EntryKind.PollOpened
+                        ? new PollForm($"p-{seq}", "题", ["甲", "乙"], 1, random.Next(2) == 0, Electorate.Everyone)
+                        : null,
+                    Tally: random.Next(2) == 0 ? [random.Next(9), random.Next(9)] : null
+                )
+            );
         }
 
         return log;

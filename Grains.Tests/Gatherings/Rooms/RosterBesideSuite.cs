@@ -5,11 +5,17 @@ using Grains.Tests.Support;
 
 namespace Grains.Tests.Gatherings;
 
-public sealed class SqliteRosterBesideTests(SqliteFixture fixture) : RosterBesideSuite(fixture), IClassFixture<SqliteFixture>;
+public sealed class SqliteRosterBesideTests(SqliteFixture fixture)
+    : RosterBesideSuite(fixture),
+        IClassFixture<SqliteFixture>;
 
-public sealed class PostgresRosterBesideTests(PostgresFixture fixture) : RosterBesideSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresRosterBesideTests(PostgresFixture fixture)
+    : RosterBesideSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
-/// <summary>Who belongs beside a home roster is on the frozen roster, in the lists before it, and in the pure rule alike.</summary>
+/// <summary>
+/// Who belongs beside a home roster is on the frozen roster, in the lists before it, and in the pure rule alike.
+/// </summary>
 public abstract class RosterBesideSuite(DatabaseFixture fixture)
 {
     private readonly Scene _scene = new(fixture.Database);
@@ -18,16 +24,25 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
     public async Task A_card_and_a_seat_are_on_the_roster_of_the_node_and_of_all_above_and_vote_nowhere_but_at_home()
     {
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
-        var (here, home) = (await _scene.NodeAsync(root, "甲支部"), await _scene.NodeAsync(await _scene.NodeAsync(kind: NodeKind.Committee), "乙支部"));
+        var (here, home) = (
+            await _scene.NodeAsync(root, "甲支部"),
+            await _scene.NodeAsync(await _scene.NodeAsync(kind: NodeKind.Committee), "乙支部")
+        );
         var own = await _scene.MemberAsync(here);
         var card = await BesideAsync(await _scene.MemberAsync(home), here.Id, MembershipKind.Card);
-        var seat = await BesideAsync(await _scene.MemberAsync(home, category: Category.SeatHolder), here.Id, MembershipKind.Seat);
+        var seat = await BesideAsync(
+            await _scene.MemberAsync(home, category: Category.SeatHolder),
+            here.Id,
+            MembershipKind.Seat
+        );
         foreach (var charter in (GatheringCharter[])[Scene.Charter(here, subtree: false), Scene.Charter(root)])
         {
             var lines = await FreezeAsync(charter);
             Assert.Equal(3, lines.Count);
             Assert.True(lines[own.Id] is { Expected: true, Eligible: true });
-            Assert.True(lines[card] is { Expected: true, Eligible: false, Relation: Relation.ActivityCard, Unit: "乙支部" });
+            Assert.True(
+                lines[card] is { Expected: true, Eligible: false, Relation: Relation.ActivityCard, Unit: "乙支部" }
+            );
             Assert.True(lines[seat] is { Expected: false, Eligible: false });
         }
 
@@ -48,22 +63,35 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
     [Theory]
     [InlineData(MembershipKind.Virtual, "v-")]
     [InlineData(MembershipKind.Life, "l-")]
-    public async Task The_roster_outside_the_tree_are_its_members_and_the_rule_lists_and_roster_agree(MembershipKind kind, string prefix)
+    public async Task The_roster_outside_the_tree_are_its_members_and_the_rule_lists_and_roster_agree(
+        MembershipKind kind,
+        string prefix
+    )
     {
         var home = await _scene.NodeAsync();
         var node = await OutsideAsync(prefix);
         var full = await BesideAsync(await _scene.MemberAsync(home), node.Id, kind);
-        var probationary = await BesideAsync(await _scene.MemberAsync(home, category: Category.Probationary), node.Id, kind);
+        var probationary = await BesideAsync(
+            await _scene.MemberAsync(home, category: Category.Probationary),
+            node.Id,
+            kind
+        );
         var applicant = await BesideAsync(await _scene.MemberAsync(home, category: Category.Applicant), node.Id, kind);
         var stranger = (await _scene.MemberAsync(home)).Id;
         var charter = Scene.Charter(node, activists: true);
         Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
         var query = new GatheringQueries(fixture.Database);
         var organisation = new OrganisationStore(fixture.Database, TimeProvider.System);
-        foreach (var (member, expected) in ((string, bool?)[])[(full, true), (probationary, true), (applicant, false), (stranger, null)])
+        foreach (
+            var (member, expected) in ((string, bool?)[])
+                [(full, true), (probationary, true), (applicant, false), (stranger, null)]
+        )
         {
             Assert.Equal(expected, RosterScope.Covers(charter, (await organisation.Actor(member, Scene.None))!));
-            Assert.Equal(expected is not null, (await query.OfMember(member, GatheringScope.Planned)).Any(one => one.Charter.Id == charter.Id));
+            Assert.Equal(
+                expected is not null,
+                (await query.OfMember(member, GatheringScope.Planned)).Any(one => one.Charter.Id == charter.Id)
+            );
         }
 
         var lines = (await _scene.Gatherings.Freeze(charter, Scene.None)).ToDictionary(static line => line.Member);
@@ -103,7 +131,14 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         await Dapper.SqlMapper.ExecuteAsync(
             lease.Connection,
             "insert into membership (member, node, since, until, kind) values (@Member, @Node, 1, @Until, @Kind)",
-            new { Member = member.Id, Node = node, Until = ended ? 2L : (long?)null, Kind = kind.ToString() });
+            new
+            {
+                Member = member.Id,
+                Node = node,
+                Until = ended ? 2L : (long?)null,
+                Kind = kind.ToString(),
+            }
+        );
         return member.Id;
     }
 }

@@ -5,15 +5,27 @@ using Grains.Gatherings;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>One gathering in a test: summoned by the secretary, with a roster of registered members m-1 … m-n.</summary>
+/// <summary>
+/// One gathering in a test: summoned by the secretary, with a roster of registered members m-1 … m-n.
+/// </summary>
 internal sealed class TestGathering(HubFixture hub)
 {
-    public string Id { get; } = "g-" + Convert.ToBase64String(RandomNumberGenerator.GetBytes(17))[..22].Replace('+', '-').Replace('/', '_');
+    public string Id { get; } =
+        "g-" + Convert.ToBase64String(RandomNumberGenerator.GetBytes(17))[..22].Replace('+', '-').Replace('/', '_');
     public IGatheringGrain Grain => hub.Grains.GetGrain<IGatheringGrain>(Id);
     public MemoryHub.Stored Stored => hub.Database[Id];
 
-    public Task<SummonAnswer> Summon(string topic = "学习二十大", TimeSpan? length = null, TimeSpan? opensIn = null, Actor? by = null) =>
-        Grain.Summon(by ?? HubFixture.Secretary, Charter(topic, opensIn ?? TimeSpan.Zero), length ?? RoomLimits.DefaultLength);
+    public Task<SummonAnswer> Summon(
+        string topic = "学习二十大",
+        TimeSpan? length = null,
+        TimeSpan? opensIn = null,
+        Actor? by = null
+    ) =>
+        Grain.Summon(
+            by ?? HubFixture.Secretary,
+            Charter(topic, opensIn ?? TimeSpan.Zero),
+            length ?? RoomLimits.DefaultLength
+        );
 
     public async Task<TestGathering> Opened(int members)
     {
@@ -26,19 +38,45 @@ internal sealed class TestGathering(HubFixture hub)
     public void Enrol(int members)
     {
         hub.Database.Members.Clear();
-        hub.Database.Members.AddRange(Enumerable.Range(1, members).Select(n =>
-            new RosterLine($"m-{n}", $"名m-{n}", "一支部", Category.Full, Relation.Registered, Expected: true, Eligible: true)));
+        hub.Database.Members.AddRange(
+            Enumerable
+                .Range(1, members)
+                .Select(n => new RosterLine(
+                    $"m-{n}",
+                    $"名m-{n}",
+                    "一支部",
+                    Category.Full,
+                    Relation.Registered,
+                    Expected: true,
+                    Eligible: true
+                ))
+        );
     }
 
-    public GatheringCharter Charter(string topic, TimeSpan opensIn) => new(
-        Id, "b-1", "/b-0/b-1/", "一支部", true, GatheringType.Flash, topic, false,
-        HubFixture.Secretary.Member, HubFixture.Secretary.Name, hub.Clock.GetUtcNow() + opensIn, hub.Clock.GetUtcNow());
+    public GatheringCharter Charter(string topic, TimeSpan opensIn) =>
+        new(
+            Id,
+            "b-1",
+            "/b-0/b-1/",
+            "一支部",
+            true,
+            GatheringType.Flash,
+            topic,
+            false,
+            HubFixture.Secretary.Member,
+            HubFixture.Secretary.Name,
+            hub.Clock.GetUtcNow() + opensIn,
+            hub.Clock.GetUtcNow()
+        );
 
-    public async Task<RoomAnswer> Do(RoomCommand command, string node = "n-1") => (await Grain.Submit(node, [command]))[0];
+    public async Task<RoomAnswer> Do(RoomCommand command, string node = "n-1") =>
+        (await Grain.Submit(node, [command]))[0];
 
-    public Task<RoomAnswer> Enter(string member, string device = "d-1", string node = "n-1") => Do(new Enter(HubFixture.Actor(member), device), node);
+    public Task<RoomAnswer> Enter(string member, string device = "d-1", string node = "n-1") =>
+        Do(new Enter(HubFixture.Actor(member), device), node);
 
-    public Task<RoomAnswer> Exit(string member, string device = "d-1", bool lost = false, string node = "n-1") => Do(new Exit(HubFixture.Actor(member), device, lost), node);
+    public Task<RoomAnswer> Exit(string member, string device = "d-1", bool lost = false, string node = "n-1") =>
+        Do(new Exit(HubFixture.Actor(member), device, lost), node);
 
     public Task<RoomAnswer> Post(string member, string clientId, string? text = null) =>
         Do(new Post(HubFixture.Actor(member), clientId, text ?? $"同意 {clientId}", null, null));

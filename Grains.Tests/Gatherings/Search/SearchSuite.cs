@@ -42,7 +42,9 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_card_holder_finds_items_of_the_home_line_only_after_following_it()
     {
         var home = await _scene.MemberAsync(_scene.Village);
-        await hub.Database.Execute($"insert into membership (member, node, since, kind) values ({home.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')");
+        await hub.Database.Execute(
+            $"insert into membership (member, node, since, kind) values ({home.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')"
+        );
         var (courier, id) = (await _scene.ActorAsync(home.Member), await _scene.PublishAsync(_scene.Henan, "麦收"));
         Assert.Empty(await FindAsync(courier, "麦收"));
 
@@ -54,17 +56,38 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Party_dues_are_found_in_a_chat_however_they_are_written_and_signs_are_ordinary_characters()
     {
-        string[] said = ["本月黨費请在25日前交", "到会率100%", "到会100元", "文件a_b", "文件axb", "党员交学费", "他说\"不等\"，再等*号"];
+        string[] said =
+        [
+            "本月黨費请在25日前交",
+            "到会率100%",
+            "到会100元",
+            "文件a_b",
+            "文件axb",
+            "党员交学费",
+            "他说\"不等\"，再等*号",
+        ];
         foreach (var text in said)
         {
             await SayAsync(text);
         }
 
-        foreach (var (words, found) in new[]
-        {
-            ("党费", said[0]), ("党费 25日", said[0]), ("１００％", said[1]), ("a_b", said[3]), ("\"不等\"", said[6]), ("等* 他说", said[6]),
-            ("党费 100%", null), ("%%", null), ("员费", null), ("党员费", null), ("NOT 党费", null), ("党费) OR (文件", null),
-        })
+        foreach (
+            var (words, found) in new[]
+            {
+                ("党费", said[0]),
+                ("党费 25日", said[0]),
+                ("１００％", said[1]),
+                ("a_b", said[3]),
+                ("\"不等\"", said[6]),
+                ("等* 他说", said[6]),
+                ("党费 100%", null),
+                ("%%", null),
+                ("员费", null),
+                ("党员费", null),
+                ("NOT 党费", null),
+                ("党费) OR (文件", null),
+            }
+        )
         {
             Assert.Equal(found is null ? [] : [found], await FindAsync(_member, words));
         }
@@ -101,7 +124,12 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (wrong, typo) = (await SayAsync("冷库钥匙在门后"), await SayAsync("冷库钥匙在桌上"));
         var item = await _scene.PublishAsync(_scene.Branch, "冷库安全");
         var reflection = await SubmitAsync(item, Message(_member, "冷库门口该装一盏灯"));
-        Assert.Equal(["冷库门口该装一盏灯", "冷库安全", "冷库钥匙在桌上", "冷库钥匙在门后"], (await PageAsync(_member, "冷库")).Items.Select(static hit => hit.Kind == SearchKind.Article ? string.Concat(hit.Name) : TextOf(hit)));
+        Assert.Equal(
+            ["冷库门口该装一盏灯", "冷库安全", "冷库钥匙在桌上", "冷库钥匙在门后"],
+            (await PageAsync(_member, "冷库")).Items.Select(static hit =>
+                hit.Kind == SearchKind.Article ? string.Concat(hit.Name) : TextOf(hit)
+            )
+        );
 
         // No turn of the index lies between.
         await SubmitAsync(_chat, new Hide(officer, wrong, "泄密"));
@@ -122,8 +150,12 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Single(await FindAsync(_member, "手续 大会"));
         var text = StudyScene.Text("转正流程", revision: 1) with { Reason = "标题有误" };
         Assert.Equal((null, 2), await _scene.Study.Save(_scene.Writer(_scene.Branch), item, text));
-        Assert.Null(await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null(await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+        );
+        Assert.Null(
+            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+        );
         Assert.Empty(await LookAsync(_member, "转正手续"));
         Assert.Single(await FindAsync(_member, "转正流程"));
         Assert.Empty(await FindAsync(await _scene.MemberAsync(_scene.Village), "转正流程"));
@@ -132,9 +164,19 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Gatherings_are_found_by_their_roster_and_officers_and_no_chat_by_who_stands_above()
     {
-        var (officer, above, beside) = (_scene.Editor(_scene.Branch), _scene.Editor(_scene.Centre), await _scene.MemberAsync(_scene.Village));
+        var (officer, above, beside) = (
+            _scene.Editor(_scene.Branch),
+            _scene.Editor(_scene.Centre),
+            await _scene.MemberAsync(_scene.Village)
+        );
         var gathering = await GatherAsync(_scene.Branch, "讨论夜班排班", officer);
-        await SubmitAsync(gathering, new Enter(_member, "d-1"), Message(_member, "夜班每周轮换一次"), new Enter(officer, "d-2"), new Decide(officer, "c-decide", "夜班满三晚休一天"));
+        await SubmitAsync(
+            gathering,
+            new Enter(_member, "d-1"),
+            Message(_member, "夜班每周轮换一次"),
+            new Enter(officer, "d-2"),
+            new Decide(officer, "c-decide", "夜班满三晚休一天")
+        );
         await SayAsync("夜班群里说的");
 
         Assert.Equal(["夜班群里说的", "夜班满三晚休一天", "夜班每周轮换一次", ""], await FindAsync(_member, "夜班"));
@@ -143,7 +185,10 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await FindAsync(_scene.Editor(_scene.Henan), "夜班"));
 
         // A room of the committee is for who was called there.
-        await SubmitAsync(await GatherAsync(_scene.Beijing, "常委会", _scene.Editor(_scene.Beijing), subtree: false), new Enter(above, "d-3", Watching: true));
+        await SubmitAsync(
+            await GatherAsync(_scene.Beijing, "常委会", _scene.Editor(_scene.Beijing), subtree: false),
+            new Enter(above, "d-3", Watching: true)
+        );
         Assert.Empty(await FindAsync(_member, "常委会"));
         Assert.Single(await FindAsync(above, "常委会"));
     }
@@ -154,7 +199,10 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         for (var part = 0; part < 3; part++)
         {
             hub.Clock.Advance(TimeSpan.FromSeconds(10));
-            await SubmitAsync(_chat, [.. Enumerable.Range(0, 15).Select(n => Message(_member, $"报数{(part * 15) + n:00}"))]);
+            await SubmitAsync(
+                _chat,
+                [.. Enumerable.Range(0, 15).Select(n => Message(_member, $"报数{(part * 15) + n:00}"))]
+            );
         }
 
         var (found, next) = (new List<string>(), (string?)null);
@@ -163,12 +211,22 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
             var page = await PageAsync(_member, "报数", next);
             found.AddRange(page.Items.Select(TextOf));
             next = page.Next;
-        }
-        while (next is not null);
+        } while (next is not null);
 
         Assert.Equal(45, found.Distinct().Count());
         Assert.Equal(45, found.Count);
-        Assert.Equal([2, 1, 0], found.Chunk(15).Select(static part => part.Select(static text => int.Parse(text[2..], System.Globalization.CultureInfo.InvariantCulture) / 15).Distinct().Single()));
+        Assert.Equal(
+            [2, 1, 0],
+            found
+                .Chunk(15)
+                .Select(static part =>
+                    part.Select(static text =>
+                            int.Parse(text[2..], System.Globalization.CultureInfo.InvariantCulture) / 15
+                        )
+                        .Distinct()
+                        .Single()
+                )
+        );
     }
 
     [Fact]
@@ -178,10 +236,13 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var gathering = await GatherAsync(_scene.Branch, "停电以后怎么办", _scene.Editor(_scene.Branch));
         await using (var database = await HubDatabase.OpenAsync(hub.Storage))
         {
-            var another = new SearchIndex(database, new LogQueries(database), hub.Services.GetRequiredService<ISearchSource>(), hub.Clock);
-            while (await another.Follow())
-            {
-            }
+            var another = new SearchIndex(
+                database,
+                new LogQueries(database),
+                hub.Services.GetRequiredService<ISearchSource>(),
+                hub.Clock
+            );
+            while (await another.Follow()) { }
         }
 
         Assert.Equal(["", "停电前说的"], await LookAsync(_member, "停电"));
@@ -205,11 +266,21 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var mine = await _scene.PublishAsync(_scene.Branch, "轮值");
         await SubmitAsync(mine, Message(_member, "轮值表贴在门口"));
-        var (theirs, crowd) = (await _scene.PublishAsync(_scene.Village, "轮值"), await _scene.MemberAsync(_scene.Village, Category.Guest));
+        var (theirs, crowd) = (
+            await _scene.PublishAsync(_scene.Village, "轮值"),
+            await _scene.MemberAsync(_scene.Village, Category.Guest)
+        );
         for (var part = 0; part < 10; part++)
         {
             hub.Clock.Advance(TimeSpan.FromSeconds(10));
-            await SubmitAsync(theirs, [.. Enumerable.Range(0, 45).Select(n => Message(crowd with { Member = $"m-{part}-{n}" }, $"轮值{part}-{n}"))]);
+            await SubmitAsync(
+                theirs,
+                [
+                    .. Enumerable
+                        .Range(0, 45)
+                        .Select(n => Message(crowd with { Member = $"m-{part}-{n}" }, $"轮值{part}-{n}")),
+                ]
+            );
         }
 
         var first = await PageAsync(_member, "轮值");
@@ -222,7 +293,8 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private static string TextOf(SearchHit hit) => string.Concat(hit.Text);
 
-    private Post Message(Actor by, string text) => new(by, $"c-{Interlocked.Increment(ref _requests)}", text, null, null);
+    private Post Message(Actor by, string text) =>
+        new(by, $"c-{Interlocked.Increment(ref _requests)}", text, null, null);
 
     private Task<long> SayAsync(string text, Actor? by = null, string? chat = null)
     {
@@ -233,7 +305,8 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>Answers the seq of the last.</summary>
     private async Task<long> SubmitAsync(string room, params RoomCommand[] commands)
     {
-        var answers = Threads.IsStudyItem(room) ? await hub.Grains.GetGrain<IReflectionsGrain>(room).Submit("w-1", commands)
+        var answers =
+            Threads.IsStudyItem(room) ? await hub.Grains.GetGrain<IReflectionsGrain>(room).Submit("w-1", commands)
             : Chat.Is(room) ? await hub.Grains.GetGrain<IChatGrain>(room).Submit("w-1", commands)
             : await hub.Grains.GetGrain<IGatheringGrain>(room).Submit("w-1", commands);
         Assert.All(answers, static answer => Assert.Null(answer.Refusal));
@@ -243,25 +316,50 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> GatherAsync(RosterNode node, string topic, Actor by, bool subtree = true)
     {
         var now = hub.Clock.GetUtcNow();
-        var charter = new GatheringCharter(VirtualWorld.NewId("g-"), node.Id, node.Path, node.Name, subtree, GatheringType.Flash, topic, false, by.Member, by.Name, now, now);
-        Assert.Null((await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var charter = new GatheringCharter(
+            VirtualWorld.NewId("g-"),
+            node.Id,
+            node.Path,
+            node.Name,
+            subtree,
+            GatheringType.Flash,
+            topic,
+            false,
+            by.Member,
+            by.Name,
+            now,
+            now
+        );
+        Assert.Null(
+            (
+                await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(30))
+            ).Refusal
+        );
         return charter.Id;
     }
 
-    private async Task<string[]> FindAsync(Actor by, string words) => [.. (await PageAsync(by, words)).Items.Select(TextOf)];
+    private async Task<string[]> FindAsync(Actor by, string words) =>
+        [.. (await PageAsync(by, words)).Items.Select(TextOf)];
 
     /// <summary>After the index has followed.</summary>
     private async Task<SearchPage> PageAsync(Actor by, string words, string? after = null)
     {
-        while (await Index.Follow())
-        {
-        }
+        while (await Index.Follow()) { }
 
-        return await hub.Services.GetRequiredService<SearchQueries>().Find(
-            by, SearchWords.Of(words)!, after is null ? long.MaxValue : long.Parse(after, System.Globalization.CultureInfo.InvariantCulture));
+        return await hub
+            .Services.GetRequiredService<SearchQueries>()
+            .Find(
+                by,
+                SearchWords.Of(words)!,
+                after is null ? long.MaxValue : long.Parse(after, System.Globalization.CultureInfo.InvariantCulture)
+            );
     }
 
     /// <summary>As the index stands.</summary>
     private async Task<string[]> LookAsync(Actor by, string words) =>
-        [.. (await hub.Services.GetRequiredService<SearchQueries>().Find(by, SearchWords.Of(words)!)).Items.Select(TextOf)];
+        [
+            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(by, SearchWords.Of(words)!)).Items.Select(
+                TextOf
+            ),
+        ];
 }

@@ -34,7 +34,8 @@ public sealed class SearchWordsTests
     [InlineData("a_b", "axb")]
     [InlineData("党%费", "党员交党费")]
     [InlineData("\"党费\"", "党费")]
-    public void Each_word_stands_there_as_it_was_typed(string words, string text) => Assert.False(SearchWords.Of(words)!.StandIn(text));
+    public void Each_word_stands_there_as_it_was_typed(string words, string text) =>
+        Assert.False(SearchWords.Of(words)!.StandIn(text));
 
     [Theory]
     [InlineData("")]
@@ -54,6 +55,9 @@ public sealed class SearchWordsTests
         Assert.Equal(["…", "党费"], far[..2]);
         Assert.Equal('…', far[^1][^1]);
         Assert.InRange(string.Concat(far).Length, 60, 100);
-        Assert.DoesNotContain('\uFFFD', System.Text.Encoding.UTF8.GetString(System.Text.Encoding.UTF8.GetBytes(string.Concat(far))));
+        Assert.DoesNotContain(
+            '\uFFFD',
+            System.Text.Encoding.UTF8.GetString(System.Text.Encoding.UTF8.GetBytes(string.Concat(far)))
+        );
     }
 }

@@ -39,7 +39,8 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         });
         Assert.Equal(
             Enum.GetValues<Category>().Where(static c => Rights.IsPartyMember(c) || Rights.IsInDevelopment(c)).Order(),
-            lines.Select(static line => line.Category).Distinct().Order());
+            lines.Select(static line => line.Category).Distinct().Order()
+        );
     }
 
     [Fact]
@@ -71,9 +72,17 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         var charter = Charter();
         var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
         Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
-        Assert.Equal(guest.Member, Assert.Single((await room.Roster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member);
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from audit where subject = @Id and action = 'vote-policy.applied'", new { charter.Id }));
+        Assert.Equal(
+            guest.Member,
+            Assert.Single((await room.Roster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member
+        );
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Id and action = 'vote-policy.applied'",
+                new { charter.Id }
+            )
+        );
     }
 
     [Fact]
@@ -87,7 +96,10 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
     private GatheringCharter Charter() =>
         Scene.Charter(_people.Branch, subtree: false, activists: true, opens: hub.Clock.Now()) with
         {
-            Id = NewId(), SummonedAt = hub.Clock.Now(), Summoner = _people.Officer.Member, SummonerName = _people.Officer.Name,
+            Id = NewId(),
+            SummonedAt = hub.Clock.Now(),
+            Summoner = _people.Officer.Member,
+            SummonerName = _people.Officer.Name,
         };
 
     private static string NewId() => "g-" + Guid.NewGuid().ToString("N")[..22];
@@ -100,10 +112,29 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         return await store.Freeze(charter, Scene.None);
     }
 
-    private async Task<Refusal?> SetAsync(Actor by, long version = 0, bool allowed = true, string reason = "上级批准", int days = 30, string? node = null)
+    private async Task<Refusal?> SetAsync(
+        Actor by,
+        long version = 0,
+        bool allowed = true,
+        string reason = "上级批准",
+        int days = 30,
+        string? node = null
+    )
     {
         var now = hub.Clock.GetUtcNow();
-        return await hub.Services.GetRequiredService<VotePolicyService>().Set(by, node ?? _people.Branch.Id, new SetVotePolicy(
-            People.Request(), version, allowed, reason, now.AddMinutes(-1).ToUnixTimeMilliseconds(), now.AddDays(days).ToUnixTimeMilliseconds()));
+        return await hub
+            .Services.GetRequiredService<VotePolicyService>()
+            .Set(
+                by,
+                node ?? _people.Branch.Id,
+                new SetVotePolicy(
+                    People.Request(),
+                    version,
+                    allowed,
+                    reason,
+                    now.AddMinutes(-1).ToUnixTimeMilliseconds(),
+                    now.AddDays(days).ToUnixTimeMilliseconds()
+                )
+            );
     }
 }

@@ -11,11 +11,16 @@ public sealed class VoteRulesTests
     [InlineData(VoteRule.Admission, 60, 31, 31)]
     [InlineData(VoteRule.Election, 50, 40, 26)]
     [InlineData(VoteRule.Election, 13, 11, 7)]
-    public void Each_kind_of_vote_has_its_fewest_present_and_fewest_ayes(VoteRule rule, int voters, int present, int ayes) =>
-        Assert.Equal((present, ayes), (Gates.Present(rule, voters), Gates.Majority(voters)));
+    public void Each_kind_of_vote_has_its_fewest_present_and_fewest_ayes(
+        VoteRule rule,
+        int voters,
+        int present,
+        int ayes
+    ) => Assert.Equal((present, ayes), (Gates.Present(rule, voters), Gates.Majority(voters)));
 
     [Fact]
-    public void Policy_can_ask_for_more_than_half_of_60() => Assert.Equal(31, Gates.Present(VoteRule.Resolution, 60, halfIsEnough: false));
+    public void Policy_can_ask_for_more_than_half_of_60() =>
+        Assert.Equal(31, Gates.Present(VoteRule.Resolution, 60, halfIsEnough: false));
 
     [Theory]
     [InlineData(10, 9, 1, 5, 4, 0, null)]
@@ -26,9 +31,21 @@ public sealed class VoteRulesTests
     [InlineData(10, 9, 1, 6, 3, 0, "lines")]
     [InlineData(10, 9, 1, 5, 4, 1, "lines")]
     [InlineData(10, 9, 1, 5, 4, 5, "writeIns")]
-    public void The_paper_desk_names_the_wrong_sum(int issued, int valid, int invalid, int ayes, int noes, int writtenIn, string? field)
+    public void The_paper_desk_names_the_wrong_sum(
+        int issued,
+        int valid,
+        int invalid,
+        int ayes,
+        int noes,
+        int writtenIn,
+        string? field
+    )
     {
-        var count = new PaperCount(new PaperSums(issued, 10, valid, invalid), [new Marks(4, 0, 5), new Marks(ayes, noes, 0)], [new WriteIn("m-9", writtenIn)]);
+        var count = new PaperCount(
+            new PaperSums(issued, 10, valid, invalid),
+            [new Marks(4, 0, 5), new Marks(ayes, noes, 0)],
+            [new WriteIn("m-9", writtenIn)]
+        );
         Assert.Equal(field, PaperDesk.Check(count, present: 10, seats: 1)?.Field);
     }
 }

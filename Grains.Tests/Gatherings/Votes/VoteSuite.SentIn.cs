@@ -10,14 +10,30 @@ public abstract partial class VoteSuite
     [Fact]
     public async Task A_secretary_of_two_branches_is_expected_once_and_chairs_the_second_without_a_vote()
     {
-        var (home, served) = (await VotingMeeting.Found(hub, 3, _committee), await VotingMeeting.Found(hub, 3, _committee));
+        var (home, served) = (
+            await VotingMeeting.Found(hub, 3, _committee),
+            await VotingMeeting.Found(hub, 3, _committee)
+        );
         var (offices, id) = (Get<OfficeService>(), home.Chair.Member);
-        Assert.Null(await offices.End(served.Chair, served.Node.Id, new(People.Request(), served.Chair.Member, Role.Secretary)));
-        Assert.Null(await offices.Appoint(_committee.Chair, served.Node.Id, new(People.Request(), id, Role.Secretary, 3, "选派")));
+        Assert.Null(
+            await offices.End(served.Chair, served.Node.Id, new(People.Request(), served.Chair.Member, Role.Secretary))
+        );
+        Assert.Null(
+            await offices.Appoint(
+                _committee.Chair,
+                served.Node.Id,
+                new(People.Request(), id, Role.Secretary, 3, "选派")
+            )
+        );
         var sent = (await Get<IOrganisationStore>().Actor(id, default))!;
         foreach (var type in new[] { GatheringType.Secretaries, GatheringType.Flash })
         {
-            var lines = Rosters.Lines(Scene.Charter(_committee.Node, opens: hub.Clock.GetUtcNow()) with { Type = type });
+            var lines = Rosters.Lines(
+                Scene.Charter(_committee.Node, opens: hub.Clock.GetUtcNow()) with
+                {
+                    Type = type,
+                }
+            );
             Assert.Equal([1L], await hub.Database.Query<long>($"select expected from ({lines}) l where member = {id}"));
         }
 

@@ -42,10 +42,15 @@ public abstract partial class VoteSuite
         await meeting.OnSite(..3);
         await meeting.Restart(after: TimeSpan.FromHours(9));
 
-        Assert.Equal((30, 30), await hub.Database.First<(int, int)>($"""
-            select (closed_at - opened_at) / 60000, (select (max(at) - g.opened_at) / 60000 from attendance_mark where gathering = g.id)
-            from gathering g where id = {meeting.Id}
-            """));
+        Assert.Equal(
+            (30, 30),
+            await hub.Database.First<(int, int)>(
+                $"""
+                select (closed_at - opened_at) / 60000, (select (max(at) - g.opened_at) / 60000 from attendance_mark where gathering = g.id)
+                from gathering g where id = {meeting.Id}
+                """
+            )
+        );
     }
 
     [Fact]
@@ -56,10 +61,15 @@ public abstract partial class VoteSuite
         await meeting.Enter(..3);
         await meeting.Restart(after: TimeSpan.FromHours(9));
 
-        Assert.Equal([0, 0, 0], await hub.Database.Query<int>($"""
-            select (g.closed_at - m.at) / 60000 from gathering g join attendance_mark m on m.gathering = g.id
-            where g.id = {meeting.Id} and m.inside = 0
-            """));
+        Assert.Equal(
+            [0, 0, 0],
+            await hub.Database.Query<int>(
+                $"""
+                select (g.closed_at - m.at) / 60000 from gathering g join attendance_mark m on m.gathering = g.id
+                where g.id = {meeting.Id} and m.inside = 0
+                """
+            )
+        );
     }
 
     [Theory]
@@ -71,7 +81,12 @@ public abstract partial class VoteSuite
         await meeting.Summon(TimeSpan.FromMinutes(minutesAhead));
         await meeting.Restart(after: TimeSpan.FromHours(2));
 
-        Assert.Equal("NotHeld", await hub.Database.First<string>($"select state from gathering where id = {meeting.Id}"));
-        Assert.Empty(await hub.Database.Query<string>($"select member from roster_line where gathering = {meeting.Id}"));
+        Assert.Equal(
+            "NotHeld",
+            await hub.Database.First<string>($"select state from gathering where id = {meeting.Id}")
+        );
+        Assert.Empty(
+            await hub.Database.Query<string>($"select member from roster_line where gathering = {meeting.Id}")
+        );
     }
 }

@@ -87,7 +87,10 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Grain.VoteNames(meeting.Chair, meeting.Vote));
         Assert.True(await meeting.Close() is { Present: 6, Result: { Ayes: 4, Noes: 1 } });
 
-        Assert.Equal(method == VoteMethod.Open ? ["党员5"] : null, (await meeting.Grain.VoteNames(meeting.Voters[4], meeting.Vote))?.Noes);
+        Assert.Equal(
+            method == VoteMethod.Open ? ["党员5"] : null,
+            (await meeting.Grain.VoteNames(meeting.Voters[4], meeting.Vote))?.Noes
+        );
         Assert.Null(await meeting.Do(new Enter(_committee.Chair, "desk")));
         Assert.Null(await meeting.Grain.VoteNames(_committee.Chair, meeting.Vote));
         await meeting.Restart();
@@ -103,7 +106,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Open());
         await meeting.Cast(1..3, Choice.Aye);
         Assert.Equal(VoteRefusals.Hands, await meeting.Do(new CloseVote(meeting.Vote, new Marks(2, 1, 0))));
-        Assert.True(await meeting.Close(new Marks(2, 0, 0)) is { Present: 5, Result: { Ayes: 4, Hands: 2, Passed: true } });
+        Assert.True(
+            await meeting.Close(new Marks(2, 0, 0)) is { Present: 5, Result: { Ayes: 4, Hands: 2, Passed: true } }
+        );
         Assert.Contains(VoteActions.Hands, await Audited(meeting));
     }
 
@@ -116,7 +121,10 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Restart(after: TimeSpan.FromMinutes(30 + 59));
         Assert.True(await meeting.SeenBy(0) is { TakesVotes: true, Votes: [{ State: VoteState.Open }] });
         await meeting.Restart(after: TimeSpan.FromMinutes(1));
-        Assert.True(await meeting.SeenBy(0) is { TakesVotes: false, Votes: [{ State: VoteState.Void, Result: null, VoidReason: not null }] });
+        Assert.True(
+            await meeting.SeenBy(0)
+                is { TakesVotes: false, Votes: [{ State: VoteState.Void, Result: null, VoidReason: not null }] }
+        );
     }
 
     [Fact]
@@ -169,12 +177,17 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.All(marks, static row => Assert.Matches("^[0-9a-f]{16}$", row));
         Assert.Empty(await MarksAfter(TimeSpan.FromHours(24.1)));
 
-        Task<bool[]> Readable() => Task.WhenAll(logged.Select(async seal => await PollSeals.Of(hub.Database).Open(meeting.Id, key, seal) is not null));
+        Task<bool[]> Readable() =>
+            Task.WhenAll(
+                logged.Select(async seal => await PollSeals.Of(hub.Database).Open(meeting.Id, key, seal) is not null)
+            );
 
         async Task<IReadOnlyList<string>> MarksAfter(TimeSpan time)
         {
             await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow() + time, default);
-            return await hub.Database.Query<string>($"select member || id || coalesce(choices, '') from ballot where gathering = {meeting.Id}");
+            return await hub.Database.Query<string>(
+                $"select member || id || coalesce(choices, '') from ballot where gathering = {meeting.Id}"
+            );
         }
     }
 
@@ -184,24 +197,41 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     [InlineData(5, new[] { 0 }, 7)]
     [InlineData(5, new[] { 0, 1 }, 7)]
     [InlineData(4, new[] { 0 }, 4)]
-    public async Task An_anonymous_polls_point_goes_to_those_who_answered_unless_that_would_tell_their_choice(int answers, int[] firstChoices, int earners)
+    public async Task An_anonymous_polls_point_goes_to_those_who_answered_unless_that_would_tell_their_choice(
+        int answers,
+        int[] firstChoices,
+        int earners
+    )
     {
         var meeting = await VotingMeeting.Found(hub, 9, _committee);
-        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with { Summoner = meeting.Chair.Member };
+        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with
+        {
+            Summoner = meeting.Chair.Member,
+        };
         meeting.Id = charter.Id;
         Assert.Null((await meeting.Grain.Summon(meeting.Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..8);
         var form = new PollForm("p-1", "哪天", ["周三", "周五"], 2, Anonymous: true, Electorate.Everyone);
-        Assert.Null(await meeting.Do(new PreparePoll(meeting.Chair, form)) ?? await meeting.Do(new OpenPoll(meeting.Chair, form.Id)));
+        Assert.Null(
+            await meeting.Do(new PreparePoll(meeting.Chair, form))
+                ?? await meeting.Do(new OpenPoll(meeting.Chair, form.Id))
+        );
         for (var n = 1; n <= answers; n++)
         {
-            Assert.Null(await meeting.Do(new Vote(meeting.Voters[n], form.Id, People.Request(), n == 1 ? firstChoices : [0])));
+            Assert.Null(
+                await meeting.Do(new Vote(meeting.Voters[n], form.Id, People.Request(), n == 1 ? firstChoices : [0]))
+            );
         }
 
-        Assert.Null(await meeting.Do(new Exit(meeting.Voters[7], "phone", Lost: false)) ?? await meeting.Do(new ClosePoll(meeting.Chair, form.Id)));
+        Assert.Null(
+            await meeting.Do(new Exit(meeting.Voters[7], "phone", Lost: false))
+                ?? await meeting.Do(new ClosePoll(meeting.Chair, form.Id))
+        );
 
         var source = $"{meeting.Id}/{Assert.Single(await Get<LogQueries>().Polls(meeting.Id)).Opened.Seq}";
-        var earned = await hub.Database.Query<string>($"select member from award_due where source = {source} union select member from ledger where source = {source}");
+        var earned = await hub.Database.Query<string>(
+            $"select member from award_due where source = {source} union select member from ledger where source = {source}"
+        );
         Assert.Equal(meeting.Voters[1..(earners + 1)].Select(static one => one.Member).Order(), earned.Order());
     }
 
@@ -209,12 +239,18 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_anonymous_poll_leaves_no_name_in_its_ballots_or_in_the_points()
     {
         var meeting = await VotingMeeting.Found(hub, 7, _committee);
-        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with { Summoner = meeting.Chair.Member };
+        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with
+        {
+            Summoner = meeting.Chair.Member,
+        };
         meeting.Id = charter.Id;
         Assert.Null((await meeting.Grain.Summon(meeting.Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..);
         var form = new PollForm("p-1", "满意吗", ["满意", "不满意"], 1, Anonymous: true, Electorate.Everyone);
-        Assert.Null(await meeting.Do(new PreparePoll(meeting.Chair, form)) ?? await meeting.Do(new OpenPoll(meeting.Chair, form.Id)));
+        Assert.Null(
+            await meeting.Do(new PreparePoll(meeting.Chair, form))
+                ?? await meeting.Do(new OpenPoll(meeting.Chair, form.Id))
+        );
         Vote[] answers = [.. meeting.Voters[1..6].Select(one => new Vote(one, form.Id, People.Request(), [1]))];
         await meeting.Grain.Submit("n-1", [.. answers]);
         Assert.Empty(await Rows());
@@ -230,9 +266,17 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([0, 5], poll.Counts!);
         Assert.Empty((await Rows()).Intersect(meeting.Voters.Select(static one => one.Member)));
         var source = $"{meeting.Id}/{poll.Opened.Seq}";
-        Assert.Equal(6, (await hub.Database.Query<string>($"select member from award_due where source = {source} union select member from ledger where source = {source}")).Count);
+        Assert.Equal(
+            6,
+            (
+                await hub.Database.Query<string>(
+                    $"select member from award_due where source = {source} union select member from ledger where source = {source}"
+                )
+            ).Count
+        );
 
-        Task<IReadOnlyList<string>> Rows() => hub.Database.Query<string>($"select member from ballot where gathering = {meeting.Id}");
+        Task<IReadOnlyList<string>> Rows() =>
+            hub.Database.Query<string>($"select member from ballot where gathering = {meeting.Id}");
     }
 
     [Fact]
@@ -253,7 +297,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         var meeting = await Meeting(5, inside: 5);
         Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Open(VoteMethod.Phone));
         await meeting.Cast(..3, Choice.Aye);
-        await hub.Database.Execute($"update ballot_count set counts = {Convert.ToBase64String(new byte[99])} where gathering = {meeting.Id}");
+        await hub.Database.Execute(
+            $"update ballot_count set counts = {Convert.ToBase64String(new byte[99])} where gathering = {meeting.Id}"
+        );
         await meeting.Restart();
         Assert.Equal(VoteState.Void, (await meeting.Stored()).State);
     }
@@ -287,7 +333,11 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         var meeting = await Meeting(4);
         await meeting.OnSite(..);
         Assert.Null(await meeting.Open(VoteMethod.Paper));
-        Assert.Null(await meeting.Do(new EnterCount(meeting.Vote, new PaperCount(new PaperSums(4, 5, 5, 0), [new Marks(5, 0, 0)], []))));
+        Assert.Null(
+            await meeting.Do(
+                new EnterCount(meeting.Vote, new PaperCount(new PaperSums(4, 5, 5, 0), [new Marks(5, 0, 0)], []))
+            )
+        );
         Assert.True(await meeting.Stored() is { State: VoteState.Void, Result: null });
     }
 
@@ -297,7 +347,13 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (meeting, exclusions) = (await Meeting(50, inside: 26), Get<Exclusions>());
         foreach (var away in meeting.Voters[45..])
         {
-            Assert.Null(await exclusions.Ask(meeting.Chair, meeting.Node.Id, new AskExclusion(People.Request(), away.Member, ExclusionGround.Abroad)));
+            Assert.Null(
+                await exclusions.Ask(
+                    meeting.Chair,
+                    meeting.Node.Id,
+                    new AskExclusion(People.Request(), away.Member, ExclusionGround.Abroad)
+                )
+            );
         }
 
         Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
@@ -334,21 +390,55 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(VoteRefusals.Lost, await meeting.Do(meeting.Ballot(meeting.Voters[6], Choice.Aye)));
         Assert.True(await meeting.Close() is { Base: 5, Present: 5, Needed: 3 });
 
-        async Task Change(Actor who, string node, Category category) => Assert.Null(await Get<CommandRunner>().Run(
-            new Changes().Write(new StandingChange(who.Member, 0, node, category, Relation.Registered, hub.Clock.GetUtcNow(), "transfer", "", ""))));
+        async Task Change(Actor who, string node, Category category) =>
+            Assert.Null(
+                await Get<CommandRunner>()
+                    .Run(
+                        new Changes().Write(
+                            new StandingChange(
+                                who.Member,
+                                0,
+                                node,
+                                category,
+                                Relation.Registered,
+                                hub.Clock.GetUtcNow(),
+                                "transfer",
+                                "",
+                                ""
+                            )
+                        )
+                    )
+            );
     }
 
     [Fact]
     public async Task Granted_votes_count_in_resolutions_only_and_the_result_says_how_many()
     {
         var meeting = await VotingMeeting.Found(hub, 5, _committee);
-        var (guest, now) = (await Person(meeting, Category.Full, Relation.Pocket), hub.Clock.GetUtcNow().ToUnixTimeMilliseconds());
-        Assert.Null(await Get<VotePolicyService>().Set(_committee.Chair, meeting.Node.Id, new SetVotePolicy(People.Request(), 0, true, "试点", now - 1, now + 3_600_000)));
+        var (guest, now) = (
+            await Person(meeting, Category.Full, Relation.Pocket),
+            hub.Clock.GetUtcNow().ToUnixTimeMilliseconds()
+        );
+        Assert.Null(
+            await Get<VotePolicyService>()
+                .Set(
+                    _committee.Chair,
+                    meeting.Node.Id,
+                    new SetVotePolicy(People.Request(), 0, true, "试点", now - 1, now + 3_600_000)
+                )
+        );
         await meeting.Summon();
         await meeting.Enter(..);
-        Assert.Null(await meeting.Do(new Enter(guest, "phone")) ?? await meeting.Open() ?? await meeting.Do(meeting.Ballot(guest, Choice.Aye)));
+        Assert.Null(
+            await meeting.Do(new Enter(guest, "phone"))
+                ?? await meeting.Open()
+                ?? await meeting.Do(meeting.Ballot(guest, Choice.Aye))
+        );
         Assert.True(await meeting.Close() is { Base: 5, Present: 5, Result: { Ayes: 1, Granted: 1 } });
-        Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Open(VoteMethod.Phone, "admission", await Candidate(meeting)));
+        Assert.Null(
+            await AllowPhones(meeting, Today.AddDays(1))
+                ?? await meeting.Open(VoteMethod.Phone, "admission", await Candidate(meeting))
+        );
         Assert.Equal(VoteRefusals.Granted, await meeting.Do(meeting.Ballot(guest, Choice.Aye)));
     }
 
@@ -382,22 +472,69 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromDays(4));
         var now = hub.Clock.GetUtcNow();
         var newcomer = await Person(meeting, Category.Full);
-        Assert.Null(await Get<CommandRunner>().Run(new Changes()
-            .Write(new StandingChange(meeting.Voters[3].Member, 0, _committee.Node.Id, Category.Full, Relation.Registered, now, "transfer", "", ""))
-            .Write(new StandingChange(meeting.Voters[4].Member, 0, meeting.Node.Id, Category.Disciplined, Relation.Registered, now, "discipline", "", ""))
-            .May($"update office set until = {now}, ended_at = {now} where member = {meeting.Voters[3].Member}")
-            .Must($"insert into office (member, node, role, since) values ({newcomer.Member}, {meeting.Node.Id}, {Role.CommitteeMember}, {now})")));
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(
+                    new Changes()
+                        .Write(
+                            new StandingChange(
+                                meeting.Voters[3].Member,
+                                0,
+                                _committee.Node.Id,
+                                Category.Full,
+                                Relation.Registered,
+                                now,
+                                "transfer",
+                                "",
+                                ""
+                            )
+                        )
+                        .Write(
+                            new StandingChange(
+                                meeting.Voters[4].Member,
+                                0,
+                                meeting.Node.Id,
+                                Category.Disciplined,
+                                Relation.Registered,
+                                now,
+                                "discipline",
+                                "",
+                                ""
+                            )
+                        )
+                        .May(
+                            $"update office set until = {now}, ended_at = {now} where member = {meeting.Voters[3].Member}"
+                        )
+                        .Must(
+                            $"insert into office (member, node, role, since) values ({newcomer.Member}, {meeting.Node.Id}, {Role.CommitteeMember}, {now})"
+                        )
+                )
+        );
 
         var (refusal, id) = await EnterLate(meeting, came: 5, daysAgo: 3);
         Assert.Null(refusal);
         Assert.Equal(
             meeting.Voters.Select(static one => one.Member).Order(StringComparer.Ordinal),
-            await hub.Database.Query<string>($"select member from roster_line where gathering = {id} and eligible = 1 order by member"));
+            await hub.Database.Query<string>(
+                $"select member from roster_line where gathering = {id} and eligible = 1 order by member"
+            )
+        );
     }
 
-    private Task<CommandOutcome> EnterLate(VotingMeeting meeting, int came, int daysAgo) => Get<LateEntries>().Enter(meeting.Chair, meeting.Node.Id, new EnterLate(
-        People.Request(), meeting.Node.Kind == NodeKind.Branch ? GatheringType.BranchMeeting : GatheringType.PartyCommittee, "会议",
-        hub.Clock.GetUtcNow().AddDays(-daysAgo).ToUnixTimeMilliseconds(), 60, [.. meeting.Voters[..came].Select(static one => one.Member)]));
+    private Task<CommandOutcome> EnterLate(VotingMeeting meeting, int came, int daysAgo) =>
+        Get<LateEntries>()
+            .Enter(
+                meeting.Chair,
+                meeting.Node.Id,
+                new EnterLate(
+                    People.Request(),
+                    meeting.Node.Kind == NodeKind.Branch ? GatheringType.BranchMeeting : GatheringType.PartyCommittee,
+                    "会议",
+                    hub.Clock.GetUtcNow().AddDays(-daysAgo).ToUnixTimeMilliseconds(),
+                    60,
+                    [.. meeting.Voters[..came].Select(static one => one.Member)]
+                )
+            );
 
     private T Get<T>()
         where T : notnull => hub.Services.GetRequiredService<T>();
@@ -418,10 +555,14 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private Task<Refusal?> AllowPhones(VotingMeeting meeting, DateOnly? until, Actor? by = null) =>
-        Get<PhonePermissions>().Set(by ?? _committee.Chair, meeting.Node.Id, new AllowPhones(People.Request(), "党员分散在各地", until));
+        Get<PhonePermissions>()
+            .Set(by ?? _committee.Chair, meeting.Node.Id, new AllowPhones(People.Request(), "党员分散在各地", until));
 
-    private Task<IReadOnlyList<string>> Seals(VotingMeeting meeting) => hub.Database.Query<string>($"select counts from ballot_count where gathering = {meeting.Id}");
+    private Task<IReadOnlyList<string>> Seals(VotingMeeting meeting) =>
+        hub.Database.Query<string>($"select counts from ballot_count where gathering = {meeting.Id}");
 
     private Task<IReadOnlyList<string>> Audited(VotingMeeting meeting) =>
-        hub.Database.Query<string>($"select action from audit where subject = {meeting.Id} and action like 'vote.%' order by id");
+        hub.Database.Query<string>(
+            $"select action from audit where subject = {meeting.Id} and action like 'vote.%' order by id"
+        );
 }

@@ -6,26 +6,38 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Gatherings;
 
-/// <summary>An organisation and its current meeting, over a real database. The first voter is its secretary and chairs.</summary>
+/// <summary>
+/// An organisation and its current meeting, over a real database. The first voter is its secretary and chairs.
+/// </summary>
 internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Actor[] voters)
 {
     public RosterNode Node => node;
     public Actor[] Voters => voters;
     public Actor Chair => voters[0];
     public string Id { get; set; } = "";
+
     /// <summary>The id of the vote that was opened last.</summary>
     public string Vote { get; private set; } = "";
     public IGatheringGrain Grain => hub.Grains.GetGrain<IGatheringGrain>(Id);
 
     /// <summary>In anything but a branch, all the voters are on its committee.</summary>
-    public static async Task<VotingMeeting> Found(GrainsOverStorage hub, int voters, VotingMeeting? above = null, NodeKind kind = NodeKind.Branch)
+    public static async Task<VotingMeeting> Found(
+        GrainsOverStorage hub,
+        int voters,
+        VotingMeeting? above = null,
+        NodeKind kind = NodeKind.Branch
+    )
     {
         var scene = new Scene(hub.Database);
         var node = await scene.NodeAsync(above?.Node, kind: kind);
         RosterMember[] people = [.. Enumerable.Range(0, voters).Select(n => Scene.Person(node.Id, $"党员{n}"))];
-        var posts = people.Take(kind == NodeKind.Branch ? 1 : voters).Select((one, n) => new RosterOffice(one.Id, n == 0 ? Role.Secretary : Role.CommitteeMember, node.Id));
+        var posts = people
+            .Take(kind == NodeKind.Branch ? 1 : voters)
+            .Select((one, n) => new RosterOffice(one.Id, n == 0 ? Role.Secretary : Role.CommitteeMember, node.Id));
         await scene.WriteAsync(RosterPlan.Empty with { Members = people, Offices = [.. posts] });
-        var actors = await hub.Services.GetRequiredService<IOrganisationStore>().Actors([.. people.Select(static one => one.Id)], default);
+        var actors = await hub
+            .Services.GetRequiredService<IOrganisationStore>()
+            .Actors([.. people.Select(static one => one.Id)], default);
         return new VotingMeeting(hub, node, [.. people.Select(one => actors[one.Id])]);
     }
 
@@ -37,7 +49,11 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
             NodeKind.Committee => GatheringType.PartyCommittee,
             _ => GatheringType.BranchCommittee,
         };
-        var charter = Scene.Charter(node, opens: hub.Clock.GetUtcNow() + ahead) with { Type = type, Summoner = Chair.Member };
+        var charter = Scene.Charter(node, opens: hub.Clock.GetUtcNow() + ahead) with
+        {
+            Type = type,
+            Summoner = Chair.Member,
+        };
         Id = charter.Id;
         Assert.Null((await Grain.Summon(Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
     }
@@ -52,10 +68,28 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
 
     public async Task<Refusal?> Do(RoomCommand command) => (await Grain.Submit("n-1", [command]))[0].Refusal;
 
-    public async Task<Refusal?> Do(VoteOrder order, Actor? by = null) => (await Grain.Conduct(by ?? Chair, order)).Refusal;
+    public async Task<Refusal?> Do(VoteOrder order, Actor? by = null) =>
+        (await Grain.Conduct(by ?? Chair, order)).Refusal;
 
-    public Task<Refusal?> Open(VoteMethod method = VoteMethod.Open, string topic = Motions.Resolution, string subject = "") =>
-        Do(new OpenVote(new VoteRequest(Vote = People.Request(), topic, method, subject, "年度计划", [voters[1].Member, voters[2].Member], "表现良好", Months: 6)));
+    public Task<Refusal?> Open(
+        VoteMethod method = VoteMethod.Open,
+        string topic = Motions.Resolution,
+        string subject = ""
+    ) =>
+        Do(
+            new OpenVote(
+                new VoteRequest(
+                    Vote = People.Request(),
+                    topic,
+                    method,
+                    subject,
+                    "年度计划",
+                    [voters[1].Member, voters[2].Member],
+                    "表现良好",
+                    Months: 6
+                )
+            )
+        );
 
     public async Task<VoteRecord> Close(Marks? hands = null)
     {
@@ -64,14 +98,25 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
     }
 
     public Task<Refusal?> Count(int ayes, int noes) =>
-        Do(new EnterCount(Vote, new PaperCount(new PaperSums(ayes + noes, ayes + noes, ayes + noes, 0), [new Marks(ayes, noes, 0)], [])));
+        Do(
+            new EnterCount(
+                Vote,
+                new PaperCount(new PaperSums(ayes + noes, ayes + noes, ayes + noes, 0), [new Marks(ayes, noes, 0)], [])
+            )
+        );
 
-    public async Task<Refusal?> Confirm(int scrutineer) => await Do(new ConfirmCount(Vote, (await SeenBy(scrutineer)).Entered?.Version ?? 0), voters[scrutineer]);
+    public async Task<Refusal?> Confirm(int scrutineer) =>
+        await Do(new ConfirmCount(Vote, (await SeenBy(scrutineer)).Entered?.Version ?? 0), voters[scrutineer]);
 
     /// <summary>A whole vote on paper.</summary>
     public async Task<VoteRecord> OnPaper(string topic, string subject, int ayes, int noes)
     {
-        Assert.Null(await Open(VoteMethod.Paper, topic, subject) ?? await Count(ayes, noes) ?? await Confirm(1) ?? await Confirm(2));
+        Assert.Null(
+            await Open(VoteMethod.Paper, topic, subject)
+                ?? await Count(ayes, noes)
+                ?? await Confirm(1)
+                ?? await Confirm(2)
+        );
         return await Stored();
     }
 
@@ -88,5 +133,6 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
         await Grain.Tick();
     }
 
-    private async Task All(IEnumerable<RoomCommand> commands) => Assert.All(await Grain.Submit("n-1", [.. commands]), static answer => Assert.Null(answer.Refusal));
+    private async Task All(IEnumerable<RoomCommand> commands) =>
+        Assert.All(await Grain.Submit("n-1", [.. commands]), static answer => Assert.Null(answer.Refusal));
 }

@@ -10,11 +10,16 @@ public sealed class EscalationTests
     private static readonly WorkingDays Days = new(Calendar, [new DateOnly(2026, 10, 1)], []);
 
     /// <summary>A moment of Thursday, 12 March 2026, as a clock on the wall shows it.</summary>
-    private static DateTimeOffset At(string time, int day = 12) => Calendar.At(new DateOnly(2026, 3, day), TimeOnly.Parse(time, System.Globalization.CultureInfo.InvariantCulture));
+    private static DateTimeOffset At(string time, int day = 12) =>
+        Calendar.At(
+            new DateOnly(2026, 3, day),
+            TimeOnly.Parse(time, System.Globalization.CultureInfo.InvariantCulture)
+        );
 
     private static Unread Summons(string at, string until = "23:59") => new(Urgency.Now, At(at)) { EndsAt = At(until) };
 
-    private static Move Decide(Unread line, DateTimeOffset now, QuietHours? quiet = null) => Escalation.Decide(line, quiet ?? QuietHours.Usual, Days, now);
+    private static Move Decide(Unread line, DateTimeOffset now, QuietHours? quiet = null) =>
+        Escalation.Decide(line, quiet ?? QuietHours.Usual, Days, now);
 
     private static readonly Move Message = new(Step.Message);
     private static readonly Move Sms = new(Step.Sms);
@@ -23,7 +28,8 @@ public sealed class EscalationTests
     private static Move Wait(DateTimeOffset until) => new(Step.Wait, until);
 
     [Fact]
-    public void Who_has_no_device_connected_is_called_at_once() => Assert.Equal(Message, Decide(Summons("19:32:07"), At("19:32:07")));
+    public void Who_has_no_device_connected_is_called_at_once() =>
+        Assert.Equal(Message, Decide(Summons("19:32:07"), At("19:32:07")));
 
     [Fact]
     public void An_open_page_has_ten_seconds_to_show_the_summons()
@@ -60,7 +66,10 @@ public sealed class EscalationTests
     {
         Assert.Equal(Message, Decide(Summons("19:40") with { FoundersToday = 1 }, At("19:40")));
         Assert.Equal(Over, Decide(Summons("19:40") with { FoundersToday = 2 }, At("19:40")));
-        Assert.Equal(Over, Decide(Summons("19:40") with { FoundersToday = 1, RangAt = At("19:40"), Sms = true }, At("19:43")));
+        Assert.Equal(
+            Over,
+            Decide(Summons("19:40") with { FoundersToday = 1, RangAt = At("19:40"), Sms = true }, At("19:43"))
+        );
     }
 
     [Theory]
@@ -164,10 +173,15 @@ public sealed class EscalationTests
     public void A_digest_goes_out_at_half_past_eight_on_the_next_working_day()
     {
         // Friday evening, so Monday; and over a holiday.
-        Assert.Equal(Wait(At("08:30", day: 16)), Decide(new Unread(Urgency.Digest, At("18:00", day: 13)), At("18:00", day: 13)));
+        Assert.Equal(
+            Wait(At("08:30", day: 16)),
+            Decide(new Unread(Urgency.Digest, At("18:00", day: 13)), At("18:00", day: 13))
+        );
         var eve = Calendar.At(new DateOnly(2026, 9, 30), new TimeOnly(9, 0));
         Assert.Equal(
-            Wait(Calendar.At(new DateOnly(2026, 10, 2), new TimeOnly(8, 30))), Decide(new Unread(Urgency.Digest, eve), eve));
+            Wait(Calendar.At(new DateOnly(2026, 10, 2), new TimeOnly(8, 30))),
+            Decide(new Unread(Urgency.Digest, eve), eve)
+        );
         // It lapses with the next one.
         Assert.Equal(At("08:30", day: 17), Escalation.LapsesAt(new Unread(Urgency.Digest, At("18:00", day: 13)), Days));
         Assert.Equal(Over, Decide(new Unread(Urgency.Digest, At("18:00", day: 13)), At("08:30", day: 17)));
@@ -180,8 +194,9 @@ public sealed class EscalationTests
         var (reminder, never) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Of(0, 0));
 
         Assert.Equal(Message, Decide(reminder, At("17:59", day: 13), never));
-        Assert.All(
-            [At("18:00", day: 13), At("00:00:12", day: 15), At("10:00", day: 15), At("08:29", day: 16)], now => Assert.Equal(Over, Decide(reminder, now, never)));
+        Assert.All([At("18:00", day: 13), At("00:00:12", day: 15), At("10:00", day: 15), At("08:29", day: 16)], now =>
+            Assert.Equal(Over, Decide(reminder, now, never))
+        );
     }
 
     [Fact]
@@ -208,5 +223,8 @@ public sealed class EscalationTests
 
     [Fact]
     public void Two_messages_to_one_person_are_three_seconds_apart() =>
-        Assert.Equal(Wait(At("19:32:10")), Decide(Summons("19:32:08") with { LastAt = At("19:32:07") }, At("19:32:08")));
+        Assert.Equal(
+            Wait(At("19:32:10")),
+            Decide(Summons("19:32:08") with { LastAt = At("19:32:07") }, At("19:32:08"))
+        );
 }

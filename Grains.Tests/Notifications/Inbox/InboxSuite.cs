@@ -52,7 +52,10 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var gathering = await SummonAsync();
 
-        Assert.Equal([.. new[] { _people.Officer.Member, _people.Member.Member }.Order(StringComparer.Ordinal)], await UnreadAsync(gathering));
+        Assert.Equal(
+            [.. new[] { _people.Officer.Member, _people.Member.Member }.Order(StringComparer.Ordinal)],
+            await UnreadAsync(gathering)
+        );
         Assert.DoesNotContain(guest.Member, await UnreadAsync(gathering));
     }
 
@@ -62,7 +65,9 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         var charter = Charter();
         hub.Commits.BreakBefore();
 
-        var answer = await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(_people.Officer, charter, TimeSpan.FromMinutes(30));
+        var answer = await hub
+            .Grains.GetGrain<IGatheringGrain>(charter.Id)
+            .Summon(_people.Officer, charter, TimeSpan.FromMinutes(30));
 
         Assert.NotNull(answer.Refusal);
         Assert.Empty(await UnreadAsync(charter.Id));
@@ -91,12 +96,17 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(GatheringRefusals.AgainTooSoon, await AskAsync(new SummonAgain(_people.Officer)));
         Assert.Equal((1, 2, 2), await CallsAsync());
 
-        async Task<Refusal?> AskAsync(RoomCommand command) => (await hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit("n", [command]))[0].Refusal;
+        async Task<Refusal?> AskAsync(RoomCommand command) =>
+            (await hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit("n", [command]))[0].Refusal;
 
         async Task<(int, int, int)> CallsAsync()
         {
             var lines = (await LinesAsync(gathering)).ToLookup(static member => member);
-            return (lines[_people.Officer.Member].Count(), lines[_people.Member.Member].Count(), lines[other.Member].Count());
+            return (
+                lines[_people.Officer.Member].Count(),
+                lines[_people.Member.Member].Count(),
+                lines[other.Member].Count()
+            );
         }
     }
 
@@ -111,7 +121,10 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.NotNull((await room.Submit("n", [new Enter(_people.Officer, "d-1")]))[0].Refusal);
         await hub.UpAsync();
 
-        Assert.Equal(GatheringRefusals.AgainTooSoon, (await room.Submit("n", [new Remind(_people.Officer, _people.Member.Member)]))[0].Refusal);
+        Assert.Equal(
+            GatheringRefusals.AgainTooSoon,
+            (await room.Submit("n", [new Remind(_people.Officer, _people.Member.Member)]))[0].Refusal
+        );
     }
 
     [Fact]
@@ -141,14 +154,27 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> SummonAsync()
     {
         var charter = Charter();
-        Assert.Null((await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+        Assert.Null(
+            (
+                await hub
+                    .Grains.GetGrain<IGatheringGrain>(charter.Id)
+                    .Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))
+            ).Refusal
+        );
         return charter.Id;
     }
 
-    private GatheringCharter Charter() => Scene.Charter(_people.Branch, opens: hub.Clock.Now()) with { Summoner = _people.Officer.Member };
+    private GatheringCharter Charter() =>
+        Scene.Charter(_people.Branch, opens: hub.Clock.Now()) with
+        {
+            Summoner = _people.Officer.Member,
+        };
 
-    private Task<IReadOnlyList<string>> UnreadAsync(string place) => hub.Database.Query<string>(
-        $"select member from inbox where place = {place} and read_at is null and next_at is not null order by member");
+    private Task<IReadOnlyList<string>> UnreadAsync(string place) =>
+        hub.Database.Query<string>(
+            $"select member from inbox where place = {place} and read_at is null and next_at is not null order by member"
+        );
 
-    private Task<IReadOnlyList<string>> LinesAsync(string place) => hub.Database.Query<string>($"select member from inbox where place = {place}");
+    private Task<IReadOnlyList<string>> LinesAsync(string place) =>
+        hub.Database.Query<string>($"select member from inbox where place = {place}");
 }

@@ -50,10 +50,12 @@ public abstract partial class LinkSuite
     {
         var people = await StaffAsync(3);
         var (atWork, atHome) = (people[1].Id, people[2].Id);
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into contact (channel, address, member)
             values ('WeCom', {atWork}, {atWork}), ('Sms', {atWork}, {atWork}), ('Mail', 'w@firm.example', {atWork}), ('Mail', 'h@home.example', {atHome})
-            """);
+            """
+        );
         var before = await hub.Services.GetRequiredService<IOrganisationStore>().Standing(atWork, Scene.None);
         const string Without = "工号,状态,邮箱\nD0,在职,a@Firm.example\nD2,离职,\n";
 
@@ -70,19 +72,29 @@ public abstract partial class LinkSuite
         Assert.Equal(before, await hub.Services.GetRequiredService<IOrganisationStore>().Standing(atWork, Scene.None));
         Assert.Equal("hash", (await hub.Services.GetRequiredService<AccountService>().Load(atWork, Scene.None))!.Hash);
 
-        Task<IReadOnlyList<string>> ChannelsAsync(string member) => hub.Database.Query<string>($"select channel from contact where member = {member} order by channel");
+        Task<IReadOnlyList<string>> ChannelsAsync(string member) =>
+            hub.Database.Query<string>($"select channel from contact where member = {member} order by channel");
     }
 
     [Fact]
     public async Task The_directory_gives_a_staff_number_and_a_messenger_id_by_name_and_phone_together_and_stores_no_other_staff()
     {
         await StaffAsync(0);
-        var (found, misnamed, twice) = (await MemberAsync(null, "13500000001"), await MemberAsync(null, "13500000002"), await MemberAsync(null, "13500000003"));
+        var (found, misnamed, twice) = (
+            await MemberAsync(null, "13500000001"),
+            await MemberAsync(null, "13500000002"),
+            await MemberAsync(null, "13500000003")
+        );
 
-        var run = await RunAsync("工号,姓名,手机,企业微信\nn1,王芳,135 0000 0001,wf\nN2,李四,13500000002,ls\nN3,王芳,13500000003,a\nN4,王芳,13500000003,b\nN5,王芳,,c\n");
+        var run = await RunAsync(
+            "工号,姓名,手机,企业微信\nn1,王芳,135 0000 0001,wf\nN2,李四,13500000002,ls\nN3,王芳,13500000003,a\nN4,王芳,13500000003,b\nN5,王芳,,c\n"
+        );
 
         Assert.Equal((5, 1), (run.Entries, run.Linked));
-        Assert.Equal(("N1", null, null), (await NumberAsync(found), await NumberAsync(misnamed), await NumberAsync(twice)));
+        Assert.Equal(
+            ("N1", null, null),
+            (await NumberAsync(found), await NumberAsync(misnamed), await NumberAsync(twice))
+        );
         Assert.Equal(["wf"], await hub.Database.Query<string>($"select address from contact where listed = 1"));
         Assert.Equal(found, await WhoAsync(new OutsidePerson("wf"), Provider.WeCom));
 
@@ -92,27 +104,47 @@ public abstract partial class LinkSuite
     [Fact]
     public async Task A_personnel_export_is_read_with_its_states_and_lost_zeros_make_nobody_leave()
     {
-        foreach (var (person, name, number) in (await StaffAsync(4)).Zip(["祁望川", "闻人夏", "岑溪", "古丽娜·艾山"], ["001201", "001202", "001203", "001204"]))
+        foreach (
+            var (person, name, number) in (await StaffAsync(4)).Zip(
+                ["祁望川", "闻人夏", "岑溪", "古丽娜·艾山"],
+                ["001201", "001202", "001203", "001204"]
+            )
+        )
         {
-            await hub.Database.Execute($"update member set name = {name}, staff_number = {number} where id = {person.Id}");
+            await hub.Database.Execute(
+                $"update member set name = {name}, staff_number = {number} where id = {person.Id}"
+            );
         }
 
         Assert.Equal(1, (await RunAsync(Text("19"))).Gone);
         await RunAsync(Text("20"));
         var cut = await RunAsync(Text("20"));
-        Assert.Equal((RunState.Done, 0, 0, 4), (cut.State, cut.Gone, await CountAsync(), cut.Reading!.Notes.Single(static it => it.Kind == "zeros").Count));
+        Assert.Equal(
+            (RunState.Done, 0, 0, 4),
+            (cut.State, cut.Gone, await CountAsync(), cut.Reading!.Notes.Single(static it => it.Kind == "zeros").Count)
+        );
 
         // 1201 is somebody else.
-        var run = await RunAsync("员工名册\n员工编号,员工姓名,人事标记\n1201,乔木,在职\n001202,闻人夏,已禁用\n001203,岑溪,辞职\n001204,古丽娜,长病\n9,甲乙,在岗\n制表：沈砚");
+        var run = await RunAsync(
+            "员工名册\n员工编号,员工姓名,人事标记\n1201,乔木,在职\n001202,闻人夏,已禁用\n001203,岑溪,辞职\n001204,古丽娜,长病\n9,甲乙,在岗\n制表：沈砚"
+        );
         Assert.Equal(3, run.Gone);
-        Assert.Contains("长病", Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh, StringComparison.Ordinal);
+        Assert.Contains(
+            "长病",
+            Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotMatch("岑溪|沈砚", System.Text.RegularExpressions.Regex.Unescape(run.Stored!));
-        const string sheet = """<Worksheet ss:Name="{0}"><Table><Row><Cell><Data>{1}</Data></Cell><Cell><Data>姓名</Data></Cell><Cell><Data>手机</Data></Cell></Row><Row><Cell><Data>001201</Data></Cell></Row></Table></Worksheet>""";
-        var half = await RunAsync($"""<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">{Sheet("机关", "工号")}{Sheet("车间", "编号")}</Workbook>""");
+        const string sheet =
+            """<Worksheet ss:Name="{0}"><Table><Row><Cell><Data>{1}</Data></Cell><Cell><Data>姓名</Data></Cell><Cell><Data>手机</Data></Cell></Row><Row><Cell><Data>001201</Data></Cell></Row></Table></Worksheet>""";
+        var half = await RunAsync(
+            $"""<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">{Sheet("机关", "工号")}{Sheet("车间", "编号")}</Workbook>"""
+        );
         Assert.Equal((RunState.Incomplete, "车间"), (half.State, half.Reading!.Problems[0].Places[0].Sheet));
         Assert.Equal("rounded", (await RunAsync("工号\n1.2E+11\n")).Reading!.Problems[0].Kind);
 
-        static string Sheet(string name, string heading) => sheet.Replace("{0}", name, StringComparison.Ordinal).Replace("{1}", heading, StringComparison.Ordinal);
+        static string Sheet(string name, string heading) =>
+            sheet.Replace("{0}", name, StringComparison.Ordinal).Replace("{1}", heading, StringComparison.Ordinal);
 
         static string Text(string file) => TableText.Decode(File.ReadAllBytes(OfficeFiles.PathOf(file))).Text;
     }
@@ -129,7 +161,11 @@ public abstract partial class LinkSuite
         await RunAsync(file);
 
         Assert.Equal(
-            gone.Split(' '), await hub.Database.Query<string>($"select m.staff_number from leaver l join member m on m.id = l.member order by 1"));
+            gone.Split(' '),
+            await hub.Database.Query<string>(
+                $"select m.staff_number from leaver l join member m on m.id = l.member order by 1"
+            )
+        );
     }
 
     [Fact]
@@ -148,7 +184,8 @@ public abstract partial class LinkSuite
         Assert.Equal([RunState.Incomplete, RunState.Done], (await Runs.Latest()).Select(static it => it.State));
     }
 
-    private static string Present(int count) => $"工号\n{string.Join('\n', Enumerable.Range(0, count).Select(static nth => $"D{nth}"))}\n";
+    private static string Present(int count) =>
+        $"工号\n{string.Join('\n', Enumerable.Range(0, count).Select(static nth => $"D{nth}"))}\n";
 
     /// <summary>From now on only these have a 工号: D0, D1 and so on.</summary>
     private async Task<RosterMember[]> StaffAsync(int count)
@@ -157,7 +194,18 @@ public abstract partial class LinkSuite
         await hub.Database.Execute($"delete from leaver");
         await hub.Database.Execute($"delete from directory_run");
         var node = (await _scene.NodeAsync()).Id;
-        RosterMember[] people = [.. Enumerable.Range(0, count).Select(nth => Scene.Person(node) with { StaffNumber = $"D{nth}", CredentialHash = nth < 3 ? "hash" : null })];
+        RosterMember[] people =
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(nth =>
+                    Scene.Person(node) with
+                    {
+                        StaffNumber = $"D{nth}",
+                        CredentialHash = nth < 3 ? "hash" : null,
+                    }
+                ),
+        ];
         await _scene.WriteAsync(new RosterPlan([], people, []));
         return people;
     }

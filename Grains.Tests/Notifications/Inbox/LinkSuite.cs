@@ -75,7 +75,11 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
     public async Task A_staff_number_from_an_officer_never_leads_upwards_and_locks_the_dues_as_a_code_does()
     {
         var branch = await _scene.NodeAsync(await _scene.NodeAsync(kind: NodeKind.Committee));
-        var (keeper, plain, rising) = (await _scene.MemberAsync(branch), await _scene.MemberAsync(branch), await _scene.MemberAsync(branch));
+        var (keeper, plain, rising) = (
+            await _scene.MemberAsync(branch),
+            await _scene.MemberAsync(branch),
+            await _scene.MemberAsync(branch)
+        );
         await _scene.OfficeAsync(keeper, branch, Role.Organisation);
         var by = (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(keeper.Id, Scene.None))!;
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -83,7 +87,9 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         Assert.Null(await SetAsync(plain, "O1"));
         Assert.Null(await SetAsync(rising, "O2"));
 
-        await hub.Database.Execute($"insert into office (member, node, role, since) values ({rising.Id}, {branch.Id}, 'Secretary', {hub.Clock.GetUtcNow().AddMilliseconds(1)})");
+        await hub.Database.Execute(
+            $"insert into office (member, node, role, since) values ({rising.Id}, {branch.Id}, 'Secretary', {hub.Clock.GetUtcNow().AddMilliseconds(1)})"
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
 
         Assert.Equal(AccountRefusals.StaffNumberAbove, await SetAsync(rising, "O3"));
@@ -92,7 +98,8 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         Assert.Equal(plain.Id, await WhoAsync(new OutsidePerson("idp plain", "O1")));
         Assert.True(await IdentityLock.IsOn(hub.Database, plain.Id));
 
-        Task<Refusal?> SetAsync(RosterMember member, string staffNumber) => Links.Set(by, member.Id, new SetStaffNumber(Scene.Id("r-"), staffNumber));
+        Task<Refusal?> SetAsync(RosterMember member, string staffNumber) =>
+            Links.Set(by, member.Id, new SetStaffNumber(Scene.Id("r-"), staffNumber));
     }
 
     [Fact]
@@ -101,39 +108,85 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         var root = await _scene.NodeAsync(kind: NodeKind.Committee);
         var branch = await _scene.NodeAsync(root);
         var (secretary, keeper) = (await _scene.MemberAsync(branch), await _scene.MemberAsync(branch));
-        RosterMember[] rising = [await _scene.MemberAsync(branch), await _scene.MemberAsync(branch), await _scene.MemberAsync(branch), await _scene.MemberAsync(branch)];
+        RosterMember[] rising =
+        [
+            await _scene.MemberAsync(branch),
+            await _scene.MemberAsync(branch),
+            await _scene.MemberAsync(branch),
+            await _scene.MemberAsync(branch),
+        ];
         await _scene.OfficeAsync(secretary, root, Role.Secretary);
         await _scene.OfficeAsync(keeper, branch, Role.Organisation);
-        var (accounts, corrections) = (hub.Services.GetRequiredService<AccountService>(), hub.Services.GetRequiredService<CorrectionService>());
-        OutsidePerson[] people = [new("idp early", "P1"), new("idp by-phone", null, "13600000011"), new("idp late", null, "13600000012"), new("idp honest", "P2")];
+        var (accounts, corrections) = (
+            hub.Services.GetRequiredService<AccountService>(),
+            hub.Services.GetRequiredService<CorrectionService>()
+        );
+        OutsidePerson[] people =
+        [
+            new("idp early", "P1"),
+            new("idp by-phone", null, "13600000011"),
+            new("idp late", null, "13600000012"),
+            new("idp honest", "P2"),
+        ];
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Null(await Links.Set(await ActorAsync(keeper), rising[0].Id, new SetStaffNumber(Scene.Id("r-"), "P1")));
-        Assert.Null(await Links.Set(await ActorAsync(secretary), rising[3].Id, new SetStaffNumber(Scene.Id("r-"), "P2")));
+        Assert.Null(
+            await Links.Set(await ActorAsync(secretary), rising[3].Id, new SetStaffNumber(Scene.Id("r-"), "P2"))
+        );
         Assert.Null(await CorrectPhoneAsync(rising[1], people[1].Phone));
         Assert.Null(await CorrectPhoneAsync(rising[2], people[2].Phone));
-        Assert.Equal((rising[0].Id, rising[1].Id, rising[3].Id), (await WhoAsync(people[0]), await WhoAsync(people[1]), await WhoAsync(people[3])));
+        Assert.Equal(
+            (rising[0].Id, rising[1].Id, rising[3].Id),
+            (await WhoAsync(people[0]), await WhoAsync(people[1]), await WhoAsync(people[3]))
+        );
         var (hash, now) = (await accounts.Vouched(rising[0].Id, Scene.None), hub.Clock.GetUtcNow());
-        await accounts.Open(rising[0].Id, new NewSession(Scene.Id("s-"), "", now, now.AddDays(7)) { Provider = Provider.Oidc }, hash, hash, Scene.None);
+        await accounts.Open(
+            rising[0].Id,
+            new NewSession(Scene.Id("s-"), "", now, now.AddDays(7)) { Provider = Provider.Oidc },
+            hash,
+            hash,
+            Scene.None
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
 
         foreach (var (member, role) in rising.Zip([Role.Deputy, Role.Organisation, Role.Publicity, Role.Discipline]))
         {
-            Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(await ActorAsync(secretary), root.Id, new(Scene.Id("r-"), member.Id, role, 3, "届中调整")));
+            Assert.Null(
+                await hub
+                    .Services.GetRequiredService<OfficeService>()
+                    .Appoint(await ActorAsync(secretary), root.Id, new(Scene.Id("r-"), member.Id, role, 3, "届中调整"))
+            );
         }
 
-        Assert.Equal((null, null, null, rising[3].Id), (await WhoAsync(people[0]), await WhoAsync(people[1]), await WhoAsync(people[2]), await WhoAsync(people[3])));
+        Assert.Equal(
+            (null, null, null, rising[3].Id),
+            (await WhoAsync(people[0]), await WhoAsync(people[1]), await WhoAsync(people[2]), await WhoAsync(people[3]))
+        );
         Assert.Empty(await accounts.SessionsOf(rising[0].Id, now));
         await Links.Link(rising[0].Id, Provider.Oidc, people[0].Subject);
         Assert.Equal(rising[0].Id, await WhoAsync(people[0]));
         // Nor can the branch switch off that officer's sign-in by giving the same phone to a second member.
-        Assert.Equal(CorrectionRefusals.Phone, await CorrectPhoneAsync(await _scene.MemberAsync(branch), people[1].Phone));
+        Assert.Equal(
+            CorrectionRefusals.Phone,
+            await CorrectPhoneAsync(await _scene.MemberAsync(branch), people[1].Phone)
+        );
 
-        async Task<Actor> ActorAsync(RosterMember member) => (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member.Id, Scene.None))!;
+        async Task<Actor> ActorAsync(RosterMember member) =>
+            (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member.Id, Scene.None))!;
 
         async Task<Refusal?> CorrectPhoneAsync(RosterMember member, string? phone)
         {
-            var filed = await corrections.File(member.Id, new(Scene.Id("r-"), CorrectionField.Phone, phone, "换了号码", null));
-            return (await corrections.Decide(await ActorAsync(keeper), filed.Result, new(Scene.Id("r-"), Apply: true, "", null))).Refusal;
+            var filed = await corrections.File(
+                member.Id,
+                new(Scene.Id("r-"), CorrectionField.Phone, phone, "换了号码", null)
+            );
+            return (
+                await corrections.Decide(
+                    await ActorAsync(keeper),
+                    filed.Result,
+                    new(Scene.Id("r-"), Apply: true, "", null)
+                )
+            ).Refusal;
         }
     }
 
@@ -143,9 +196,19 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         var committee = await _scene.NodeAsync(kind: NodeKind.Committee);
         var branch = await _scene.NodeAsync(committee);
         RosterMember[] people = [.. Enumerable.Range(0, 1_000).Select(_ => Scene.Person(branch.Id))];
-        await _scene.WriteAsync(new RosterPlan([], people, [new(people[0].Id, Role.Secretary, committee.Id), new(people[1].Id, Role.Secretary, branch.Id)]));
+        await _scene.WriteAsync(
+            new RosterPlan(
+                [],
+                people,
+                [new(people[0].Id, Role.Secretary, committee.Id), new(people[1].Id, Role.Secretary, branch.Id)]
+            )
+        );
         await _scene.MemberAsync(committee);
-        var (duty, factors, before) = (hub.Services.GetRequiredService<FactorDuty>(), hub.Services.GetRequiredService<SecondFactors>(), hub.Clock.GetUtcNow().AddSeconds(-1));
+        var (duty, factors, before) = (
+            hub.Services.GetRequiredService<FactorDuty>(),
+            hub.Services.GetRequiredService<SecondFactors>(),
+            hub.Clock.GetUtcNow().AddSeconds(-1)
+        );
 
         await duty.Sweep();
         var after = hub.Clock.GetUtcNow();
@@ -166,5 +229,6 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         return member.Id;
     }
 
-    private async Task<string?> WhoAsync(OutsidePerson person, Provider provider = Provider.Oidc) => (await Links.Owner(provider, person, Scene.None))?.Member;
+    private async Task<string?> WhoAsync(OutsidePerson person, Provider provider = Provider.Oidc) =>
+        (await Links.Owner(provider, person, Scene.None))?.Member;
 }

@@ -29,12 +29,22 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var beside = await _people.Scene.NodeAsync(_people.Root, Scene.Id("支部"));
         var stranger = await _people.Scene.MemberAsync(beside);
         await _people.Scene.OfficeAsync(stranger, beside, Role.Secretary);
-        var (officer, above, other, member) =
-            (await Node.UpAsync(hub.Grains, _people.Officer.Member), await Node.UpAsync(hub.Grains, _people.Above.Member), await Node.UpAsync(hub.Grains, stranger.Id), await Node.UpAsync(hub.Grains, _people.Member.Member));
+        var (officer, above, other, member) = (
+            await Node.UpAsync(hub.Grains, _people.Officer.Member),
+            await Node.UpAsync(hub.Grains, _people.Above.Member),
+            await Node.UpAsync(hub.Grains, stranger.Id),
+            await Node.UpAsync(hub.Grains, _people.Member.Member)
+        );
         var census = Town.NewId("c-");
         var censuses = hub.Services.GetRequiredService<CensusService>();
         var node = (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_people.Branch.Id, default))!;
-        Assert.Null(await censuses.Open(_people.Officer, node, new OpenCensus(census, node.Id, "摸排", hub.Clock.GetUtcNow().AddDays(3).ToUnixTimeMilliseconds())));
+        Assert.Null(
+            await censuses.Open(
+                _people.Officer,
+                node,
+                new OpenCensus(census, node.Id, "摸排", hub.Clock.GetUtcNow().AddDays(3).ToUnixTimeMilliseconds())
+            )
+        );
         Assert.Equal(new Notice("census", census), (await officer.NextAsync()).Notice);
         foreach (var observer in new[] { above, other, member })
         {
@@ -55,16 +65,26 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Theory]
     [InlineData(Role.Secretary)]
     [InlineData(Role.Finance)]
-    public async Task A_term_that_runs_out_is_told_at_its_moment_to_who_held_it_and_to_who_appoints_and_stays_on_record_once(Role role)
+    public async Task A_term_that_runs_out_is_told_at_its_moment_to_who_held_it_and_to_who_appoints_and_stays_on_record_once(
+        Role role
+    )
     {
         var holder = _people.Member.Member;
         var until = hub.Clock.GetUtcNow().AddYears(3);
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), holder, role, 3, "届中调整")));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), holder, role, 3, "届中调整"))
+        );
         hub.Clock.Advance(until - hub.Clock.GetUtcNow() - TimeSpan.FromSeconds(2));
         await WakeAsync<OfficeService>();
         Assert.Empty(await Notices.Terms(holder, DateTimeOffset.UnixEpoch));
 
-        var (own, officer, above) = (await Node.UpAsync(hub.Grains, holder), await Node.UpAsync(hub.Grains, _people.Officer.Member), await Node.UpAsync(hub.Grains, _people.Above.Member));
+        var (own, officer, above) = (
+            await Node.UpAsync(hub.Grains, holder),
+            await Node.UpAsync(hub.Grains, _people.Officer.Member),
+            await Node.UpAsync(hub.Grains, _people.Above.Member)
+        );
         hub.Clock.Advance(TimeSpan.FromSeconds(4));
         await WakeAsync<OfficeService>();
         Assert.Equal(new Notice(NoticeKinds.Me, holder), (await own.NextAsync()).Notice);
@@ -76,26 +96,39 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var since = hub.Clock.GetUtcNow().AddDays(-1);
         var term = Assert.Single(await Notices.Terms(holder, since));
         Assert.Equal((role, _people.Branch.Id), (term.Role, term.Node));
-        var (fills, leaves) = role == Role.Finance ? (_people.Officer, _people.Member) : (_people.Above, _people.Officer);
+        var (fills, leaves) =
+            role == Role.Finance ? (_people.Officer, _people.Member) : (_people.Above, _people.Officer);
         var vacant = Assert.Single(await WaitsAsync(fills, MatterKind.Term));
         Assert.Equal((_people.Branch.Id, term.Until), (vacant.Id, vacant.Due));
         Assert.Empty(await WaitsAsync(leaves, MatterKind.Term));
         await WakeAsync<OfficeService>();
         await own.HeardNothingAsync();
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>("select count(*) from audit where action = 'office.expired' and subject = @holder", new { holder }));
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action = 'office.expired' and subject = @holder",
+                new { holder }
+            )
+        );
     }
 
     [Theory]
     [InlineData(CorrectionField.Phone, "13900000001")]
     [InlineData(CorrectionField.Category, "Probationary")]
-    public async Task A_correction_that_nobody_answered_for_seven_days_is_brought_to_mind_once_to_those_who_decide(CorrectionField field, string wanted)
+    public async Task A_correction_that_nobody_answered_for_seven_days_is_brought_to_mind_once_to_those_who_decide(
+        CorrectionField field,
+        string wanted
+    )
     {
         var id = await FileAsync(field, wanted);
         hub.Clock.Advance(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(1));
         await WakeAsync<CorrectionService>();
 
-        var (own, officer, above) =
-            (await Node.UpAsync(hub.Grains, _people.Member.Member), await Node.UpAsync(hub.Grains, _people.Officer.Member), await Node.UpAsync(hub.Grains, _people.Above.Member));
+        var (own, officer, above) = (
+            await Node.UpAsync(hub.Grains, _people.Member.Member),
+            await Node.UpAsync(hub.Grains, _people.Officer.Member),
+            await Node.UpAsync(hub.Grains, _people.Above.Member)
+        );
         hub.Clock.Advance(TimeSpan.FromSeconds(90));
         await WakeAsync<CorrectionService>();
         // A vote hangs on the category: that is decided above the branch.
@@ -103,13 +136,31 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(new Notice("correction", id), (await decides.NextAsync()).Notice);
         await looksOn.HeardNothingAsync();
         await own.HeardNothingAsync();
-        Assert.Equal(id, Assert.Single(await WaitsAsync(field == CorrectionField.Category ? _people.Above : _people.Officer, MatterKind.Correction)).Id);
+        Assert.Equal(
+            id,
+            Assert
+                .Single(
+                    await WaitsAsync(
+                        field == CorrectionField.Category ? _people.Above : _people.Officer,
+                        MatterKind.Correction
+                    )
+                )
+                .Id
+        );
         Assert.Empty(await WaitsAsync(_people.Member, MatterKind.Correction));
 
         hub.Clock.Advance(TimeSpan.FromDays(30));
         await WakeAsync<CorrectionService>();
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>("select count(*) from audit where action = 'correction.remind' and detail like @Id", new { Id = id + "%" }));
-        Assert.Null((await Corrections.Withdraw(_people.Member.Member, id, new WithdrawCorrection(People.Request()))).Refusal);
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action = 'correction.remind' and detail like @Id",
+                new { Id = id + "%" }
+            )
+        );
+        Assert.Null(
+            (await Corrections.Withdraw(_people.Member.Member, id, new WithdrawCorrection(People.Request()))).Refusal
+        );
         Assert.Empty(await WaitsAsync(_people.Above, MatterKind.Correction));
     }
 
@@ -117,29 +168,51 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_answered_correction_is_left_in_peace()
     {
         var id = await FileAsync(CorrectionField.Phone, "13900000002");
-        Assert.Null((await Corrections.Decide(_people.Officer, id, new DecideCorrection(People.Request(), Apply: true, null))).Refusal);
+        Assert.Null(
+            (
+                await Corrections.Decide(_people.Officer, id, new DecideCorrection(People.Request(), Apply: true, null))
+            ).Refusal
+        );
         hub.Clock.Advance(TimeSpan.FromDays(8));
         await WakeAsync<CorrectionService>();
-        Assert.Equal(0, await _people.Scene.ScalarAsync<long>("select count(*) from audit where action = 'correction.remind' and detail like @Id", new { Id = id + "%" }));
+        Assert.Equal(
+            0,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action = 'correction.remind' and detail like @Id",
+                new { Id = id + "%" }
+            )
+        );
     }
 
     /// <summary>What the officer's desk shows of the kind.</summary>
     private async Task<Matter[]> WaitsAsync(Actor officer, MatterKind kind) =>
-    [
-        .. (await Task.WhenAll(hub.Services.GetServices<IDesk>().Select(desk => desk.Waits(officer, hub.Clock.GetUtcNow(), default))))
-            .SelectMany(static it => it).Where(it => it.Kind == kind),
-    ];
+        [
+            .. (
+                await Task.WhenAll(
+                    hub.Services.GetServices<IDesk>()
+                        .Select(desk => desk.Waits(officer, hub.Clock.GetUtcNow(), default))
+                )
+            )
+                .SelectMany(static it => it)
+                .Where(it => it.Kind == kind),
+        ];
 
     private CorrectionService Corrections => hub.Services.GetRequiredService<CorrectionService>();
 
     private async Task<string> FileAsync(CorrectionField field, string wanted)
     {
-        var (refusal, id) = await Corrections.File(_people.Member.Member, new FileCorrection(People.Request(), field, wanted, "写错了"));
+        var (refusal, id) = await Corrections.File(
+            _people.Member.Member,
+            new FileCorrection(People.Request(), field, wanted, "写错了")
+        );
         Assert.Null(refusal);
         return id;
     }
 
     // As the clock does; what other tests left is woken too, which harms nobody.
     private Task WakeAsync<TSource>() =>
-        hub.Services.GetServices<IDueSource>().Single(static source => source is TSource).Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        hub
+            .Services.GetServices<IDueSource>()
+            .Single(static source => source is TSource)
+            .Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
 }

@@ -10,7 +10,9 @@ namespace Grains.Tests.Notifications;
 
 public sealed class SqlitePersonalCallTests(SqliteGrains hub) : PersonalCallSuite(hub), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresPersonalCallTests(PostgresGrains hub) : PersonalCallSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresPersonalCallTests(PostgresGrains hub)
+    : PersonalCallSuite(hub),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>Whom answers, mentions, reminders of gatherings and late consultations put a line into the inbox.</summary>
 public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
@@ -36,7 +38,10 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal([(_people.Member.Member, $"{Branch}/{answer}", true)], await LinesAsync(Branch));
         Assert.Equal(new Notice(NoticeKinds.Answered, Branch), (await device.NextAsync()).Notice);
-        Assert.Equal([($"{Branch}/{answer}", _people.Branch.Name, _people.Officer.Name)], await WaitsAsync(_people.Member));
+        Assert.Equal(
+            [($"{Branch}/{answer}", _people.Branch.Name, _people.Officer.Name)],
+            await WaitsAsync(_people.Member)
+        );
     }
 
     [Fact]
@@ -47,7 +52,11 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         var seq = await SayAsync(_people.Officer, "@欧阳娜你好，＠欧阳 也来；@所有人 @张三");
 
         Assert.Equal(
-            new[] { family, whole, twin }.Select(it => (it.Member, $"{Branch}/{seq}", true)).OrderBy(static it => it.Member, StringComparer.Ordinal), await LinesAsync(Branch));
+            new[] { family, whole, twin }
+                .Select(it => (it.Member, $"{Branch}/{seq}", true))
+                .OrderBy(static it => it.Member, StringComparer.Ordinal),
+            await LinesAsync(Branch)
+        );
     }
 
     [Fact]
@@ -56,9 +65,16 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         var member = await NamedAsync("司马相");
         var said = await SayAsync(member, "几点开会");
 
-        var answer = (await SubmitAsync(new Post(_people.Officer, Id(), "@司马相 七点", said, null, Until: hub.Clock.Now().AddDays(1))))[0].Seq;
+        var answer = (
+            await SubmitAsync(
+                new Post(_people.Officer, Id(), "@司马相 七点", said, null, Until: hub.Clock.Now().AddDays(1))
+            )
+        )[0].Seq;
 
-        Assert.Equal($"{Branch}/{answer}", Assert.Single(await LinesAsync(Branch), it => it.Member == member.Member).Event);
+        Assert.Equal(
+            $"{Branch}/{answer}",
+            Assert.Single(await LinesAsync(Branch), it => it.Member == member.Member).Event
+        );
     }
 
     [Fact]
@@ -67,13 +83,23 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         var member = await NamedAsync("上官云");
         var said = await SayAsync(member, "材料交给谁");
         var answer = await SayAsync(_people.Officer, "交给我", said);
-        var notice = (await SubmitAsync(new Post(_people.Officer, Id(), "周五前交材料", null, null, Until: hub.Clock.Now().AddDays(1))))[0].Seq;
+        var notice = (
+            await SubmitAsync(
+                new Post(_people.Officer, Id(), "周五前交材料", null, null, Until: hub.Clock.Now().AddDays(1))
+            )
+        )[0].Seq;
         var mention = await SayAsync(_people.Member, "@上官云 你真慢");
-        Assert.Equal([$"{Branch}/{mention}", $"{Branch}/{notice}", $"{Branch}/{answer}"], (await WaitsAsync(member)).Select(static it => it.Id));
+        Assert.Equal(
+            [$"{Branch}/{mention}", $"{Branch}/{notice}", $"{Branch}/{answer}"],
+            (await WaitsAsync(member)).Select(static it => it.Id)
+        );
 
         await SubmitAsync(new Hide(_people.Officer, mention, "伤人"));
 
-        Assert.Equal([$"{Branch}/{notice}", $"{Branch}/{answer}"], (await WaitsAsync(member)).Select(static it => it.Id));
+        Assert.Equal(
+            [$"{Branch}/{notice}", $"{Branch}/{answer}"],
+            (await WaitsAsync(member)).Select(static it => it.Id)
+        );
     }
 
     [Fact]
@@ -96,7 +122,9 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         {
             await SayAsync(_people.Officer, "在", said);
             Assert.Equal(1, await DueAsync());
-            await hub.Database.Execute($"update inbox set rang_at = at, next_at = null where place = {Branch} and next_at is not null");
+            await hub.Database.Execute(
+                $"update inbox set rang_at = at, next_at = null where place = {Branch} and next_at is not null"
+            );
         }
 
         await SayAsync(_people.Officer, "在在在", said);
@@ -110,7 +138,8 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(1, await DueAsync());
         Assert.Equal(PersonalCall.RingsMost + 3, (await LinesAsync(Branch)).Count);
 
-        Task<long> DueAsync() => hub.Database.First<long>($"select count(*) from inbox where place = {Branch} and next_at is not null");
+        Task<long> DueAsync() =>
+            hub.Database.First<long>($"select count(*) from inbox where place = {Branch} and next_at is not null");
     }
 
     [Fact]
@@ -122,10 +151,22 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
         await hub.Database.Execute($"update inbox set at = at - 60001 where place = {charter.Id}");
 
-        var answers = await room.Submit("n", [new Enter(_people.Officer, "d-1"), new Post(_people.Officer, Id(), "@东方红 到哪了", null, null), new Remind(_people.Officer, absent.Member)]);
+        var answers = await room.Submit(
+            "n",
+            [
+                new Enter(_people.Officer, "d-1"),
+                new Post(_people.Officer, Id(), "@东方红 到哪了", null, null),
+                new Remind(_people.Officer, absent.Member),
+            ]
+        );
 
         Assert.All(answers, static answer => Assert.Null(answer.Refusal));
-        Assert.Equal(["Now", "Now", "Soon"], await hub.Database.Query<string>($"select urgency from inbox where place = {charter.Id} and member = {absent.Member} order by urgency"));
+        Assert.Equal(
+            ["Now", "Now", "Soon"],
+            await hub.Database.Query<string>(
+                $"select urgency from inbox where place = {charter.Id} and member = {absent.Member} order by urgency"
+            )
+        );
     }
 
     [Fact]
@@ -153,7 +194,9 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsAsync(_people.Member));
-        var expected = await hub.Database.Query<string>($"select member from roster_line where gathering = {charter.Id} and expected = 1 and member <> {excused.Member} order by member");
+        var expected = await hub.Database.Query<string>(
+            $"select member from roster_line where gathering = {charter.Id} and expected = 1 and member <> {excused.Member} order by member"
+        );
         Assert.Equal(2, expected.Count);
         Assert.Equal(expected, reminded);
     }
@@ -180,7 +223,10 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.True(Assert.Single(await WaitsOfAsync()).IsMoved);
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await WakeAsync(reminders);
-        Assert.Equal((false, opensAt), Assert.Single(await WaitsOfAsync()) is var line ? (line.IsMoved, line.OpensAt!.Value) : default);
+        Assert.Equal(
+            (false, opensAt),
+            Assert.Single(await WaitsOfAsync()) is var line ? (line.IsMoved, line.OpensAt!.Value) : default
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsOfAsync());
@@ -189,13 +235,20 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         async Task<Refusal?> MoveAsync(Actor by) => (await room.Submit("n", [new Reschedule(by, opensAt)]))[0].Refusal;
 
         async Task<IEnumerable<Waiting>> WaitsOfAsync() =>
-            (await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(_people.Member.Member, hub.Clock.Now(), default)).Where(it => it.Place == charter.Id);
+            (
+                await hub
+                    .Services.GetRequiredService<WaitingNoticeSource>()
+                    .Waits(_people.Member.Member, hub.Clock.Now(), default)
+            ).Where(it => it.Place == charter.Id);
     }
 
     [Theory]
     [InlineData(29, 2)]
     [InlineData(30, 0)]
-    public async Task A_gathering_that_opens_late_calls_nobody_once_its_whole_time_has_passed(int minutesLate, int called)
+    public async Task A_gathering_that_opens_late_calls_nobody_once_its_whole_time_has_passed(
+        int minutesLate,
+        int called
+    )
     {
         var charter = Charter(hub.Clock.Now().AddHours(1));
         var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
@@ -207,7 +260,10 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal(called, (await LinesAsync(charter.Id)).Count);
         // An officer may still call everybody, unless it was not held.
-        Assert.Equal(called == 0 ? GatheringRefusals.NotOpen : null, (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal);
+        Assert.Equal(
+            called == 0 ? GatheringRefusals.NotOpen : null,
+            (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal
+        );
         Assert.Equal(called, (await LinesAsync(charter.Id)).Select(static it => it.Member).Distinct().Count());
     }
 
@@ -215,7 +271,11 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_consultation_that_waits_beyond_the_limit_is_told_to_who_has_it_in_hand_until_somebody_answers()
     {
         var (secretary, deputy) = (await HolderAsync(Role.Secretary), await HolderAsync(Role.Deputy));
-        var late = new LateConsultations(hub.Database, hub.Services.GetRequiredService<ConsultationQueries>(), Options.Create(new ConsultationOptions()));
+        var late = new LateConsultations(
+            hub.Database,
+            hub.Services.GetRequiredService<ConsultationQueries>(),
+            Options.Create(new ConsultationOptions())
+        );
         var (open, taken) = (await AskAsync(), await AskAsync());
         Assert.Null((await hub.Grains.GetGrain<IConsultationGrain>(taken).Submit(new TakeInHand(deputy))).Refusal);
         await WakeAsync(late);
@@ -231,14 +291,27 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([(secretary.Member, true)], (await LinesAsync(open)).Select(static it => (it.Member, it.Due)));
         Assert.Equal([(deputy.Member, true)], (await LinesAsync(taken)).Select(static it => (it.Member, it.Due)));
         Assert.Equal([(taken, "党费", null)], await WaitsAsync(deputy));
-        Assert.Null((await hub.Grains.GetGrain<IConsultationGrain>(taken).Submit(new Say(deputy, Id(), "请周一来", null))).Refusal);
+        Assert.Null(
+            (
+                await hub.Grains.GetGrain<IConsultationGrain>(taken).Submit(new Say(deputy, Id(), "请周一来", null))
+            ).Refusal
+        );
         Assert.Empty(await WaitsAsync(deputy));
-        Assert.Equal([(_people.Member.Member, true), (deputy.Member, false)], (await LinesAsync(taken)).Select(static it => (it.Member, it.Due)).OrderByDescending(static it => it.Due));
+        Assert.Equal(
+            [(_people.Member.Member, true), (deputy.Member, false)],
+            (await LinesAsync(taken)).Select(static it => (it.Member, it.Due)).OrderByDescending(static it => it.Due)
+        );
 
         async Task<string> AskAsync()
         {
             var id = Scene.Id("q-");
-            Assert.Null((await hub.Grains.GetGrain<IConsultationGrain>(id).Open(new Ask(_people.Member, ConsultationTopic.Dues, "党费", Id(), "怎么交", null, id))).Refusal);
+            Assert.Null(
+                (
+                    await hub
+                        .Grains.GetGrain<IConsultationGrain>(id)
+                        .Open(new Ask(_people.Member, ConsultationTopic.Dues, "党费", Id(), "怎么交", null, id))
+                ).Refusal
+            );
             return id;
         }
     }
@@ -247,9 +320,14 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task WakeAsync(IDueSource source) => source.Wake(hub.Grains, hub.Clock.Now(), default);
 
-    private GatheringCharter Charter(DateTimeOffset opens) => Scene.Charter(_people.Branch, opens: opens) with { Summoner = _people.Officer.Member };
+    private GatheringCharter Charter(DateTimeOffset opens) =>
+        Scene.Charter(_people.Branch, opens: opens) with
+        {
+            Summoner = _people.Officer.Member,
+        };
 
-    private async Task<Actor> NamedAsync(string name) => await _people.ActorAsync((await _people.Scene.MemberAsync(_people.Branch, name)).Id);
+    private async Task<Actor> NamedAsync(string name) =>
+        await _people.ActorAsync((await _people.Scene.MemberAsync(_people.Branch, name)).Id);
 
     private async Task<Actor> HolderAsync(Role role)
     {
@@ -258,7 +336,8 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         return await _people.ActorAsync(holder.Id);
     }
 
-    private async Task<long> SayAsync(Actor by, string text, long? to = null) => (await SubmitAsync(new Post(by, Id(), text, to, null)))[0].Seq;
+    private async Task<long> SayAsync(Actor by, string text, long? to = null) =>
+        (await SubmitAsync(new Post(by, Id(), text, to, null)))[0].Seq;
 
     private async Task<RoomAnswer[]> SubmitAsync(RoomCommand command)
     {
@@ -271,8 +350,12 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     /// <summary>What the member reads of it: where it leads, what it is about, who said it.</summary>
     private async Task<IEnumerable<(string Id, string Title, string? Name)>> WaitsAsync(Actor member) =>
-        (await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(member.Member, hub.Clock.Now(), default)).Select(static it => (it.Id, it.Title, it.Name));
+        (
+            await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(member.Member, hub.Clock.Now(), default)
+        ).Select(static it => (it.Id, it.Title, it.Name));
 
-    private Task<IReadOnlyList<(string Member, string Event, bool Due)>> LinesAsync(string place) => hub.Database.Query<(string, string, bool)>(
-        $"select member, event, case when next_at is null then 0 else 1 end as due from inbox where place = {place} order by member, event");
+    private Task<IReadOnlyList<(string Member, string Event, bool Due)>> LinesAsync(string place) =>
+        hub.Database.Query<(string, string, bool)>(
+            $"select member, event, case when next_at is null then 0 else 1 end as due from inbox where place = {place} order by member, event"
+        );
 }

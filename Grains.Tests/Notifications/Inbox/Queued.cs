@@ -10,10 +10,15 @@ internal static class Queued
     public static async Task<int> StandingAsync(this GrainsOverStorage hub, string member, string kind)
     {
         var count = 0;
-        foreach (var line in await hub.Database.Query<string>(
-            $"select event from inbox where member = {member} and event like {kind + "%"} and next_at is not null"))
+        foreach (
+            var line in await hub.Database.Query<string>(
+                $"select event from inbox where member = {member} and event like {kind + "%"} and next_at is not null"
+            )
+        )
         {
-            count += (await hub.Services.GetRequiredService<Reasons>().StillFor(line, [member], hub.Clock.GetUtcNow())).Count;
+            count += (
+                await hub.Services.GetRequiredService<Reasons>().StillFor(line, [member], hub.Clock.GetUtcNow())
+            ).Count;
         }
 
         return count;

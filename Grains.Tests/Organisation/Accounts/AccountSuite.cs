@@ -7,7 +7,9 @@ namespace Grains.Tests.Organisation;
 
 public sealed class SqliteAccountTests(SqliteFixture fixture) : AccountSuite(fixture), IClassFixture<SqliteFixture>;
 
-public sealed class PostgresAccountTests(PostgresFixture fixture) : AccountSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresAccountTests(PostgresFixture fixture)
+    : AccountSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 public abstract class AccountSuite(DatabaseFixture fixture)
 {
@@ -38,7 +40,13 @@ public abstract class AccountSuite(DatabaseFixture fixture)
         Assert.Null(await _store.Open(member, Session(member, 1), "old", "old", Scene.None));
         Assert.Empty(await _store.SessionsOf(member, Scene.Noon));
         Assert.Equal(new Credential(member, "new", MustChange: true), await _store.Load(member, Scene.None));
-        Assert.Equal(1, await _scene.ScalarAsync<long>("select count(*) from audit where subject = @Id and action = 'account.code' and actor = 'm-officer'", new { Id = member }));
+        Assert.Equal(
+            1,
+            await _scene.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Id and action = 'account.code' and actor = 'm-officer'",
+                new { Id = member }
+            )
+        );
 
         var never = await MemberAsync(null);
         Assert.Empty(await _store.Reset(never, "first", record with { Subject = never }, Scene.None));
@@ -51,9 +59,26 @@ public abstract class AccountSuite(DatabaseFixture fixture)
         var (member, clock, factors, secret) = await WithAppAsync();
         clock.Advance(TimeSpan.FromMinutes(5));
 
-        foreach (var (steps, works) in new[] { (-2, false), (2, false), (-1, true), (-1, false), (0, true), (1, true), (0, false) })
+        foreach (
+            var (steps, works) in new[]
+            {
+                (-2, false),
+                (2, false),
+                (-1, true),
+                (-1, false),
+                (0, true),
+                (1, true),
+                (0, false),
+            }
+        )
         {
-            Assert.Equal(works, (await factors.TryApp(member, Authenticator.Code(secret, clock.GetUtcNow().AddSeconds(30 * steps)))).Refusal is null);
+            Assert.Equal(
+                works,
+                (
+                    await factors.TryApp(member, Authenticator.Code(secret, clock.GetUtcNow().AddSeconds(30 * steps)))
+                ).Refusal
+                    is null
+            );
         }
     }
 
@@ -74,7 +99,8 @@ public abstract class AccountSuite(DatabaseFixture fixture)
         clock.Advance(TimeSpan.FromSeconds(60));
         Assert.Equal((null, null), await RightAsync());
 
-        Task<(Refusal?, TimeSpan?)> RightAsync() => factors.TryApp(member, Authenticator.Code(secret, clock.GetUtcNow()));
+        Task<(Refusal?, TimeSpan?)> RightAsync() =>
+            factors.TryApp(member, Authenticator.Code(secret, clock.GetUtcNow()));
     }
 
     [Fact]
@@ -136,7 +162,8 @@ public abstract class AccountSuite(DatabaseFixture fixture)
         return (member, clock, factors, secret);
     }
 
-    private async Task<string> MemberAsync(string? hash = "h") => (await _scene.MemberAsync(await _scene.NodeAsync(), hash: hash)).Id;
+    private async Task<string> MemberAsync(string? hash = "h") =>
+        (await _scene.MemberAsync(await _scene.NodeAsync(), hash: hash)).Id;
 
     private async Task<Session?> SessionAsync(string id, DateTimeOffset now) =>
         (await _store.Running([id, "s-none"], now)).GetValueOrDefault(id);

@@ -14,7 +14,9 @@ public sealed class PostgresClubTests(PostgresGrains hub) : ClubSuite(hub), ICla
 public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private readonly TreeScene _tree = new(hub);
-    private string _branch = "", _leader = "", _club = "";
+    private string _branch = "",
+        _leader = "",
+        _club = "";
 
     private ClubService Clubs => hub.Services.GetRequiredService<ClubService>();
 
@@ -25,7 +27,9 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         _leader = await _tree.MemberAsync(_branch);
         _club = "l-" + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
         var founding = new FoundVirtual(TreeScene.Request(), "羽毛球社", "运动", "", null, true, 1, 1, null);
-        Assert.Null((await hub.Grains.GetGrain<IBranchGrain>(_club).Submit(await ActorAsync(_leader), founding)).Refusal);
+        Assert.Null(
+            (await hub.Grains.GetGrain<IBranchGrain>(_club).Submit(await ActorAsync(_leader), founding)).Refusal
+        );
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -54,8 +58,13 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         await HoldAsync();
         Assert.Equal((0, 2), await ActivityAsync());
         Assert.Empty(await Clubs.Clubs(_branch, DateTimeOffset.UnixEpoch));
-        Assert.Equal(2, await _tree.ScalarAsync<long>(
-            "select count(*) from audit where subject = @Branch and action in ('club.link', 'club.unlink')", new { Branch = _branch }));
+        Assert.Equal(
+            2,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Branch and action in ('club.link', 'club.unlink')",
+                new { Branch = _branch }
+            )
+        );
     }
 
     [Fact]
@@ -82,12 +91,20 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await LinkAsync(_tree.Officer, _club, _branch));
         Assert.Null((await _tree.DoAsync(new Asked(_branch, new MergeNode(TreeScene.Request(), into)))).Refusal);
         Assert.Equal([into], (await Clubs.Branches(_club)).Select(static b => b.Id));
-        Assert.Equal(0, await _tree.ScalarAsync<long>("select count(*) from club_link where branch = @Branch and until is null", new { Branch = _branch }));
+        Assert.Equal(
+            0,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from club_link where branch = @Branch and until is null",
+                new { Branch = _branch }
+            )
+        );
     }
 
-    private Task<Refusal?> LinkAsync(Actor by, string club, string branch) => Clubs.Link(by, branch, new LinkClub(TreeScene.Request(), club));
+    private Task<Refusal?> LinkAsync(Actor by, string club, string branch) =>
+        Clubs.Link(by, branch, new LinkClub(TreeScene.Request(), club));
 
-    private Task<Refusal?> UnlinkAsync(Actor by) => Clubs.Unlink(by, _branch, new UnlinkClub(TreeScene.Request(), _club));
+    private Task<Refusal?> UnlinkAsync(Actor by) =>
+        Clubs.Unlink(by, _branch, new UnlinkClub(TreeScene.Request(), _club));
 
     private async Task<(int, int)> ActivityAsync()
     {
@@ -98,8 +115,13 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task HoldAsync()
     {
         var at = hub.Clock.GetUtcNow();
-        var charter = Scene.Charter(new RosterNode(_club, null, NodeKind.LifeGroup, "羽毛球社", $"/{_club}/"), opens: at);
-        Assert.True(await _tree.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None));
+        var charter = Scene.Charter(
+            new RosterNode(_club, null, NodeKind.LifeGroup, "羽毛球社", $"/{_club}/"),
+            opens: at
+        );
+        Assert.True(
+            await _tree.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None)
+        );
     }
 
     private async Task<Actor> ActorAsync(string member) => (await _tree.Store.Actor(member, Scene.None))!;

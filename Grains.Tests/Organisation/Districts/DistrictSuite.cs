@@ -47,7 +47,10 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         Assert.Null(await _it.VisitAsync(_enterprises[^1], _it.Secretary));
         Assert.Equal(worked, await WorkedAsync());
         Assert.InRange((await _it.Get<GapLists>().Counts(_it.Root.Path)).AsOf, before - DistrictKeeper.Rest, before);
-        Assert.DoesNotContain(await _it.Get<GapLists>().Units(_it.Root.Path, UnitList.B, null, false, ListMark.Start), line => line.Id == _enterprises[^1]);
+        Assert.DoesNotContain(
+            await _it.Get<GapLists>().Units(_it.Root.Path, UnitList.B, null, false, ListMark.Start),
+            line => line.Id == _enterprises[^1]
+        );
 
         // The enterprise's district, and the visitor's.
         Assert.Equal(2, await RoundAsync());
@@ -66,7 +69,12 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         Assert.Equal((2, 2), ((await AttendanceAsync()).Parts.Length, (await AttendanceAsync()).Total.Denominator));
 
         // The city is no longer large, and the county's enterprises are counted once.
-        Assert.Null((await _it.Get<TreeService>().Move(_it.Secretary, _branches[0].Parent!, new MoveNode(District.Request(), _it.Root.Id))).Refusal);
+        Assert.Null(
+            (
+                await _it.Get<TreeService>()
+                    .Move(_it.Secretary, _branches[0].Parent!, new MoveNode(District.Request(), _it.Root.Id))
+            ).Refusal
+        );
         await _it.Get<DutyBooks>().Settle();
         await RoundAsync();
         Assert.Equal((3, 2), ((await AttendanceAsync()).Parts.Length, (await AttendanceAsync()).Total.Denominator));
@@ -78,7 +86,9 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         Assert.Equal(kept, await PagesAsync());
     }
 
-    /// <summary>A city that is large itself and a small county. Only the first branch meets, and only the county has dues.</summary>
+    /// <summary>
+    /// A city that is large itself and a small county. Only the first branch meets, and only the county has dues.
+    /// </summary>
     private async Task BuildAsync()
     {
         _it = await District.BuildAsync(hub);
@@ -86,7 +96,13 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         foreach (var (above, name) in new[] { (city, "东县"), (city, "西县"), (_it.Root, "直管县") })
         {
             var county = await _it.Scene.NodeAsync(above, name, NodeKind.Committee);
-            foreach (var branch in new[] { await _it.Scene.NodeAsync(county, "一支部"), await _it.Scene.NodeAsync(county, "二支部") })
+            foreach (
+                var branch in new[]
+                {
+                    await _it.Scene.NodeAsync(county, "一支部"),
+                    await _it.Scene.NodeAsync(county, "二支部"),
+                }
+            )
             {
                 _branches.Add(branch);
                 await _it.Scene.MemberAsync(branch, "李明");
@@ -101,9 +117,18 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         Assert.Null((await _it.TieAsync(_enterprises[^1], _it.Secretary)).Refusal);
         _it.Begin(Cycle.Year);
         await GatherAsync(_branches[0]);
-        Assert.Null(await _it.Get<CommandRunner>().Run(new Changes().Must($"""
-            insert into dues_month (member, month, node, fen, policy, due, paid, receipt) values ({Scene.Id("m-")}, {_it.Today}, {_branches[^1].Id}, 100, 0, {_it.Today}, 100, 'r-1')
-            """)));
+        Assert.Null(
+            await _it.Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"""
+                        insert into dues_month (member, month, node, fen, policy, due, paid, receipt) values ({Scene.Id(
+                            "m-"
+                        )}, {_it.Today}, {_branches[^1].Id}, 100, 0, {_it.Today}, 100, 'r-1')
+                        """
+                    )
+                )
+        );
         _it.Begin(Cycle.Quarter);
         await _it.Get<DutyBooks>().Settle();
     }
@@ -121,11 +146,16 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         return Keeper.Settle();
     }
 
-    private Task<FigureParts> AttendanceAsync() => _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.Of(Cycle.Quarter, _it.Today), 0);
+    private Task<FigureParts> AttendanceAsync() =>
+        _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.Of(Cycle.Quarter, _it.Today), 0);
 
-    private async Task<DateTimeOffset> OldestAsOfAsync() => (await _it.Get<Catalogue>().Figures(Root, Period.Of(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
+    private async Task<DateTimeOffset> OldestAsOfAsync() =>
+        (await _it.Get<Catalogue>().Figures(Root, Period.Of(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
 
-    private async Task<int> WorkedAsync() => (await _it.Get<GapLists>().Counts(_it.Root.Path)).Counts.Sum(static it => it.Cells.Sum(static cell => cell.Worked));
+    private async Task<int> WorkedAsync() =>
+        (await _it.Get<GapLists>().Counts(_it.Root.Path)).Counts.Sum(static it =>
+            it.Cells.Sum(static cell => cell.Worked)
+        );
 
     /// <summary>What the pages of the root show, without their times.</summary>
     private async Task<string[]> PagesAsync()
@@ -135,24 +165,48 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         var first = await gaps.Units(path, UnitList.A, null, false, ListMark.Start);
         var counts = (await gaps.Counts(path)).Counts.ToList();
         Assert.Equal(ListMark.PageSize, first.Length);
-        Assert.Contains((await catalogue.Figures(root, quarter)).Ratios, static it => it is { Id: "effective", Numerator: 2, Denominator: 105 });
+        Assert.Contains((await catalogue.Figures(root, quarter)).Ratios, static it =>
+            it is { Id: "effective", Numerator: 2, Denominator: 105 }
+        );
         object?[] pages =
         [
-            await catalogue.Figures(root, quarter), await catalogue.Figures(root, quarter.Previous), await catalogue.Figures(root, quarter.Previous.Previous.Previous),
-            await catalogue.Parts(DutyQueries.Attendance, root, quarter.Previous, 0), await _it.Get<AssessmentQueries>().Read(_it.Secretary, root.Id, Period.Of(Cycle.HalfYear, _it.Today), 0),
-            counts.Sum(static it => it.Branches), counts.Sum(static it => it.Members), first, await gaps.Units(path, UnitList.A, null, false, new ListMark(first[^1].Path, first[^1].Id)),
-            await gaps.Units(path, UnitList.B, UnitKind.Social, false, ListMark.Start), await gaps.Units(path, UnitList.Effective, null, false, ListMark.Start),
-            await gaps.Units(path, UnitList.Assigned, null, false, ListMark.Start), await gaps.Branches(path, ListMark.Start), await gaps.Members(path, ListMark.Start),
-            TieTally.Counts((await ties.Counts(path)).Counts), await ties.Holders(path, missing: true, ListMark.Start), await _it.Get<Staffing>().Places(path, now),
-            await _it.Get<PocketService>().Figures(path), await _it.Get<BranchTable>().Below(root, help: true, null),
+            await catalogue.Figures(root, quarter),
+            await catalogue.Figures(root, quarter.Previous),
+            await catalogue.Figures(root, quarter.Previous.Previous.Previous),
+            await catalogue.Parts(DutyQueries.Attendance, root, quarter.Previous, 0),
+            await _it.Get<AssessmentQueries>().Read(_it.Secretary, root.Id, Period.Of(Cycle.HalfYear, _it.Today), 0),
+            counts.Sum(static it => it.Branches),
+            counts.Sum(static it => it.Members),
+            first,
+            await gaps.Units(path, UnitList.A, null, false, new ListMark(first[^1].Path, first[^1].Id)),
+            await gaps.Units(path, UnitList.B, UnitKind.Social, false, ListMark.Start),
+            await gaps.Units(path, UnitList.Effective, null, false, ListMark.Start),
+            await gaps.Units(path, UnitList.Assigned, null, false, ListMark.Start),
+            await gaps.Branches(path, ListMark.Start),
+            await gaps.Members(path, ListMark.Start),
+            TieTally.Counts((await ties.Counts(path)).Counts),
+            await ties.Holders(path, missing: true, ListMark.Start),
+            await _it.Get<Staffing>().Places(path, now),
+            await _it.Get<PocketService>().Figures(path),
+            await _it.Get<BranchTable>().Below(root, help: true, null),
         ];
         return Array.ConvertAll(pages, static it => Times().Replace(JsonSerializer.Serialize(it), ""));
     }
 
-    private async Task GatherAsync(RosterNode branch) => Assert.Null(await _it.Get<CommandRunner>().Run(new Changes().Must($"""
-        insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
-        values ({Scene.Id("g-")}, {branch.Id}, {branch.Id}, 'ThemeDay', {hub.Clock.GetUtcNow()}, {hub.Clock.GetUtcNow()}, 1, 1, '', 2, 1, 1)
-        """)));
+    private async Task GatherAsync(RosterNode branch) =>
+        Assert.Null(
+            await _it.Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"""
+                        insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
+                        values ({Scene.Id(
+                            "g-"
+                        )}, {branch.Id}, {branch.Id}, 'ThemeDay', {hub.Clock.GetUtcNow()}, {hub.Clock.GetUtcNow()}, 1, 1, '', 2, 1, 1)
+                        """
+                    )
+                )
+        );
 
     [GeneratedRegex("\"(AsOf|At)\":\"[^\"]*\"")]
     private static partial Regex Times();

@@ -78,7 +78,10 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         var ended = (await Enterprises.One(id))!;
         Assert.Equal((EnterpriseState.Merged, buyer, 0), (ended.State, ended.MergedInto, ended.Party));
         Assert.Equal(3, (await Enterprises.One(buyer))!.Party);
-        Assert.Equal(["merged", "amended", "covered", "registered"], (await Enterprises.Changes(id)).Select(static c => c.Cause));
+        Assert.Equal(
+            ["merged", "amended", "covered", "registered"],
+            (await Enterprises.Changes(id)).Select(static c => c.Cause)
+        );
         Assert.Equal("老字号", (await Enterprises.Changes(id))[1].Name);
         await Refuse(EnterpriseRefusals.Ended, new Asked(id, new AmendEnterprise(Request(), "再改", "", "", 0)));
     }
@@ -104,8 +107,14 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
             {
                 var head = await Person("席位代表", _street, Category.SeatHolder);
                 await Do(new Asked(id, new GrantSeat(Request(), head.Name, head.Number)));
-                await Refuse(EnterpriseRefusals.SeatTaken, new Asked(id, new GrantSeat(Request(), head.Name, head.Number)));
-                Assert.Equal(new CoverCount(UnitCover.Joint, 6, 1), Assert.Single(await Enterprises.Coverage(_tree.Root.Path)));
+                await Refuse(
+                    EnterpriseRefusals.SeatTaken,
+                    new Asked(id, new GrantSeat(Request(), head.Name, head.Number))
+                );
+                Assert.Equal(
+                    new CoverCount(UnitCover.Joint, 6, 1),
+                    Assert.Single(await Enterprises.Coverage(_tree.Root.Path))
+                );
                 await Do(new Asked(id, new EndSeat(Request())));
                 await Refuse(EnterpriseRefusals.SeatNone, new Asked(id, new EndSeat(Request())));
                 Assert.Empty((await _tree.Store.Actor(head.Id, default))!.Memberships);
@@ -115,7 +124,10 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         // Where the joint branch goes up in another node, its enterprises go along.
         var regional = await _tree.FoundAsync(_street, "兜底党支部");
         await Do(new Asked(joint, new MergeNode(Request(), regional)));
-        Assert.Equal(new CoverCount(UnitCover.Regional, 6, 0), Assert.Single(await Enterprises.Coverage(_tree.Root.Path)));
+        Assert.Equal(
+            new CoverCount(UnitCover.Regional, 6, 0),
+            Assert.Single(await Enterprises.Coverage(_tree.Root.Path))
+        );
     }
 
     [Fact]
@@ -124,19 +136,59 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await Register("规则企业");
         var person = await Person("张三", _street);
         var other = await _tree.MemberAsync(_street);
-        await _tree.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(other, Role.Publicity, _street)] });
+        await _tree.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Offices = [new RosterOffice(other, Role.Publicity, _street)],
+            }
+        );
         var stranger = (await _tree.Store.Actor(other, default))!;
-        await Refuse(EnterpriseRefusals.Id, new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street)));
+        await Refuse(
+            EnterpriseRefusals.Id,
+            new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street))
+        );
         await Refuse(Rulebook.Conflict, new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street)));
-        await Refuse(EnterpriseRefusals.Name, new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street)));
-        await Refuse(EnterpriseRefusals.Fields, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", -1, _street)));
-        await Refuse(TreeRefusals.Officer, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", 0, _street), stranger));
-        await Refuse(TreeRefusals.Officer, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, ""), stranger));
-        await Refuse(EnterpriseRefusals.Member, new Asked(id, new DeclareMember(Request(), "李四", Category.Full, person.Number)));
-        await Refuse(RightRefusals.NumberCheck, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number[..18] + ((person.Number[18] - '0' + 1) % 10))));
+        await Refuse(
+            EnterpriseRefusals.Name,
+            new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street))
+        );
+        await Refuse(
+            EnterpriseRefusals.Fields,
+            new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", -1, _street))
+        );
+        await Refuse(
+            TreeRefusals.Officer,
+            new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", 0, _street), stranger)
+        );
+        await Refuse(
+            TreeRefusals.Officer,
+            new Asked(id, new DeclareMember(Request(), "张三", Category.Full, ""), stranger)
+        );
+        await Refuse(
+            EnterpriseRefusals.Member,
+            new Asked(id, new DeclareMember(Request(), "李四", Category.Full, person.Number))
+        );
+        await Refuse(
+            RightRefusals.NumberCheck,
+            new Asked(
+                id,
+                new DeclareMember(
+                    Request(),
+                    "张三",
+                    Category.Full,
+                    person.Number[..18] + ((person.Number[18] - '0' + 1) % 10)
+                )
+            )
+        );
         await Do(new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number)));
-        await Refuse(EnterpriseRefusals.Declared, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number)));
-        await Refuse(EnterpriseRefusals.Full, new Asked("", new FoundNode(Request(), NodeKind.Branch, "太小党支部", _street, "", "", id)));
+        await Refuse(
+            EnterpriseRefusals.Declared,
+            new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number))
+        );
+        await Refuse(
+            EnterpriseRefusals.Full,
+            new Asked("", new FoundNode(Request(), NodeKind.Branch, "太小党支部", _street, "", "", id))
+        );
         await Refuse(EnterpriseRefusals.SeatMember, new Asked(id, new GrantSeat(Request(), "张三", person.Number)));
         var alliance = await _tree.FoundAsync(_street, "联盟", NodeKind.Alliance);
         await Refuse(EnterpriseRefusals.Cover, new Asked(id, new CoverEnterprise(Request(), alliance)));
@@ -151,7 +203,9 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         await Do(new Asked(first, new DeclareMember(Request(), "甲", Category.Full, "")));
         await Do(new Asked(second, new DeclareMember(Request(), "乙", Category.Full, "")));
         Assert.Equal(UnitAdvice.FoundJoint, await Advice(first));
-        var joint = await Do(new Asked("", new FoundNode(Request(), NodeKind.JointBranch, "临港联合党支部", _street, "", "临港", first)));
+        var joint = await Do(
+            new Asked("", new FoundNode(Request(), NodeKind.JointBranch, "临港联合党支部", _street, "", "临港", first))
+        );
         Assert.Equal(UnitAdvice.Keep, await Advice(first));
         Assert.Equal(UnitAdvice.JoinJoint, await Advice(second));
         Assert.Equal(UnitCover.Joint, (await Enterprises.One(first))!.Cover);
@@ -161,7 +215,11 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<UnitAdvice> Advice(string id) =>
         UnitSuggestion.For(await Enterprises.Facts((await Enterprises.One(id))!), new UnitPolicy()).Advice;
 
-    private async Task<(string Enterprise, string Node, List<string> Members, string[] Warnings)> Found(string name, int full, bool unlinked = false)
+    private async Task<(string Enterprise, string Node, List<string> Members, string[] Warnings)> Found(
+        string name,
+        int full,
+        bool unlinked = false
+    )
     {
         var id = await Register(name);
         var members = new List<string>();
@@ -177,7 +235,9 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
             await Do(new Asked(id, new DeclareMember(Request(), "关系在外", Category.Full, "")));
         }
 
-        var answer = await Do(new Asked("", new FoundNode(Request(), NodeKind.Branch, $"{name}党支部", _street, "", "", id)));
+        var answer = await Do(
+            new Asked("", new FoundNode(Request(), NodeKind.Branch, $"{name}党支部", _street, "", "", id))
+        );
         return (id, answer.Id, members, answer.Warnings);
     }
 

@@ -30,8 +30,11 @@ public sealed class UnitSuggestionTests
     [InlineData(50, 40, new[] { UnitHint.BranchCommittee })]
     [InlineData(51, 40, new[] { UnitHint.GeneralBranch, UnitHint.BranchCommittee })]
     [InlineData(100, 90, new[] { UnitHint.Committee, UnitHint.BranchCommittee })]
-    public void Size_brings_a_committee_of_the_branch_a_general_branch_or_a_committee(int party, int full, UnitHint[] hints) =>
-        Assert.Equal(hints, Ask(Facts(party, full)).Hints);
+    public void Size_brings_a_committee_of_the_branch_a_general_branch_or_a_committee(
+        int party,
+        int full,
+        UnitHint[] hints
+    ) => Assert.Equal(hints, Ask(Facts(party, full)).Hints);
 
     [Fact]
     public void What_has_its_own_keeps_it_also_below_three_and_who_has_none_is_offered_a_seat()
@@ -44,7 +47,10 @@ public sealed class UnitSuggestionTests
 
     [Fact]
     public void A_tenant_may_set_other_numbers() =>
-        Assert.Equal(UnitAdvice.OwnBranch, UnitSuggestion.For(Facts(2, 2), new UnitPolicy { FullForBranch = 2 }).Advice);
+        Assert.Equal(
+            UnitAdvice.OwnBranch,
+            UnitSuggestion.For(Facts(2, 2), new UnitPolicy { FullForBranch = 2 }).Advice
+        );
 
     private static UnitFacts Facts(int party, int full) => new(party, full, UnitCover.Regional, false, null, 0);
 

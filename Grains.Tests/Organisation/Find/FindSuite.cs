@@ -10,7 +10,10 @@ public sealed class SqliteFindTests(SqliteFixture fixture) : FindSuite(fixture),
 
 public sealed class PostgresFindTests(PostgresFixture fixture) : FindSuite(fixture), IClassFixture<PostgresFixture>;
 
-/// <summary>In which order organisations, enterprises and what members founded are found. Two committees with branches of the same names.</summary>
+/// <summary>
+/// In which order organisations, enterprises and what members founded are found. Two committees with branches of the
+/// same names.
+/// </summary>
 public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
 {
     private readonly Scene _scene = new(fixture.Database);
@@ -32,7 +35,13 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task The_best_match_comes_first_then_the_nearest_then_by_name()
     {
-        foreach (var (parent, names) in new[] { (_west, new[] { "Harbour", "Harbour A", "Old harbour" }), (_east, ["Harbour", "Harbour B", "Old harbour", "harbour a"]) })
+        foreach (
+            var (parent, names) in new[]
+            {
+                (_west, new[] { "Harbour", "Harbour A", "Old harbour" }),
+                (_east, ["Harbour", "Harbour B", "Old harbour", "harbour a"]),
+            }
+        )
         {
             foreach (var name in names)
             {
@@ -42,8 +51,17 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         var hits = await _find.Organisations(Search("harbour"));
         Assert.Equal(
-            ["东区党委/Harbour", "西区党委/Harbour", "东区党委/Harbour B", "东区党委/harbour a", "西区党委/Harbour A", "东区党委/Old harbour", "西区党委/Old harbour"],
-            hits.Select(static hit => $"{hit.Line}/{hit.Name}"));
+            [
+                "东区党委/Harbour",
+                "西区党委/Harbour",
+                "东区党委/Harbour B",
+                "东区党委/harbour a",
+                "西区党委/Harbour A",
+                "东区党委/Old harbour",
+                "西区党委/Old harbour",
+            ],
+            hits.Select(static hit => $"{hit.Line}/{hit.Name}")
+        );
         Assert.Equal(_here.Id, (await _find.Organisations(Search("")))[0].Id);
     }
 
@@ -57,9 +75,11 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
             await _scene.NodeAsync(i % 2 == 0 ? _east : _west, i % 3 == 0 ? "码头" : "码头支部");
         }
 
-        var whole = (await _find.Organisations(Search(words) with { Count = Paging.Most })).Select(static hit => hit.Id).ToList();
+        var whole = (await _find.Organisations(Search(words) with { Count = Paging.Most }))
+            .Select(static hit => hit.Id)
+            .ToList();
         var paged = new List<string>();
-        for (Found? after = null; ;)
+        for (Found? after = null; ; )
         {
             var page = await _find.Organisations(Search(words) with { Count = 2, After = after });
             paged.AddRange(page.Select(static hit => hit.Id));
@@ -83,10 +103,23 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
         var holds = await FoundedAsync("老棋社", "围棋", _east);
         var founded = await _find.Founded(NodeKind.LifeGroup, Search("棋社"));
         Assert.Equal([near, far, topic, holds], founded.Select(static hit => hit.Id));
-        Assert.Equal([topic, holds], (await _find.Founded(
-            NodeKind.LifeGroup, Search("棋社") with { After = new Found(founded[1].Fit, founded[1].Far, founded[1].Id) })).Select(static hit => hit.Id));
+        Assert.Equal(
+            [topic, holds],
+            (
+                await _find.Founded(
+                    NodeKind.LifeGroup,
+                    Search("棋社") with
+                    {
+                        After = new Found(founded[1].Fit, founded[1].Far, founded[1].Id),
+                    }
+                )
+            ).Select(static hit => hit.Id)
+        );
 
-        var (there, beside) = (await EnterpriseAsync("云杉", "设计", _west), await EnterpriseAsync("云杉设计院", "设计", _here));
+        var (there, beside) = (
+            await EnterpriseAsync("云杉", "设计", _west),
+            await EnterpriseAsync("云杉设计院", "设计", _here)
+        );
         Assert.Equal([there, beside], (await _find.Enterprises(Search("云杉"))).Select(static hit => hit.Id));
         Assert.Equal([beside, there], (await _find.Enterprises(Search("设计"))).Select(static hit => hit.Id));
     }
@@ -101,7 +134,13 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
             insert into virtual_branch (node, topic, about, county, founder, open_joining, member_summons, state, version, members, founded_at, seen_at)
             values (@Id, @Topic, '', @County, 'm-1', 1, 1, 'Active', 1, 1, 1, 1)
             """,
-            new { node.Id, Topic = topic, County = county?.Id });
+            new
+            {
+                node.Id,
+                Topic = topic,
+                County = county?.Id,
+            }
+        );
         return node.Id;
     }
 
@@ -113,7 +152,14 @@ public abstract class FindSuite(DatabaseFixture fixture) : IAsyncLifetime
             insert into enterprise (id, name, region, industry, staff, node, cover, state, registered_at)
             values (@Id, @Name, '', @Industry, 1, @Node, 'Regional', 'Active', 1)
             """,
-            new { Id = id, Name = name, Industry = industry, Node = node.Id });
+            new
+            {
+                Id = id,
+                Name = name,
+                Industry = industry,
+                Node = node.Id,
+            }
+        );
         return id;
     }
 

@@ -15,7 +15,10 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         Assert.Null(await _own.Draft("g-1", "从手机上"));
         Assert.Null(await _own.Draft("q-1", "想问一下"));
         Assert.Null(await _own.Draft("g-1", "从电脑上"));
-        Assert.Equal([("q-1", "想问一下"), ("g-1", "从电脑上")], (await _own.Read()).Drafts.Select(static draft => (draft.Place, draft.Text)));
+        Assert.Equal(
+            [("q-1", "想问一下"), ("g-1", "从电脑上")],
+            (await _own.Read()).Drafts.Select(static draft => (draft.Place, draft.Text))
+        );
         Assert.Null(await _own.Draft("g-1", ""));
         Assert.Equal(["q-1"], (await _own.Read()).Drafts.Select(static draft => draft.Place));
     }

@@ -46,10 +46,20 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (runner, now) = (hub.Services.GetRequiredService<CommandRunner>(), hub.Clock.GetUtcNow());
         var people = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => _people.PersonAsync()));
-        var outcomes = await Task.WhenAll(people.Select(p => runner.Run(new Changes().Must($"""
-            insert into office (member, node, role, since, until, appointed_by)
-            values ({p.Member}, {_people.Branch.Id}, {Role.Secretary}, {now}, {now.AddYears(3)}, {_people.Above.Member})
-            """))));
+        var outcomes = await Task.WhenAll(
+            people.Select(p =>
+                runner.Run(
+                    new Changes().Must(
+                        $"""
+                        insert into office (member, node, role, since, until, appointed_by)
+                        values ({p.Member}, {_people.Branch.Id}, {Role.Secretary}, {now}, {now.AddYears(
+                            3
+                        )}, {_people.Above.Member})
+                        """
+                    )
+                )
+            )
+        );
         Assert.Single(outcomes, static refusal => refusal is null);
         Assert.Equal(1, await SecretariesAsync());
     }
@@ -60,7 +70,10 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var command = new Appoint(People.Request(), _people.Member.Member, Role.Deputy, 3, "届中调整");
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
-        Assert.Equal(Rulebook.Conflict.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, command with { Role = Role.Publicity }))?.Rule);
+        Assert.Equal(
+            Rulebook.Conflict.Rule,
+            (await Desk.Appoint(_people.Above, _people.Branch.Id, command with { Role = Role.Publicity }))?.Rule
+        );
         Assert.Single((await _people.ActorAsync(_people.Member.Member)).Offices);
     }
 
@@ -77,21 +90,53 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(Rulebook.Uncertain.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule);
         await hub.UpAsync();
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, unsure));
-        Assert.Equal(2, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from office where node = @Id and role in ('Deputy', 'Publicity')", new { _people.Branch.Id }));
+        Assert.Equal(
+            2,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from office where node = @Id and role in ('Deputy', 'Publicity')",
+                new { _people.Branch.Id }
+            )
+        );
     }
 
     [Fact]
     public async Task Who_may_not_appoint_or_hold_is_refused_with_the_rule()
     {
-        Assert.Equal("right.superior-only", (await AppointAsync(_people.Officer, _people.Member.Member, Role.Deputy))?.Rule);
-        Assert.Equal("right.personnel-only", (await AppointAsync(_people.Member, _people.Officer.Member, Role.Instructor))?.Rule);
+        Assert.Equal(
+            "right.superior-only",
+            (await AppointAsync(_people.Officer, _people.Member.Member, Role.Deputy))?.Rule
+        );
+        Assert.Equal(
+            "right.personnel-only",
+            (await AppointAsync(_people.Member, _people.Officer.Member, Role.Instructor))?.Rule
+        );
         Assert.Null(await AppointAsync(_people.Officer, _people.Member.Member, Role.Instructor));
-        Assert.Equal("right.relation-elsewhere", (await AppointAsync(_people.Above, (await _people.PersonAsync(relation: Relation.Pocket)).Member, Role.Deputy))?.Rule);
-        Assert.Equal("right.probationary", (await AppointAsync(_people.Above, (await _people.PersonAsync(Category.Probationary)).Member, Role.Deputy))?.Rule);
+        Assert.Equal(
+            "right.relation-elsewhere",
+            (
+                await AppointAsync(
+                    _people.Above,
+                    (await _people.PersonAsync(relation: Relation.Pocket)).Member,
+                    Role.Deputy
+                )
+            )?.Rule
+        );
+        Assert.Equal(
+            "right.probationary",
+            (
+                await AppointAsync(
+                    _people.Above,
+                    (await _people.PersonAsync(Category.Probationary)).Member,
+                    Role.Deputy
+                )
+            )?.Rule
+        );
         var outsider = await _people.PersonAsync(node: await _people.Scene.NodeAsync());
         Assert.Equal("office.place", (await AppointAsync(_people.Above, outsider.Member, Role.Deputy))?.Rule);
-        Assert.Equal("office.term", (await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy, years: 6))?.Rule);
+        Assert.Equal(
+            "office.term",
+            (await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy, years: 6))?.Rule
+        );
         Assert.Equal("office.role", (await AppointAsync(_people.Above, _people.Member.Member, Role.GroupLeader))?.Rule);
         var self = new Appoint(People.Request(), _people.Above.Member, Role.Instructor, 3);
         Assert.Equal("office.self", (await Desk.Appoint(_people.Above, _people.Branch.Id, self))?.Rule);
@@ -117,12 +162,28 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var role in Rights.CommitteeRoles.Concat([Role.Operations, Role.Finance, Role.Publicist]))
         {
             Assert.Equal(RightRefusals.SuperiorOnly, await AppointAsync(_people.Officer, _people.Member.Member, role));
-            Assert.Equal(OfficeRefusals.Elected, await Desk.Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), _people.Member.Member, role, 3, " ")));
+            Assert.Equal(
+                OfficeRefusals.Elected,
+                await Desk.Appoint(
+                    _people.Above,
+                    _people.Branch.Id,
+                    new Appoint(People.Request(), _people.Member.Member, role, 3, " ")
+                )
+            );
         }
 
-        Assert.Null(await Desk.Appoint(_people.Above, _people.Root.Id, new Appoint(People.Request(), _people.Member.Member, Role.Finance, 3)));
+        Assert.Null(
+            await Desk.Appoint(
+                _people.Above,
+                _people.Root.Id,
+                new Appoint(People.Request(), _people.Member.Member, Role.Finance, 3)
+            )
+        );
         Assert.Null(await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy));
-        Assert.Equal([(false, "届中调整"), (false, null)], (await Desk.Running(_people.Branch.Id, hub.Clock.GetUtcNow())).Select(static it => (it.Elected, it.Reason)));
+        Assert.Equal(
+            [(false, "届中调整"), (false, null)],
+            (await Desk.Running(_people.Branch.Id, hub.Clock.GetUtcNow())).Select(static it => (it.Elected, it.Reason))
+        );
     }
 
     [Fact]
@@ -131,7 +192,9 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var home = await _people.Scene.NodeAsync(_people.Root, "第二支部");
         var sent = (await _people.PersonAsync(node: home)).Member;
         Assert.Null(await AppointAsync(_people.Above, sent, Role.Secretary));
-        Assert.Null(await Desk.Appoint(_people.Above, home.Id, new(People.Request(), sent, Role.Secretary, 3, "届中调整")));
+        Assert.Null(
+            await Desk.Appoint(_people.Above, home.Id, new(People.Request(), sent, Role.Secretary, 3, "届中调整"))
+        );
         Assert.Equal([_people.Branch.Id], await PostsAfterAsync(home.Id, _people.Root.Id));
         Assert.Empty(await PostsAfterAsync(_people.Root.Id, "x-outside"));
 
@@ -149,8 +212,11 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var branch = await _people.Scene.NodeAsync();
         var (secretary, member) = (await _people.Scene.MemberAsync(branch), await _people.Scene.MemberAsync(branch));
         await _people.Scene.OfficeAsync(secretary, branch, Role.Secretary);
-        var refusal =
-            await Desk.Appoint(await _people.ActorAsync(secretary.Id), branch.Id, new(People.Request(), member.Id, Role.Finance, 3));
+        var refusal = await Desk.Appoint(
+            await _people.ActorAsync(secretary.Id),
+            branch.Id,
+            new(People.Request(), member.Id, Role.Finance, 3)
+        );
         Assert.Equal("这个职务应由选举产生。直接任命须写明理由，最多 200 个字。", refusal?.Zh);
     }
 
@@ -159,7 +225,10 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         Assert.Null(await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy));
         Assert.Equal("office.reason", (await EndAsync(_people.Above, _people.Member.Member, Role.Deputy, ""))?.Rule);
-        Assert.Equal("right.superior-only", (await EndAsync(_people.Officer, _people.Member.Member, Role.Deputy, "换届"))?.Rule);
+        Assert.Equal(
+            "right.superior-only",
+            (await EndAsync(_people.Officer, _people.Member.Member, Role.Deputy, "换届"))?.Rule
+        );
         Assert.Null(await EndAsync(_people.Above, _people.Member.Member, Role.Deputy, "换届"));
         Assert.Equal("office.ended", (await EndAsync(_people.Above, _people.Member.Member, Role.Deputy, "换届"))?.Rule);
         Assert.Empty((await _people.ActorAsync(_people.Member.Member)).Offices);
@@ -167,10 +236,20 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy));
         Assert.Null(await EndAsync(_people.Member, _people.Member.Member, Role.Deputy, ""));
-        Assert.Equal("resigned", await _people.Scene.ScalarAsync<string>(
-            "select ended_why from office where member = @Member order by since desc limit 1", new { _people.Member.Member }));
-        Assert.Equal(4, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from audit where subject = @Member and action like 'office.%'", new { _people.Member.Member }));
+        Assert.Equal(
+            "resigned",
+            await _people.Scene.ScalarAsync<string>(
+                "select ended_why from office where member = @Member order by since desc limit 1",
+                new { _people.Member.Member }
+            )
+        );
+        Assert.Equal(
+            4,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Member and action like 'office.%'",
+                new { _people.Member.Member }
+            )
+        );
     }
 
     private OfficeService Desk => hub.Services.GetRequiredService<OfficeService>();
@@ -181,6 +260,9 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<Refusal?> EndAsync(Actor by, string member, Role role, string reason) =>
         await Desk.End(by, _people.Branch.Id, new EndOffice(People.Request(), member, role, reason));
 
-    private Task<long> SecretariesAsync() => _people.Scene.ScalarAsync<long>(
-        "select count(*) from office where node = @Id and role = 'Secretary' and ended_at is null", new { _people.Branch.Id });
+    private Task<long> SecretariesAsync() =>
+        _people.Scene.ScalarAsync<long>(
+            "select count(*) from office where node = @Id and role = 'Secretary' and ended_at is null",
+            new { _people.Branch.Id }
+        );
 }

@@ -5,7 +5,17 @@ namespace Grains.Tests.Organisation;
 public sealed class CapsTests
 {
     private static readonly DateOnly Day = new(2026, 11, 21);
-    private static readonly PointRule Attended = new("flash.attended", 1, 5, 10, null, new DateOnly(2026, 1, 1), null, "", "");
+    private static readonly PointRule Attended = new(
+        "flash.attended",
+        1,
+        5,
+        10,
+        null,
+        new DateOnly(2026, 1, 1),
+        null,
+        "",
+        ""
+    );
     private static readonly PointRule Spoke = new("spoke", 1, 1, null, 3, new DateOnly(2026, 1, 1), null, "", "");
 
     [Fact]

@@ -13,8 +13,11 @@ public sealed class MemberTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var member = hub.Grains.GetGrain<IMemberGrain>("m-hundred");
         var at = hub.Clock.GetUtcNow();
-        await Task.WhenAll(Enumerable.Range(0, 100).Select(n =>
-            member.Award([new Award("m-hundred", PointRules.FlashAttended, $"g-cap-{n}", at)])));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 100)
+                .Select(n => member.Award([new Award("m-hundred", PointRules.FlashAttended, $"g-cap-{n}", at)]))
+        );
         var ledger = hub.Database.LedgerOf("m-hundred");
         Assert.Equal(10, ledger.Sum(e => e.Points));
         Assert.Equal(100, ledger.Count);

@@ -5,9 +5,13 @@ using Storage;
 
 namespace Grains.Tests.Organisation;
 
-public sealed class SqliteNumberMintTests(SqliteFixture fixture) : NumberMintSuite(fixture), IClassFixture<SqliteFixture>;
+public sealed class SqliteNumberMintTests(SqliteFixture fixture)
+    : NumberMintSuite(fixture),
+        IClassFixture<SqliteFixture>;
 
-public sealed class PostgresNumberMintTests(PostgresFixture fixture) : NumberMintSuite(fixture), IClassFixture<PostgresFixture>;
+public sealed class PostgresNumberMintTests(PostgresFixture fixture)
+    : NumberMintSuite(fixture),
+        IClassFixture<PostgresFixture>;
 
 /// <summary>Numbers are issued once (features A1), also by two processes over one database.</summary>
 public abstract class NumberMintSuite(DatabaseFixture fixture)
@@ -19,8 +23,11 @@ public abstract class NumberMintSuite(DatabaseFixture fixture)
     {
         await using var other = await HubDatabase.OpenAsync(fixture.Options);
         NumberMint[] mints = [new(fixture.Database), new(other)];
-        var numbers = await Task.WhenAll(Enumerable.Range(0, 2 * Each).Select(i =>
-            Task.Run(() => mints[i % 2].MintAsync(310_101, 2026, 11, 1 + (i % 3)))));
+        var numbers = await Task.WhenAll(
+            Enumerable
+                .Range(0, 2 * Each)
+                .Select(i => Task.Run(() => mints[i % 2].MintAsync(310_101, 2026, 11, 1 + (i % 3))))
+        );
         var all = numbers.SelectMany(static minted => minted).ToList();
         Assert.Equal(all.Count, all.Distinct().Count());
         Assert.All(all, static number => Assert.Null(RegistrationNumber.Parse(number, out _)));
@@ -46,8 +53,14 @@ public abstract class NumberMintSuite(DatabaseFixture fixture)
         var mint = new NumberMint(fixture.Database);
         await mint.MintAsync(310_101, 2026, 9, RegistrationNumber.LastSerial - 1);
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => mint.MintAsync(310_101, 2026, 9, 2));
-        Assert.Equal(RegistrationNumber.Mint(310_101, 2026, 9, RegistrationNumber.LastSerial), (await mint.MintAsync(310_101, 2026, 9))[0]);
+        Assert.Equal(
+            RegistrationNumber.Mint(310_101, 2026, 9, RegistrationNumber.LastSerial),
+            (await mint.MintAsync(310_101, 2026, 9))[0]
+        );
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => mint.MintAsync(310_101, 2026, 9));
-        Assert.Equal(RegistrationNumber.LastSerial, await scene.ScalarAsync<long>("select last from number_serial where region_month = '310101202609'"));
+        Assert.Equal(
+            RegistrationNumber.LastSerial,
+            await scene.ScalarAsync<long>("select last from number_serial where region_month = '310101202609'")
+        );
     }
 }

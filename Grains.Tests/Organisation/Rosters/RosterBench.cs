@@ -11,16 +11,26 @@ internal static class RosterBench
 
     public static RosterVerdict Check(string text, RosterBook? book = null)
     {
-        int node = 0, member = 0;
+        int node = 0,
+            member = 0;
         return RosterCheck.Run(
-            text, book ?? RosterBook.Empty, new RosterOptions(110108, Today, () => $"b-{++node}", () => $"m-{++member}"));
+            text,
+            book ?? RosterBook.Empty,
+            new RosterOptions(110108, Today, () => $"b-{++node}", () => $"m-{++member}")
+        );
     }
 
     /// <summary>One good record; every part can be replaced.</summary>
     public static string Row(
-        string path = Place, string name = "王小明", string category = "正式党员", string phone = "13800000001",
-        string joined = "2016-07-01", string number = "", string relation = "在册", string post = "") =>
-        $"{path},{name},{category},{phone},{joined},{number},{relation},{post}\n";
+        string path = Place,
+        string name = "王小明",
+        string category = "正式党员",
+        string phone = "13800000001",
+        string joined = "2016-07-01",
+        string number = "",
+        string relation = "在册",
+        string post = ""
+    ) => $"{path},{name},{category},{phone},{joined},{number},{relation},{post}\n";
 
     public static RosterPlan Plan(string text, RosterBook? book = null)
     {

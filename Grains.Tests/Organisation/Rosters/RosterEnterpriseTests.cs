@@ -29,12 +29,18 @@ public class RosterEnterpriseTests
     [Fact]
     public void A_sheet_of_enterprises_is_read_with_its_cover_and_whom_each_declares()
     {
-        var plan = Plan(Sheet
-            + "示例集团党委,新公司,软件,西岸,120,,王小明(正式党员)、李红（预备党员）\n"
-            + "示例集团党委/园区联合党支部,小工坊,制造,,,联合党支部,\n", Book);
+        var plan = Plan(
+            Sheet
+                + "示例集团党委,新公司,软件,西岸,120,,王小明(正式党员)、李红（预备党员）\n"
+                + "示例集团党委/园区联合党支部,小工坊,制造,,,联合党支部,\n",
+            Book
+        );
         Assert.Equal(["新公司", "小工坊"], plan.Enterprises.Select(static one => one.Name));
         var first = plan.Enterprises[0];
-        Assert.Equal(("西岸", "软件", 120, "b-r", UnitCover.Regional), (first.Region, first.Industry, first.Staff, first.Node, first.Cover));
+        Assert.Equal(
+            ("西岸", "软件", 120, "b-r", UnitCover.Regional),
+            (first.Region, first.Industry, first.Staff, first.Node, first.Cover)
+        );
         Assert.Equal([new RosterDeclared("王小明", Category.Full), new("李红", Category.Probationary)], first.Declared);
         Assert.Equal((UnitCover.Joint, "b-j"), (plan.Enterprises[1].Cover, plan.Enterprises[1].Node));
         Assert.Equal((7L, "/b-r/", 2), (plan.Tree!.Value, plan.Paths["b-r"], plan.Paths.Count));
@@ -42,7 +48,13 @@ public class RosterEnterpriseTests
 
     [Fact]
     public void An_enterprise_that_is_there_as_the_line_says_changes_nothing() =>
-        Assert.Empty(Plan(Sheet + "示例集团党委,老字号,餐饮,西岸,12,区域兜底,王明(正式党员)\n示例集团党委,远山（上海）有限公司,软件,浦东,5,,\n", Book).Enterprises);
+        Assert.Empty(
+            Plan(
+                Sheet
+                    + "示例集团党委,老字号,餐饮,西岸,12,区域兜底,王明(正式党员)\n示例集团党委,远山（上海）有限公司,软件,浦东,5,,\n",
+                Book
+            ).Enterprises
+        );
 
     [Theory]
     [InlineData("enterprise-known", "示例集团党委,老字号,软件,西岸,12,,王明(正式党员)")]
@@ -70,43 +82,61 @@ public class RosterEnterpriseTests
 
     [Fact]
     public void A_roster_of_people_may_name_their_employers_twice() =>
-        Assert.Single(Plan("组织路径,姓名,类别,入党日期,行业,行业\n示例集团党委,王小明,正式党员,2016-07-01,软件,餐饮\n").Members);
+        Assert.Single(
+            Plan("组织路径,姓名,类别,入党日期,行业,行业\n示例集团党委,王小明,正式党员,2016-07-01,软件,餐饮\n").Members
+        );
 
     [Fact]
     public void A_ring_along_the_sectors_line_is_listed_at_each_line_that_closes_it()
     {
-        var verdict = Check("组织路径,组织类别,条线上级\n"
-            + "示例集团党委,党委,\n"
-            + "示例集团党委/甲党委,党委,示例集团党委/乙党委/丙党委\n"
-            + "示例集团党委/乙党委,党委,示例集团党委/甲党委\n"
-            + "示例集团党委/乙党委/丙党委,党委,\n"
-            + "示例集团党委/丁党委,党委,示例集团党委/甲党委\n");
+        var verdict = Check(
+            "组织路径,组织类别,条线上级\n"
+                + "示例集团党委,党委,\n"
+                + "示例集团党委/甲党委,党委,示例集团党委/乙党委/丙党委\n"
+                + "示例集团党委/乙党委,党委,示例集团党委/甲党委\n"
+                + "示例集团党委/乙党委/丙党委,党委,\n"
+                + "示例集团党委/丁党委,党委,示例集团党委/甲党委\n"
+        );
         Assert.Equal([(3, "sector-cycle"), (4, "sector-cycle")], verdict.Problems.Select(static p => (p.Line, p.Kind)));
     }
 
     [Fact]
     public void Only_what_gathers_others_leads_a_sector_and_no_group_hangs_on_one()
     {
-        var verdict = Check("组织路径,组织类别,条线上级\n"
-            + "示例集团党委,党委,\n"
-            + "示例集团党委/甲党支部,党支部,\n"
-            + "示例集团党委/乙党支部,党支部,示例集团党委/甲党支部\n"
-            + "示例集团党委/甲党支部/一组,党小组,示例集团党委\n"
-            + "示例集团党委/丙党支部,党支部,示例集团党委\n");
+        var verdict = Check(
+            "组织路径,组织类别,条线上级\n"
+                + "示例集团党委,党委,\n"
+                + "示例集团党委/甲党支部,党支部,\n"
+                + "示例集团党委/乙党支部,党支部,示例集团党委/甲党支部\n"
+                + "示例集团党委/甲党支部/一组,党小组,示例集团党委\n"
+                + "示例集团党委/丙党支部,党支部,示例集团党委\n"
+        );
         Assert.Equal([(4, "sector-kind"), (5, "sector-kind")], verdict.Problems.Select(static p => (p.Line, p.Kind)));
     }
 
     [Fact]
     public void A_long_line_of_sectors_that_ends_is_no_ring() =>
-        Assert.Equal(4, Plan("组织路径,组织类别,条线上级\n示例集团党委,党委,\n示例集团党委/甲党委,党委,示例集团党委/乙党委\n"
-            + "示例集团党委/乙党委,党委,示例集团党委/丙党委\n示例集团党委/丙党委,党委,\n").Nodes.Count);
+        Assert.Equal(
+            4,
+            Plan(
+                "组织路径,组织类别,条线上级\n示例集团党委,党委,\n示例集团党委/甲党委,党委,示例集团党委/乙党委\n"
+                    + "示例集团党委/乙党委,党委,示例集团党委/丙党委\n示例集团党委/丙党委,党委,\n"
+            ).Nodes.Count
+        );
 
     [Fact]
     public void What_a_plan_touches_is_the_same_whatever_ids_are_minted_and_another_once_that_changed()
     {
-        var text = Headings + Row(path: "示例集团党委/甲党支部") + Row(path: "示例集团党委/新党支部", name: "李四", phone: "13800000002");
+        var text =
+            Headings
+            + Row(path: "示例集团党委/甲党支部")
+            + Row(path: "示例集团党委/新党支部", name: "李四", phone: "13800000002");
         var plan = Plan(text, Book).Footprint();
-        var elsewhere = Book with { Tree = 9, Nodes = [.. Book.Nodes, new("b-x", "b-r", NodeKind.Branch, "别处党支部", "/b-r/b-x/")] };
+        var elsewhere = Book with
+        {
+            Tree = 9,
+            Nodes = [.. Book.Nodes, new("b-x", "b-r", NodeKind.Branch, "别处党支部", "/b-r/b-x/")],
+        };
         var moved = Book with { Nodes = [Book.Nodes[0], Book.Nodes[2]] };
         Assert.Equal(plan, Plan(text, Book).Footprint());
         Assert.Equal(plan, Plan(text, elsewhere).Footprint());

@@ -9,46 +9,47 @@ public class RosterProblemTests
     private static readonly string Good = RegistrationNumber.Mint(110108, 2016, 7, 4);
 
     /// <summary>The kind of problem and the second record of a file whose first is good.</summary>
-    public static TheoryData<string, string> Kinds() => new()
-    {
-        { "width", Other().TrimEnd('\n') + ",多余\n" },
-        { "blank", Other(name: "") },
-        { "blank", Other() + Other(path: " ", name: "赵六") },
-        { "hidden-sign", Other(name: "李\u0007四") },
-        { "hidden-sign", Other(name: "李\u202E四") },
-        { "too-long", Other(name: new string('李', 51)) },
-        { "too-long", Other(path: "示例集团党委/" + new string('研', 61) + "党委") },
-        { "name", Other(name: "李四2") },
-        { "word", Other(category: "正氏党员") },
-        { "word", Other(relation: "在侧") },
-        { "word", Other(post: "书计") },
-        { "phone", Other(phone: "1380000000") },
-        { "rounded", Other(phone: "1.38E+10") },
-        { "rounded", Other(number: "1.10108E+18") },
-        { "date", Other(joined: "2016-02-30") },
-        { "date-future", Other(joined: "2026-07-02") },
-        { "date-early", Other(joined: "1921-06-30") },
-        { "date-not-member", Other(category: "入党积极分子") },
-        { "number-shape", Other(number: Good[..18]) },
-        { "number-check", Other(number: Swap(Good, 16)) },
-        { "number-month", Other(number: RegistrationNumber.Mint(110108, 1921, 6, 4)) },
-        { "number-twice", Other(number: Good) + Other(name: "赵六", phone: "", number: Good) },
-        { "number-taken", Other(number: RegistrationNumber.Mint(110108, 2016, 7, 1)) },
-        { "person-twice", Row() },
-        { "person-twice", Other(phone: "") + Other(phone: "") },
-        { "person-known", Other(name: "钱七", phone: "13900000000", number: Good) },
-        { "person-there", Other(path: "示例集团党委/老党支部", name: "钱七", phone: "") },
-        { "path", Other(path: "示例集团党委//研发党支部") },
-        { "path-kind", Other(path: "示例集团党委/研发部") },
-        { "path-order", Other(path: RosterBench.Place + "/第二党总支") },
-        { "path-order", Other(path: "示例集团党委/一党小组") },
-        { "path-conflict", Other(path: "示例集团党委/总部党委(党总支)/测试党支部") },
-        { "path-root", Other(path: "另一党委/研发党支部") },
-        { "post-place", Other(post: "党总支书记") },
-        { "post-standing", Other(category: "预备党员", post: "组织委员") },
-        { "secretary-twice", Other(post: "书记") + Other(name: "赵六", phone: "", post: "书记") },
-        { "quote", "\"示例集团党委" },
-    };
+    public static TheoryData<string, string> Kinds() =>
+        new()
+        {
+            { "width", Other().TrimEnd('\n') + ",多余\n" },
+            { "blank", Other(name: "") },
+            { "blank", Other() + Other(path: " ", name: "赵六") },
+            { "hidden-sign", Other(name: "李\u0007四") },
+            { "hidden-sign", Other(name: "李\u202E四") },
+            { "too-long", Other(name: new string('李', 51)) },
+            { "too-long", Other(path: "示例集团党委/" + new string('研', 61) + "党委") },
+            { "name", Other(name: "李四2") },
+            { "word", Other(category: "正氏党员") },
+            { "word", Other(relation: "在侧") },
+            { "word", Other(post: "书计") },
+            { "phone", Other(phone: "1380000000") },
+            { "rounded", Other(phone: "1.38E+10") },
+            { "rounded", Other(number: "1.10108E+18") },
+            { "date", Other(joined: "2016-02-30") },
+            { "date-future", Other(joined: "2026-07-02") },
+            { "date-early", Other(joined: "1921-06-30") },
+            { "date-not-member", Other(category: "入党积极分子") },
+            { "number-shape", Other(number: Good[..18]) },
+            { "number-check", Other(number: Swap(Good, 16)) },
+            { "number-month", Other(number: RegistrationNumber.Mint(110108, 1921, 6, 4)) },
+            { "number-twice", Other(number: Good) + Other(name: "赵六", phone: "", number: Good) },
+            { "number-taken", Other(number: RegistrationNumber.Mint(110108, 2016, 7, 1)) },
+            { "person-twice", Row() },
+            { "person-twice", Other(phone: "") + Other(phone: "") },
+            { "person-known", Other(name: "钱七", phone: "13900000000", number: Good) },
+            { "person-there", Other(path: "示例集团党委/老党支部", name: "钱七", phone: "") },
+            { "path", Other(path: "示例集团党委//研发党支部") },
+            { "path-kind", Other(path: "示例集团党委/研发部") },
+            { "path-order", Other(path: RosterBench.Place + "/第二党总支") },
+            { "path-order", Other(path: "示例集团党委/一党小组") },
+            { "path-conflict", Other(path: "示例集团党委/总部党委(党总支)/测试党支部") },
+            { "path-root", Other(path: "另一党委/研发党支部") },
+            { "post-place", Other(post: "党总支书记") },
+            { "post-standing", Other(category: "预备党员", post: "组织委员") },
+            { "secretary-twice", Other(post: "书记") + Other(name: "赵六", phone: "", post: "书记") },
+            { "quote", "\"示例集团党委" },
+        };
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -58,15 +59,24 @@ public class RosterProblemTests
         {
             Numbers = new HashSet<string> { RegistrationNumber.Mint(110108, 2016, 7, 1) },
             People = [Namesake("13900000000"), Namesake("13900000001")],
-            Nodes = [new("b-r", null, NodeKind.Committee, "示例集团党委", "/b-r/"), new("b-old", "b-r", NodeKind.Branch, "老党支部", "/b-r/b-old/")],
+            Nodes =
+            [
+                new("b-r", null, NodeKind.Committee, "示例集团党委", "/b-r/"),
+                new("b-old", "b-r", NodeKind.Branch, "老党支部", "/b-r/b-old/"),
+            ],
         };
         var verdict = Check(Headings + Row() + rows, book);
         var problem = Assert.Single(verdict.Problems);
         Assert.Equal((kind, 2 + rows.AsSpan().TrimEnd('\n').Count('\n') + 1), (problem.Kind, problem.Line));
         Assert.Null(verdict.Plan);
 
-        static RosterPerson Namesake(string phone) => new(
-            new Actor($"m-{phone}", "钱七", Category.Full, Relation.Registered, "b-old", "/b-r/b-old/", []), phone, phone, new DateOnly(2016, 7, 1));
+        static RosterPerson Namesake(string phone) =>
+            new(
+                new Actor($"m-{phone}", "钱七", Category.Full, Relation.Registered, "b-old", "/b-r/b-old/", []),
+                phone,
+                phone,
+                new DateOnly(2016, 7, 1)
+            );
     }
 
     [Theory]
@@ -82,7 +92,10 @@ public class RosterProblemTests
     public void All_problems_are_listed_in_the_order_of_their_lines()
     {
         var verdict = Check(Headings + Row(phone: "1", joined: "x") + Row(name: "李四") + Row(name: "", category: "?"));
-        Assert.Equal([(2, "phone"), (2, "date"), (4, "blank"), (4, "word")], verdict.Problems.Select(p => (p.Line, p.Kind)));
+        Assert.Equal(
+            [(2, "phone"), (2, "date"), (4, "blank"), (4, "word")],
+            verdict.Problems.Select(p => (p.Line, p.Kind))
+        );
         Assert.Equal(3, verdict.Rows);
     }
 
@@ -108,9 +121,15 @@ public class RosterProblemTests
     }
 
     private static string Other(
-        string path = RosterBench.Place, string name = "李四", string category = "正式党员", string phone = "13800000002",
-        string joined = "2016-07-01", string number = "", string relation = "在册", string post = "") =>
-        Row(path, name, category, phone, joined, number, relation, post);
+        string path = RosterBench.Place,
+        string name = "李四",
+        string category = "正式党员",
+        string phone = "13800000002",
+        string joined = "2016-07-01",
+        string number = "",
+        string relation = "在册",
+        string post = ""
+    ) => Row(path, name, category, phone, joined, number, relation, post);
 
     private static string Swap(string text, int at) => $"{text[..at]}{text[at + 1]}{text[at]}{text[(at + 2)..]}";
 }

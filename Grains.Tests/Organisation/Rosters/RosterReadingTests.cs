@@ -9,13 +9,14 @@ public class RosterReadingTests
 {
     private static readonly string Text = Headings + Row();
 
-    public static TheoryData<string, byte[]> Encodings() => new()
-    {
-        { "UTF-8", Encoding.UTF8.GetBytes(Text) },
-        { "UTF-8 with BOM", [0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(Text)] },
-        { "UTF-16", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Text)] },
-        { "GB18030", CodePagesEncodingProvider.Instance.GetEncoding(54936)!.GetBytes(Text) },
-    };
+    public static TheoryData<string, byte[]> Encodings() =>
+        new()
+        {
+            { "UTF-8", Encoding.UTF8.GetBytes(Text) },
+            { "UTF-8 with BOM", [0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(Text)] },
+            { "UTF-16", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Text)] },
+            { "GB18030", CodePagesEncodingProvider.Instance.GetEncoding(54936)!.GetBytes(Text) },
+        };
 
     [Theory]
     [MemberData(nameof(Encodings))]
@@ -28,7 +29,9 @@ public class RosterReadingTests
 
     [Fact]
     public void Every_category_is_read_back_as_it_is_written() =>
-        Assert.All(Enum.GetValues<Category>(), static category => Assert.Equal(category, RosterWords.ToCategory(RosterWords.Of(category))));
+        Assert.All(Enum.GetValues<Category>(), static category =>
+            Assert.Equal(category, RosterWords.ToCategory(RosterWords.Of(category)))
+        );
 
     [Fact]
     public void Gb18030_is_told_by_its_golden_bytes()
@@ -87,13 +90,16 @@ public class RosterReadingTests
     [InlineData("非在册-活动证", Relation.ActivityCard)]
     [InlineData("口袋党员", Relation.Pocket)]
     [InlineData("不明", Relation.Unknown)]
-    public void Relations_are_read(string word, Relation expected) => Assert.Equal(expected, RosterWords.ToRelation(word));
+    public void Relations_are_read(string word, Relation expected) =>
+        Assert.Equal(expected, RosterWords.ToRelation(word));
 
     [Fact]
     public void Titles_above_the_headings_and_synonyms_are_understood()
     {
-        var plan = Plan("党员名册\n\n 所属党组织 ;党员类别;姓 名;联系电话(必填);入党时间;关系状态;党内职务\n"
-            + "示例党委＞第一支部;预备党员;张　三;１３８ 0000 0001;２０２５年１１月;非在册（口袋）;\n");
+        var plan = Plan(
+            "党员名册\n\n 所属党组织 ;党员类别;姓 名;联系电话(必填);入党时间;关系状态;党内职务\n"
+                + "示例党委＞第一支部;预备党员;张　三;１３８ 0000 0001;２０２５年１１月;非在册（口袋）;\n"
+        );
         var member = Assert.Single(plan.Members);
         Assert.Equal("张三", member.Name);
         Assert.Equal("13800000001", member.Phone);
@@ -108,7 +114,10 @@ public class RosterReadingTests
     {
         var plan = Plan(Headings + Row(path: "示例集团（党委）/总部【党总支】/研发部（支部）/一组（党小组）"));
         Assert.Equal(["示例集团", "总部", "研发部", "一组"], plan.Nodes.Select(node => node.Name));
-        Assert.Equal([NodeKind.Committee, NodeKind.GeneralBranch, NodeKind.Branch, NodeKind.Group], plan.Nodes.Select(node => node.Kind));
+        Assert.Equal(
+            [NodeKind.Committee, NodeKind.GeneralBranch, NodeKind.Branch, NodeKind.Group],
+            plan.Nodes.Select(node => node.Kind)
+        );
     }
 
     [Theory]
@@ -129,10 +138,18 @@ public class RosterReadingTests
     [Fact]
     public void Posts_stand_on_the_members_node_or_on_the_one_above_that_they_name()
     {
-        var plan = Plan(Headings + Row(post: "书记、党委副书记") + Row(name: "李四", phone: "", post: "示例集团党委书记；支部委员"));
+        var plan = Plan(
+            Headings + Row(post: "书记、党委副书记") + Row(name: "李四", phone: "", post: "示例集团党委书记；支部委员")
+        );
         Assert.Equal(
-            [("m-1", Role.Secretary, "b-3"), ("m-1", Role.Deputy, "b-2"), ("m-2", Role.Secretary, "b-1"), ("m-2", Role.CommitteeMember, "b-3")],
-            plan.Offices.Select(office => (office.Member, office.Role, office.Node)));
+            [
+                ("m-1", Role.Secretary, "b-3"),
+                ("m-1", Role.Deputy, "b-2"),
+                ("m-2", Role.Secretary, "b-1"),
+                ("m-2", Role.CommitteeMember, "b-3"),
+            ],
+            plan.Offices.Select(office => (office.Member, office.Role, office.Node))
+        );
     }
 
     [Fact]
@@ -140,8 +157,17 @@ public class RosterReadingTests
     {
         var given = RegistrationNumber.Mint(110108, 2016, 7, 4);
         var issued = new HashSet<string> { RegistrationNumber.Mint(110108, 2016, 7, 9) };
-        var plan = Plan(Headings + Row() + Row(name: "李四", phone: "", number: given), RosterBook.Empty with { Numbers = issued });
-        Assert.Equal([RegistrationNumber.Mint(110108, 2016, 7, 10), given], plan.Members.Select(member => member.Number));
+        var plan = Plan(
+            Headings + Row() + Row(name: "李四", phone: "", number: given),
+            RosterBook.Empty with
+            {
+                Numbers = issued,
+            }
+        );
+        Assert.Equal(
+            [RegistrationNumber.Mint(110108, 2016, 7, 10), given],
+            plan.Members.Select(member => member.Number)
+        );
     }
 
     [Fact]
@@ -149,7 +175,11 @@ public class RosterReadingTests
     {
         var book = RosterBook.Empty with
         {
-            Nodes = [new("b-r", null, NodeKind.Committee, "示例集团党委", "/b-r/"), new("b-h", "b-r", NodeKind.Committee, "总部党委", "/b-r/b-h/")],
+            Nodes =
+            [
+                new("b-r", null, NodeKind.Committee, "示例集团党委", "/b-r/"),
+                new("b-h", "b-r", NodeKind.Committee, "总部党委", "/b-r/b-h/"),
+            ],
         };
         var node = Assert.Single(Plan(Headings + Row(), book).Nodes);
         Assert.Equal(("b-h", "/b-r/b-h/b-1/"), (node.Parent, node.Path));

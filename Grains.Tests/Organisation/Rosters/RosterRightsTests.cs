@@ -16,18 +16,31 @@ public sealed class RosterRightsTests
     [Fact]
     public void A_post_comes_in_by_a_file_exactly_where_the_officer_may_appoint_to_it()
     {
-        var officers = new[] { Officer(Tree[0]), Officer(Tree[1]), Officer(Tree[0], Role.Deputy), Officer(Tree[1], Role.Deputy) };
-        foreach (var (officer, node, role) in
-            from officer in officers
+        var officers = new[]
+        {
+            Officer(Tree[0]),
+            Officer(Tree[1]),
+            Officer(Tree[0], Role.Deputy),
+            Officer(Tree[1], Role.Deputy),
+        };
+        foreach (
+            var (officer, node, role) in from officer in officers
             from node in Tree
             from role in Enum.GetValues<Role>()
             where role != Role.Instructor && (role == Role.GroupLeader) == (node.Kind == NodeKind.Group)
-            select (officer, node, role))
+            select (officer, node, role)
+        )
         {
             var problems = Check(officer, node, "在册", RosterPost.Word(role));
             Assert.Equal(
                 (officer.Offices[0], role, node.Id, Rights.AskAppoint(officer, role, node.Kind, node.Path) is null),
-                (officer.Offices[0], role, node.Id, !problems.Contains("post-right") && !problems.Contains("path-scope")));
+                (
+                    officer.Offices[0],
+                    role,
+                    node.Id,
+                    !problems.Contains("post-right") && !problems.Contains("path-scope")
+                )
+            );
         }
     }
 
@@ -54,13 +67,40 @@ public sealed class RosterRightsTests
 
     private static List<string> Check(Actor? by, NodeRow node, string relation, string post = "", string granting = "")
     {
-        var path = string.Join('/', Tree.Where(one => node.Path.StartsWith(one.Path, StringComparison.Ordinal)).Select(static one => one.Name));
-        var book = RosterBook.Empty with { Nodes = Tree, Granting = new HashSet<string> { granting } };
-        var options = new RosterOptions(110_108, new DateOnly(2026, 7, 1), static () => "b-new", static () => "m-new") { By = by };
-        return [.. RosterCheck.Run($"组织路径,姓名,类别,入党日期,组织关系,职务\n{path},王芳,正式党员,2016-07-01,{relation},{post}\n", book, options)
-            .Problems.Select(static problem => problem.Kind).Distinct()];
+        var path = string.Join(
+            '/',
+            Tree.Where(one => node.Path.StartsWith(one.Path, StringComparison.Ordinal)).Select(static one => one.Name)
+        );
+        var book = RosterBook.Empty with
+        {
+            Nodes = Tree,
+            Granting = new HashSet<string> { granting },
+        };
+        var options = new RosterOptions(110_108, new DateOnly(2026, 7, 1), static () => "b-new", static () => "m-new")
+        {
+            By = by,
+        };
+        return
+        [
+            .. RosterCheck
+                .Run(
+                    $"组织路径,姓名,类别,入党日期,组织关系,职务\n{path},王芳,正式党员,2016-07-01,{relation},{post}\n",
+                    book,
+                    options
+                )
+                .Problems.Select(static problem => problem.Kind)
+                .Distinct(),
+        ];
     }
 
     private static Actor Officer(NodeRow node, Role role = Role.Secretary) =>
-        new("m-officer", "甲", Category.Full, Relation.Registered, node.Id, node.Path, [new Office(role, node.Id, node.Path)]);
+        new(
+            "m-officer",
+            "甲",
+            Category.Full,
+            Relation.Registered,
+            node.Id,
+            node.Path,
+            [new Office(role, node.Id, node.Path)]
+        );
 }

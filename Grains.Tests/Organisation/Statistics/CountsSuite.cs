@@ -33,7 +33,10 @@ public abstract class CountsSuite(GrainsOverStorage hub)
         Assert.Equal(0, Members(await counts.Read(county.Id, Line.Sector)));
         Assert.True(await counts.IsBelow(branch.Id, [sector.Id], Line.Sector));
         Assert.False(await counts.IsBelow(branch.Id, [sector.Id], Line.Territorial));
-        Assert.Equal([sector.Id], (await counts.Read(root.Id, Line.Sector))!.Children.Where(c => c.Members == 1).Select(c => c.Id));
+        Assert.Equal(
+            [sector.Id],
+            (await counts.Read(root.Id, Line.Sector))!.Children.Where(c => c.Members == 1).Select(c => c.Id)
+        );
 
         await _province.MoveAsync(county.Id, sector.Id);
         await _province.CheckAsync(counts);
@@ -105,14 +108,21 @@ public abstract class CountsSuite(GrainsOverStorage hub)
                     await _province.FoundAsync(id, other, (NodeKind)random.Next(5));
                     nodes.Add(id);
                     break;
-                case 1 when !await counts.IsBelow(other, [one], Line.Territorial) && !await counts.IsBelow(other, [one], Line.Sector):
+                case 1
+                    when !await counts.IsBelow(other, [one], Line.Territorial)
+                        && !await counts.IsBelow(other, [one], Line.Sector):
                     await _province.MoveAsync(one, other);
                     break;
-                case 2 when !await counts.IsBelow(other, [one], Line.Territorial) && !await counts.IsBelow(other, [one], Line.Sector):
+                case 2
+                    when !await counts.IsBelow(other, [one], Line.Territorial)
+                        && !await counts.IsBelow(other, [one], Line.Sector):
                     await _province.SectorAsync(one, random.Next(3) == 0 ? null : other);
                     break;
-                case 3 when nodes.Count > 8 && !await counts.IsBelow(other, [one], Line.Territorial) && !await counts.IsBelow(other, [one], Line.Sector)
-                    && (await counts.Read(one, Line.Sector))!.Children.Length == 0:
+                case 3
+                    when nodes.Count > 8
+                        && !await counts.IsBelow(other, [one], Line.Territorial)
+                        && !await counts.IsBelow(other, [one], Line.Sector)
+                        && (await counts.Read(one, Line.Sector))!.Children.Length == 0:
                     await _province.MergeAsync(one, other);
                     nodes.Remove(one);
                     break;
@@ -140,8 +150,13 @@ public abstract class CountsSuite(GrainsOverStorage hub)
 
             await _province.CheckAsync(counts);
 
-            Task<Commit> ChangeAsync() => _province.ChangeAsync(
-                members[random.Next(members.Count)].Id, other, (Category)random.Next(5), (Relation)random.Next(5));
+            Task<Commit> ChangeAsync() =>
+                _province.ChangeAsync(
+                    members[random.Next(members.Count)].Id,
+                    other,
+                    (Category)random.Next(5),
+                    (Relation)random.Next(5)
+                );
         }
 
         Assert.Equal(0, (await Province.RecountAsync(counts)).Differences);
@@ -154,19 +169,31 @@ public abstract class CountsSuite(GrainsOverStorage hub)
         var branches = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => _province.NodeAsync(root)));
         var members = await Task.WhenAll(Enumerable.Range(0, 8).Select(i => _province.MemberAsync(branches[i % 4])));
         var begun = new List<ICountsGrain>();
-        var writers = members.Select((member, i) => Task.Run(async () =>
-        {
-            var random = new Random(i);
-            for (var turn = 0; turn < 25; turn++)
-            {
-                Assert.Equal(Commit.Done, await _province.ChangeAsync(
-                    member.Id, branches[random.Next(4)].Id, (Category)random.Next(5), (Relation)random.Next(5)));
-                if (i == 0 && turn % 5 == 0)
-                {
-                    await _province.FoundAsync(Scene.Id("b-"), branches[random.Next(4)].Id, NodeKind.Group);
-                }
-            }
-        })).ToArray();
+        var writers = members
+            .Select(
+                (member, i) =>
+                    Task.Run(async () =>
+                    {
+                        var random = new Random(i);
+                        for (var turn = 0; turn < 25; turn++)
+                        {
+                            Assert.Equal(
+                                Commit.Done,
+                                await _province.ChangeAsync(
+                                    member.Id,
+                                    branches[random.Next(4)].Id,
+                                    (Category)random.Next(5),
+                                    (Relation)random.Next(5)
+                                )
+                            );
+                            if (i == 0 && turn % 5 == 0)
+                            {
+                                await _province.FoundAsync(Scene.Id("b-"), branches[random.Next(4)].Id, NodeKind.Group);
+                            }
+                        }
+                    })
+            )
+            .ToArray();
         var all = Task.WhenAll(writers);
         while (!all.IsCompleted)
         {
@@ -196,5 +223,6 @@ public abstract class CountsSuite(GrainsOverStorage hub)
         }
     }
 
-    private static int Members(NodeCounts? counts) => counts!.Cells.Where(static c => Rights.IsPartyMember(c.Category)).Sum(static c => c.Subtree);
+    private static int Members(NodeCounts? counts) =>
+        counts!.Cells.Where(static c => Rights.IsPartyMember(c.Category)).Sum(static c => c.Subtree);
 }

@@ -13,31 +13,60 @@ internal sealed class Province(GrainsOverStorage hub)
     private static int _moments;
     private readonly Scene _scene = new(hub.Database);
 
-    public Task<RosterNode> NodeAsync(RosterNode? parent = null, NodeKind kind = NodeKind.Branch) => _scene.NodeAsync(parent, kind: kind);
+    public Task<RosterNode> NodeAsync(RosterNode? parent = null, NodeKind kind = NodeKind.Branch) =>
+        _scene.NodeAsync(parent, kind: kind);
 
-    public Task<RosterMember> MemberAsync(RosterNode node, Category category = Category.Full, Relation relation = Relation.Registered) =>
-        _scene.MemberAsync(node, "王芳", category, relation);
+    public Task<RosterMember> MemberAsync(
+        RosterNode node,
+        Category category = Category.Full,
+        Relation relation = Relation.Registered
+    ) => _scene.MemberAsync(node, "王芳", category, relation);
 
     public async Task<Commit> ChangeAsync(string member, string node, Category category, Relation relation)
     {
         var standing = (await hub.Services.GetRequiredService<IOrganisationStore>().Standing(member, default))!;
         // Nobody enters one roster twice in a millisecond, except here: so each change has a moment of its own.
         var at = hub.Clock.GetUtcNow().AddMilliseconds(Interlocked.Increment(ref _moments));
-        return await hub.Services.GetRequiredService<IJournal>().AppendAsync(new RelationFacts
-        {
-            Writes = [new StandingChange(member, standing.Version, node, category, relation, at, "test", "", "m-officer")],
-        });
+        return await hub
+            .Services.GetRequiredService<IJournal>()
+            .AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        new StandingChange(
+                            member,
+                            standing.Version,
+                            node,
+                            category,
+                            relation,
+                            at,
+                            "test",
+                            "",
+                            "m-officer"
+                        ),
+                    ],
+                }
+            );
     }
 
-    public Task FoundAsync(string id, string parent, NodeKind kind) => NodeChangeAsync(
-        "insert into node (id, parent, kind, name, path, created_at) values (@Id, @Parent, @Kind, @Id, @Path, 1)",
-        "founded", id, parent, kind);
+    public Task FoundAsync(string id, string parent, NodeKind kind) =>
+        NodeChangeAsync(
+            "insert into node (id, parent, kind, name, path, created_at) values (@Id, @Parent, @Kind, @Id, @Path, 1)",
+            "founded",
+            id,
+            parent,
+            kind
+        );
 
-    public Task MoveAsync(string id, string? parent) => NodeChangeAsync("update node set parent = @Parent where id = @Id", "moved", id, parent);
+    public Task MoveAsync(string id, string? parent) =>
+        NodeChangeAsync("update node set parent = @Parent where id = @Id", "moved", id, parent);
 
-    public Task SectorAsync(string id, string? sector) => NodeChangeAsync("update node set sector_parent = @Parent where id = @Id", "sector", id, sector);
+    public Task SectorAsync(string id, string? sector) =>
+        NodeChangeAsync("update node set sector_parent = @Parent where id = @Id", "sector", id, sector);
 
-    public Task UpgradeAsync(string id, NodeKind kind) => NodeChangeAsync("update node set kind = @Kind where id = @Id", "renamed", id, null, kind);
+    public Task UpgradeAsync(string id, NodeKind kind) =>
+        NodeChangeAsync("update node set kind = @Kind where id = @Id", "renamed", id, null, kind);
 
     /// <summary>Its people and the nodes below it go to the other one first, as a merge takes them.</summary>
     public async Task MergeAsync(string id, string into)
@@ -48,7 +77,12 @@ internal sealed class Province(GrainsOverStorage hub)
             Assert.Equal(Commit.Done, await ChangeAsync(member, into, standing.Category, standing.Relation));
         }
 
-        foreach (var below in await RowsAsync<string>("select id from node where parent = @Id and dissolved_at is null", new { Id = id }))
+        foreach (
+            var below in await RowsAsync<string>(
+                "select id from node where parent = @Id and dissolved_at is null",
+                new { Id = id }
+            )
+        )
         {
             await MoveAsync(below, into);
         }
@@ -56,26 +90,52 @@ internal sealed class Province(GrainsOverStorage hub)
         await NodeChangeAsync("update node set dissolved_at = 2 where id = @Id", "merged", id, into);
     }
 
-    private async Task NodeChangeAsync(string sql, string cause, string id, string? parent, NodeKind kind = NodeKind.Branch) =>
+    private async Task NodeChangeAsync(
+        string sql,
+        string cause,
+        string id,
+        string? parent,
+        NodeKind kind = NodeKind.Branch
+    ) =>
         await hub.Database.WriteAsync(
             async (connection, transaction) =>
             {
                 await hub.Database.OrderAsync(connection, transaction, default);
-                await connection.ExecuteAsync(sql, new { Id = id, Parent = parent, Kind = kind.ToString(), Path = $"/{id}/" }, transaction);
+                await connection.ExecuteAsync(
+                    sql,
+                    new
+                    {
+                        Id = id,
+                        Parent = parent,
+                        Kind = kind.ToString(),
+                        Path = $"/{id}/",
+                    },
+                    transaction
+                );
                 return await connection.ExecuteAsync(
                     "insert into organisation_change (at, kind, subject, version, cause, source, actor, to_node) values (1, 'Node', @Id, 0, @Cause, '', '', @Parent)",
-                    new { Id = id, Cause = cause, Parent = parent }, transaction);
+                    new
+                    {
+                        Id = id,
+                        Cause = cause,
+                        Parent = parent,
+                    },
+                    transaction
+                );
             },
-            default);
+            default
+        );
 
     /// <summary>Every figure of every node, as the grain tells them and as the database has them.</summary>
     public async Task CheckAsync(ICountsGrain counts)
     {
         await counts.CatchUp();
         var nodes = await RowsAsync<(string Id, string? Parent, string? Sector, string Kind, long? Dissolved)>(
-            "select id, parent, sector_parent, kind, dissolved_at from node");
+            "select id, parent, sector_parent, kind, dissolved_at from node"
+        );
         var people = await RowsAsync<(string Node, string Category, string Relation, long Count)>(
-            "select node, category, relation, count(*) from member group by node, category, relation");
+            "select node, category, relation, count(*) from member group by node, category, relation"
+        );
         var head = await _scene.ScalarAsync<long>("select coalesce(max(seq), 0) from organisation_change");
         var expected = new Dictionary<(string, Line, string), int>();
         var byId = nodes.ToDictionary(node => node.Id);
@@ -83,14 +143,18 @@ internal sealed class Province(GrainsOverStorage hub)
         {
             IEnumerable<string> Up(string id)
             {
-                for (var at = id; at is not null && byId[at].Dissolved is null;)
+                for (var at = id; at is not null && byId[at].Dissolved is null; )
                 {
                     yield return at;
                     at = line == Line.Sector ? byId[at].Sector ?? byId[at].Parent : byId[at].Parent;
                 }
             }
 
-            foreach (var above in people.SelectMany(row => Up(row.Node).Select(at => (Key: (at, line, $"{row.Category} {row.Relation}"), row.Count))))
+            foreach (
+                var above in people.SelectMany(row =>
+                    Up(row.Node).Select(at => (Key: (at, line, $"{row.Category} {row.Relation}"), row.Count))
+                )
+            )
             {
                 expected[above.Key] = expected.GetValueOrDefault(above.Key) + (int)above.Count;
             }

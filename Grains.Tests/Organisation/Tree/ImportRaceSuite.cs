@@ -28,13 +28,21 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var branch = await _tree.FoundAsync(_tree.Root.Id, "甲党支部");
         var other = await _tree.FoundAsync(_tree.Root.Id, "乙党支部");
-        var plan = await PlanAsync("集团党委/甲党支部,王一,正式党员,2016-07-01,书记\n集团党委/丙党支部,王二,正式党员,2016-07-01,\n");
+        var plan = await PlanAsync(
+            "集团党委/甲党支部,王一,正式党员,2016-07-01,书记\n集团党委/丙党支部,王二,正式党员,2016-07-01,\n"
+        );
         await _tree.DoAsync(new Asked(branch, new DissolveNode(TreeScene.Request(), other)));
 
         await AssertRefusedAsync(plan);
 
         Assert.Equal(0, await MembersAsync(branch));
-        Assert.Equal(0, await _tree.ScalarAsync<long>("select count(*) from node where parent = @Id and name = '丙党支部'", new { _tree.Root.Id }));
+        Assert.Equal(
+            0,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from node where parent = @Id and name = '丙党支部'",
+                new { _tree.Root.Id }
+            )
+        );
     }
 
     [Fact]
@@ -48,7 +56,11 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         await Writer.ImportAsync(await PlanAsync("集团党委/乙党委/甲党总支/新党支部,王一,正式党员,2016-07-01,\n"));
         Assert.Equal(
             $"{_tree.Root.Path}{committee}/{general}/",
-            await _tree.ScalarAsync<string>("select substr(path, 1, length(path) - length(id) - 1) from node where parent = @Id", new { Id = general }));
+            await _tree.ScalarAsync<string>(
+                "select substr(path, 1, length(path) - length(id) - 1) from node where parent = @Id",
+                new { Id = general }
+            )
+        );
     }
 
     [Fact]
@@ -72,7 +84,10 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         await Writer.ImportAsync(plan);
 
         Assert.Equal((1, before + 1), (await MembersAsync(branch), await HeadAsync()));
-        Assert.Equal(before + 1, await _tree.ScalarAsync<long>("select max(version) from organisation_change where kind = 'Recount'"));
+        Assert.Equal(
+            before + 1,
+            await _tree.ScalarAsync<long>("select max(version) from organisation_change where kind = 'Recount'")
+        );
     }
 
     [Fact]
@@ -81,17 +96,21 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         var branch = await _tree.FoundAsync(_tree.Root.Id, "甲党支部");
         var plan = await PlanAsync("集团党委/甲党支部,王一,正式党员,2016-07-01,\n");
         var decided = new List<long>();
-        await hub.Services.GetRequiredService<TreeService>().Run(_tree.Officer, TreeScene.Request(), "tree.rename", "test", async change =>
-        {
-            decided.Add(change.Version);
-            if (decided.Count == 1)
+        await hub
+            .Services.GetRequiredService<TreeService>()
+            .Run(_tree.Officer, TreeScene.Request(), "tree.rename", "test", async change =>
             {
-                await Writer.ImportAsync(plan);
-            }
+                decided.Add(change.Version);
+                if (decided.Count == 1)
+                {
+                    await Writer.ImportAsync(plan);
+                }
 
-            var name = $"改名{change.Version}";
-            return new Changes().Must($"update node set name = {name} where id = {branch}").Answer(OrganisationAnswer.Text(branch));
-        });
+                var name = $"改名{change.Version}";
+                return new Changes()
+                    .Must($"update node set name = {name} where id = {branch}")
+                    .Answer(OrganisationAnswer.Text(branch));
+            });
         Assert.Equal(2, decided.Count);
         Assert.Equal($"改名{decided[1]}", (await _tree.Store.Node(branch, default))!.Name);
     }
@@ -122,26 +141,39 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
             imported += await import;
         }
 
-        Assert.Equal(0, await _tree.ScalarAsync<long>(
-            "select count(*) from member m join node n on n.id = m.node where n.dissolved_at is not null and n.path >= @Path and n.path < @End",
-            new { _tree.Root.Path, End = _tree.Root.Path[..^1] + '0' }));
+        Assert.Equal(
+            0,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from member m join node n on n.id = m.node where n.dissolved_at is not null and n.path >= @Path and n.path < @End",
+                new { _tree.Root.Path, End = _tree.Root.Path[..^1] + '0' }
+            )
+        );
         Assert.Equal(imported, await MembersAsync(haven));
     }
 
     [Fact]
     public async Task Enterprises_come_in_with_whom_they_declare_and_their_history_and_again_nothing_changes()
     {
-        const string Sheet = "组织路径,企业名称,行业,所在地区,职工人数,覆盖方式,申报党员\n集团党委,青山软件,软件,西岸,80,,王一(正式党员)、王二(预备党员)\n";
+        const string Sheet =
+            "组织路径,企业名称,行业,所在地区,职工人数,覆盖方式,申报党员\n集团党委,青山软件,软件,西岸,80,,王一(正式党员)、王二(预备党员)\n";
         await Writer.ImportAsync(Plan(Sheet, await BookAsync()));
 
         var query = hub.Services.GetRequiredService<EnterpriseRegistry>();
         var filter = new EnterpriseFilter(EnterpriseState.Active, null, false, "", 10);
         var there = Assert.Single(await query.Page(_tree.Root.Path, filter, null, null));
-        Assert.Equal(("青山软件", "软件", "西岸", 80, UnitCover.Regional, 2, 1), (there.Name, there.Industry, there.Region, there.Staff, there.Cover, there.Party, there.Full));
+        Assert.Equal(
+            ("青山软件", "软件", "西岸", 80, UnitCover.Regional, 2, 1),
+            (there.Name, there.Industry, there.Region, there.Staff, there.Cover, there.Party, there.Full)
+        );
         Assert.Equal(["registered"], (await query.Changes(there.Id)).Select(static change => change.Cause));
         Assert.Equal(["王一", "王二"], (await query.Declared(there.Id)).Select(static one => one.Name).Order());
-        Assert.Equal(1, await _tree.ScalarAsync<long>(
-            "select count(*) from audit where action = 'import.write' and subject = @Id and detail like '%enterprises 1'", new { _tree.Root.Id }));
+        Assert.Equal(
+            1,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from audit where action = 'import.write' and subject = @Id and detail like '%enterprises 1'",
+                new { _tree.Root.Id }
+            )
+        );
         Assert.Empty(Plan(Sheet, await BookAsync()).Enterprises);
     }
 
@@ -150,21 +182,30 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task<long> HeadAsync() => _tree.ScalarAsync<long>("select version from organisation_tree where id = 1");
 
-    private Task<long> MembersAsync(string node) => _tree.ScalarAsync<long>("select count(*) from member where node = @Node", new { Node = node });
+    private Task<long> MembersAsync(string node) =>
+        _tree.ScalarAsync<long>("select count(*) from member where node = @Node", new { Node = node });
 
-    private async Task<RosterPlan> PlanAsync(string rows) => Plan("组织路径,姓名,类别,入党日期,职务\n" + rows, await BookAsync());
+    private async Task<RosterPlan> PlanAsync(string rows) =>
+        Plan("组织路径,姓名,类别,入党日期,职务\n" + rows, await BookAsync());
 
     // The tests of the class share a database; each has a tree of its own, as a hub has.
     private async Task<RosterBook> BookAsync()
     {
         var book = await hub.Services.GetRequiredService<RosterBookReader>().ReadAsync();
-        return book with { Nodes = [.. book.Nodes.Where(node => node.Path.StartsWith(_tree.Root.Path, StringComparison.Ordinal))] };
+        return book with
+        {
+            Nodes = [.. book.Nodes.Where(node => node.Path.StartsWith(_tree.Root.Path, StringComparison.Ordinal))],
+        };
     }
 
     private RosterPlan Plan(string text, RosterBook book)
     {
         string Id(string prefix) => $"{Scene.Id(prefix)}{Interlocked.Increment(ref _minted)}";
-        var verdict = RosterCheck.Run(text, book, new RosterOptions(110108, new DateOnly(2026, 7, 1), () => Id("b-"), () => Id("m-")));
+        var verdict = RosterCheck.Run(
+            text,
+            book,
+            new RosterOptions(110108, new DateOnly(2026, 7, 1), () => Id("b-"), () => Id("m-"))
+        );
         Assert.Empty(verdict.Problems);
         return verdict.Plan!;
     }

@@ -6,11 +6,17 @@ using Xunit.Abstractions;
 
 namespace Grains.Tests.Organisation;
 
-public sealed class SqliteProvinceTreeTests(SqliteGrains hub, ITestOutputHelper output) : ProvinceTreeSuite(hub, output), IClassFixture<SqliteGrains>;
+public sealed class SqliteProvinceTreeTests(SqliteGrains hub, ITestOutputHelper output)
+    : ProvinceTreeSuite(hub, output),
+        IClassFixture<SqliteGrains>;
 
-public sealed class PostgresProvinceTreeTests(PostgresGrains hub, ITestOutputHelper output) : ProvinceTreeSuite(hub, output), IClassFixture<PostgresGrains>;
+public sealed class PostgresProvinceTreeTests(PostgresGrains hub, ITestOutputHelper output)
+    : ProvinceTreeSuite(hub, output),
+        IClassFixture<PostgresGrains>;
 
-/// <summary>The tree at the size of a province: what is one batch for a leaf is one batch for ten thousand nodes.</summary>
+/// <summary>
+/// The tree at the size of a province: what is one batch for a leaf is one batch for ten thousand nodes.
+/// </summary>
 [Trait("Category", "Slow")]
 public abstract class ProvinceTreeSuite(GrainsOverStorage hub, ITestOutputHelper output)
 {
@@ -34,30 +40,55 @@ public abstract class ProvinceTreeSuite(GrainsOverStorage hub, ITestOutputHelper
         {
             var node = Below(nodes[county % 4], NodeKind.Committee, $"县{county}");
             nodes.Add(node);
-            nodes.AddRange(Enumerable.Range(0, Branches - 1).Select(i => Below(node, NodeKind.Branch, $"支部{county}-{i}")));
+            nodes.AddRange(
+                Enumerable.Range(0, Branches - 1).Select(i => Below(node, NodeKind.Branch, $"支部{county}-{i}"))
+            );
         }
 
         var (from, to) = (nodes[^1], nodes[^2]);
         members.AddRange(Enumerable.Range(0, Merged).Select(_ => Scene.Person(from.Id)));
         await _tree.Scene.WriteAsync(RosterPlan.Empty with { Nodes = nodes, Members = members });
 
-        var moved = await Timed("move of a quarter", () => _tree.DoAsync(new Asked(nodes[0].Id, new MoveNode(TreeScene.Request(), nodes[1].Id))));
+        var moved = await Timed("move of a quarter", () =>
+            _tree.DoAsync(new Asked(nodes[0].Id, new MoveNode(TreeScene.Request(), nodes[1].Id)))
+        );
         Assert.Equal((Counties + 1) / 4 * Branches + 1, moved.Nodes);
-        Assert.Equal(moved.Nodes, await _tree.ScalarAsync<long>(
-            "select count(*) from node where path like @Path", new { Path = $"{nodes[1].Path}{nodes[0].Id}/%" }));
-        Assert.Equal(0, await _tree.ScalarAsync<long>(
-            "select count(*) from node n join node p on p.id = n.parent where n.path <> p.path || n.id || '/'"));
+        Assert.Equal(
+            moved.Nodes,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from node where path like @Path",
+                new { Path = $"{nodes[1].Path}{nodes[0].Id}/%" }
+            )
+        );
+        Assert.Equal(
+            0,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from node n join node p on p.id = n.parent where n.path <> p.path || n.id || '/'"
+            )
+        );
 
-        var merged = await Timed("merge of a thousand", () => _tree.DoAsync(new Asked(from.Id, new MergeNode(TreeScene.Request(), to.Id))));
+        var merged = await Timed("merge of a thousand", () =>
+            _tree.DoAsync(new Asked(from.Id, new MergeNode(TreeScene.Request(), to.Id)))
+        );
         Assert.Equal(Merged, merged.Members);
-        Assert.Equal(Merged, await _tree.ScalarAsync<long>("select count(*) from member where node = @To and version = 1", new { To = to.Id }));
+        Assert.Equal(
+            Merged,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from member where node = @To and version = 1",
+                new { To = to.Id }
+            )
+        );
 
         var page = await Timed("page of children", () => _tree.Tree.Children(nodes[4].Id, false, null, null, 50));
         Assert.Equal(50, page.Count);
-        var found = await Timed("search in the province", () => _tree.Tree.Search(_tree.Root.Path, $"支部{Counties - 1}-99", null, null, 50));
+        var found = await Timed("search in the province", () =>
+            _tree.Tree.Search(_tree.Root.Path, $"支部{Counties - 1}-99", null, null, 50)
+        );
         // 99 and 990 to 997: 998 has gone up in another.
         Assert.Equal(9, found.Count);
-        var past = await Timed("roster of a past day", () => _tree.Past.MembersOn(_tree.Root.Id, hub.Clock.GetUtcNow(), count: 200));
+        var past = await Timed("roster of a past day", () =>
+            _tree.Past.MembersOn(_tree.Root.Id, hub.Clock.GetUtcNow(), count: 200)
+        );
         Assert.Equal(200, past.Count);
     }
 

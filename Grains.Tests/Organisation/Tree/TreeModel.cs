@@ -30,30 +30,49 @@ internal sealed class TreeModel
 
     public IEnumerable<string> Children(string id) => Nodes.Where(n => n.Value.Parent == id).Select(static n => n.Key);
 
-    public IEnumerable<string> SectorChildren(string id) => Nodes.Where(n => n.Value.Sector == id).Select(static n => n.Key);
+    public IEnumerable<string> SectorChildren(string id) =>
+        Nodes.Where(n => n.Value.Sector == id).Select(static n => n.Key);
 
     public IEnumerable<string> Subtree(string id) => Children(id).SelectMany(Subtree).Prepend(id);
 
-    public bool Allows(Asked asked) => asked.Command switch
-    {
-        FoundNode c => Nodes.TryGetValue(c.Parent!, out var parent) && RosterPath.MayStand(c.Kind!.Value, parent.Kind)
-            && Depth(c.Parent!) < TreeRules.DepthMost && IsFree(c.Parent!, c.Name!, ""),
-        RenameNode c => Nodes.TryGetValue(asked.On, out var node) && node.Name != c.Name
-            && (node.Parent is null || IsFree(node.Parent, c.Name!, asked.On)),
-        MoveNode { Parent: { } to } => Nodes.TryGetValue(asked.On, out var node) && Nodes.TryGetValue(to, out var parent)
-            && node.Parent is not null && node.Parent != to && !Subtree(asked.On).Contains(to)
-            && RosterPath.MayStand(node.Kind, parent.Kind) && Depth(to) + Height(asked.On) <= TreeRules.DepthMost
-            && (node.Sector is not null || !SectorLine(to).Contains(asked.On)) && IsFree(to, node.Name, asked.On),
-        MergeNode c => Folds(asked.On, c.Into!),
-        DissolveNode { To.Length: > 0 } c => Folds(asked.On, c.To),
-        DissolveNode => Nodes.TryGetValue(asked.On, out var node) && node.Parent is not null && !Homes.ContainsValue(asked.On)
-            && !Children(asked.On).Any() && !SectorChildren(asked.On).Any(),
-        SetSector { Sector: { } to } => Nodes.TryGetValue(asked.On, out var node) && (node.Sector ?? "") != to
-            && (to.Length == 0 ? node.Parent is null || !SectorLine(node.Parent).Contains(asked.On)
-                : Nodes.TryGetValue(to, out var sector) && TreeRules.LeadsSector(sector.Kind) && node.Kind != NodeKind.Group
-                    && !SectorLine(to).Contains(asked.On)),
-        _ => throw new InvalidOperationException(),
-    };
+    public bool Allows(Asked asked) =>
+        asked.Command switch
+        {
+            FoundNode c => Nodes.TryGetValue(c.Parent!, out var parent)
+                && RosterPath.MayStand(c.Kind!.Value, parent.Kind)
+                && Depth(c.Parent!) < TreeRules.DepthMost
+                && IsFree(c.Parent!, c.Name!, ""),
+            RenameNode c => Nodes.TryGetValue(asked.On, out var node)
+                && node.Name != c.Name
+                && (node.Parent is null || IsFree(node.Parent, c.Name!, asked.On)),
+            MoveNode { Parent: { } to } => Nodes.TryGetValue(asked.On, out var node)
+                && Nodes.TryGetValue(to, out var parent)
+                && node.Parent is not null
+                && node.Parent != to
+                && !Subtree(asked.On).Contains(to)
+                && RosterPath.MayStand(node.Kind, parent.Kind)
+                && Depth(to) + Height(asked.On) <= TreeRules.DepthMost
+                && (node.Sector is not null || !SectorLine(to).Contains(asked.On))
+                && IsFree(to, node.Name, asked.On),
+            MergeNode c => Folds(asked.On, c.Into!),
+            DissolveNode { To.Length: > 0 } c => Folds(asked.On, c.To),
+            DissolveNode => Nodes.TryGetValue(asked.On, out var node)
+                && node.Parent is not null
+                && !Homes.ContainsValue(asked.On)
+                && !Children(asked.On).Any()
+                && !SectorChildren(asked.On).Any(),
+            SetSector { Sector: { } to } => Nodes.TryGetValue(asked.On, out var node)
+                && (node.Sector ?? "") != to
+                && (
+                    to.Length == 0
+                        ? node.Parent is null || !SectorLine(node.Parent).Contains(asked.On)
+                        : Nodes.TryGetValue(to, out var sector)
+                            && TreeRules.LeadsSector(sector.Kind)
+                            && node.Kind != NodeKind.Group
+                            && !SectorLine(to).Contains(asked.On)
+                ),
+            _ => throw new InvalidOperationException(),
+        };
 
     public void Apply(Asked asked, OrganisationAnswer answer)
     {
@@ -84,20 +103,31 @@ internal sealed class TreeModel
     }
 
     private bool Folds(string from, string to) =>
-        Nodes.TryGetValue(from, out var node) && Nodes.TryGetValue(to, out var into)
-        && from != to && node.Parent is not null && !Subtree(from).Contains(to) && !SectorLine(to).Contains(from)
+        Nodes.TryGetValue(from, out var node)
+        && Nodes.TryGetValue(to, out var into)
+        && from != to
+        && node.Parent is not null
+        && !Subtree(from).Contains(to)
+        && !SectorLine(to).Contains(from)
         && (!Homes.ContainsValue(from) || TreeRules.HoldsMembers(into.Kind))
         && (!SectorChildren(from).Any() || TreeRules.LeadsSector(into.Kind))
         && (into.Kind != NodeKind.Group || node.Kind == NodeKind.Group)
         && Children(from).All(child => RosterPath.MayStand(Nodes[child].Kind, into.Kind))
         && Depth(to) + Height(from) - 1 <= TreeRules.DepthMost
-        && !Children(from).Any(child => child != to && Children(to).Any(other => other != from && Nodes[other].Name == Nodes[child].Name));
+        && !Children(from)
+            .Any(child =>
+                child != to && Children(to).Any(other => other != from && Nodes[other].Name == Nodes[child].Name)
+            );
 
     private void Fold(string from, string to)
     {
         foreach (var (id, node) in Nodes.ToList())
         {
-            Nodes[id] = node with { Parent = node.Parent == from ? to : node.Parent, Sector = node.Sector == from ? to : node.Sector };
+            Nodes[id] = node with
+            {
+                Parent = node.Parent == from ? to : node.Parent,
+                Sector = node.Sector == from ? to : node.Sector,
+            };
         }
 
         foreach (var member in Homes.Where(h => h.Value == from).Select(static h => h.Key).ToList())
@@ -108,7 +138,8 @@ internal sealed class TreeModel
         Nodes.Remove(from);
     }
 
-    private bool IsFree(string parent, string name, string except) => !Children(parent).Any(c => c != except && Nodes[c].Name == name);
+    private bool IsFree(string parent, string name, string except) =>
+        !Children(parent).Any(c => c != except && Nodes[c].Name == name);
 
     private int Depth(string id) => Path(id).Count(static c => c == '/') - 1;
 

@@ -9,7 +9,9 @@ namespace Grains.Tests.Organisation;
 
 public sealed class SqliteTreeModelTests(SqliteGrains hub) : TreeModelSuite(hub, 400), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresTreeModelTests(PostgresGrains hub) : TreeModelSuite(hub, Extent.Of(400, 120)), IClassFixture<PostgresGrains>;
+public sealed class PostgresTreeModelTests(PostgresGrains hub)
+    : TreeModelSuite(hub, Extent.Of(400, 120)),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>Random changes with crashes against a model that is as simple as can be.</summary>
 public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
@@ -19,7 +21,18 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
     private const int BreakEvery = 12;
 
     private static readonly NodeKind[] Kinds =
-        [NodeKind.Committee, NodeKind.Committee, NodeKind.GeneralBranch, NodeKind.Branch, NodeKind.Branch, NodeKind.JointBranch, NodeKind.Group, NodeKind.Cluster, NodeKind.Grid, NodeKind.Alliance];
+    [
+        NodeKind.Committee,
+        NodeKind.Committee,
+        NodeKind.GeneralBranch,
+        NodeKind.Branch,
+        NodeKind.Branch,
+        NodeKind.JointBranch,
+        NodeKind.Group,
+        NodeKind.Cluster,
+        NodeKind.Grid,
+        NodeKind.Alliance,
+    ];
 
     private readonly TreeScene _tree = new(hub);
     private readonly TreeModel _model = new();
@@ -107,15 +120,33 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
     private async Task Transfer(Random random)
     {
         var members = _model.Homes.Keys.ToArray();
-        var targets = _model.Nodes.Where(static n => TreeRules.HoldsMembers(n.Value.Kind)).Select(static n => n.Key).ToArray();
+        var targets = _model
+            .Nodes.Where(static n => TreeRules.HoldsMembers(n.Value.Kind))
+            .Select(static n => n.Key)
+            .ToArray();
         var (member, target) = (members[random.Next(members.Length)], targets[random.Next(targets.Length)]);
         var journal = hub.Services.GetRequiredService<IJournal>();
         while ((await _tree.Store.Standing(member, default))! is var standing && standing.Node != target)
         {
-            await journal.AppendAsync(new RelationFacts
-            {
-                Writes = [new StandingChange(member, standing.Version, target, standing.Category, standing.Relation, hub.Clock.GetUtcNow(), "test", "", "m-test")],
-            });
+            await journal.AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        new StandingChange(
+                            member,
+                            standing.Version,
+                            target,
+                            standing.Category,
+                            standing.Relation,
+                            hub.Clock.GetUtcNow(),
+                            "test",
+                            "",
+                            "m-test"
+                        ),
+                    ],
+                }
+            );
             SpinWait.SpinUntil(() => journal.IsUp);
         }
 
@@ -125,23 +156,42 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
     private async Task Compare(int step)
     {
         var rows = await hub.Database.QueryAsync<NodeState>(
-            "select id, parent, sector_parent, kind, name, path from node where dissolved_at is null and path like @Path", new { Path = $"/{_tree.Root.Id}/%" }, default);
+            "select id, parent, sector_parent, kind, name, path from node where dissolved_at is null and path like @Path",
+            new { Path = $"/{_tree.Root.Id}/%" },
+            default
+        );
         Assert.Equal(
-            _model.Nodes.OrderBy(static n => n.Key, StringComparer.Ordinal)
-                .Select(n => new NodeState(n.Key, n.Value.Parent, n.Value.Sector, n.Value.Kind, n.Value.Name, _model.Path(n.Key))),
-            rows.OrderBy(static r => r.Id, StringComparer.Ordinal));
+            _model
+                .Nodes.OrderBy(static n => n.Key, StringComparer.Ordinal)
+                .Select(n => new NodeState(
+                    n.Key,
+                    n.Value.Parent,
+                    n.Value.Sector,
+                    n.Value.Kind,
+                    n.Value.Name,
+                    _model.Path(n.Key)
+                )),
+            rows.OrderBy(static r => r.Id, StringComparer.Ordinal)
+        );
         var homes = await hub.Database.QueryAsync<Home>(
             """
             select s.member, s.node from membership s join member m on m.id = s.member and m.node = s.node join node n on n.id = s.node
             where s.kind = 'Home' and s.until is null and n.path like @Path
             """,
             new { Path = $"/{_tree.Root.Id}/%" },
-            default);
+            default
+        );
         Assert.Equal(homes.Count, homes.Select(static h => h.Member).Distinct().Count());
         Assert.True(
-            _model.Homes.OrderBy(static h => h.Key, StringComparer.Ordinal).SequenceEqual(
-                homes.OrderBy(static h => h.Member, StringComparer.Ordinal).Select(static h => KeyValuePair.Create(h.Member, h.Node))),
-            $"step {step}: homes differ");
+            _model
+                .Homes.OrderBy(static h => h.Key, StringComparer.Ordinal)
+                .SequenceEqual(
+                    homes
+                        .OrderBy(static h => h.Member, StringComparer.Ordinal)
+                        .Select(static h => KeyValuePair.Create(h.Member, h.Node))
+                ),
+            $"step {step}: homes differ"
+        );
     }
 
     private async Task ComparePast(DateTimeOffset at, TreeModel then)
@@ -149,7 +199,9 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
         foreach (var node in then.Nodes.Keys.Order(StringComparer.Ordinal).Take(12))
         {
             var within = then.Subtree(node).ToHashSet();
-            var expected = then.Homes.Where(h => within.Contains(h.Value)).OrderBy(static h => h.Key, StringComparer.Ordinal)
+            var expected = then
+                .Homes.Where(h => within.Contains(h.Value))
+                .OrderBy(static h => h.Key, StringComparer.Ordinal)
                 .Select(h => (h.Key, h.Value, then.Nodes[h.Value].Name));
             var found = await _tree.Past.MembersOn(node, at, count: 200);
             Assert.Equal(expected, found.Select(static m => (m.Member, m.Node, m.NodeName)));
@@ -157,12 +209,22 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
 
         foreach (var (member, home) in then.Homes.OrderBy(static h => h.Key, StringComparer.Ordinal).Take(10))
         {
-            Assert.Equal(then.Path(home), $"/{string.Join('/', (await _tree.Past.PlaceOf(member, at)).Select(static n => n.Id))}/");
+            Assert.Equal(
+                then.Path(home),
+                $"/{string.Join('/', (await _tree.Past.PlaceOf(member, at)).Select(static n => n.Id))}/"
+            );
         }
     }
 
     [method: ExplicitConstructor]
-    private sealed record NodeState(string Id, string? Parent, string? SectorParent, NodeKind Kind, string Name, string Path);
+    private sealed record NodeState(
+        string Id,
+        string? Parent,
+        string? SectorParent,
+        NodeKind Kind,
+        string Name,
+        string Path
+    );
 
     [method: ExplicitConstructor]
     private sealed record Home(string Member, string Node);

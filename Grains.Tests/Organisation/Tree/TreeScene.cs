@@ -11,10 +11,17 @@ namespace Grains.Tests.Organisation;
 internal sealed record Asked(string On, object Command, Actor? By = null)
 {
     /// <summary>Its name in one word: <c>found</c>, <c>move</c> ….</summary>
-    public string Verb => Command.GetType().Name.Replace("Node", "", StringComparison.Ordinal).Replace("Set", "", StringComparison.Ordinal).ToLowerInvariant();
+    public string Verb =>
+        Command
+            .GetType()
+            .Name.Replace("Node", "", StringComparison.Ordinal)
+            .Replace("Set", "", StringComparison.Ordinal)
+            .ToLowerInvariant();
 }
 
-/// <summary>An organisation of its own below a root of its own, its officer, and short ways to change and read it.</summary>
+/// <summary>
+/// An organisation of its own below a root of its own, its officer, and short ways to change and read it.
+/// </summary>
 internal sealed class TreeScene(GrainsOverStorage hub)
 {
     private static int _requests;
@@ -50,7 +57,11 @@ internal sealed class TreeScene(GrainsOverStorage hub)
         while (true)
         {
             var answer = await SendAsync(asked);
-            if (answer.Refusal != Rulebook.Uncertain && answer.Refusal != Rulebook.Unavailable && answer.Refusal != Rulebook.Overtaken)
+            if (
+                answer.Refusal != Rulebook.Uncertain
+                && answer.Refusal != Rulebook.Unavailable
+                && answer.Refusal != Rulebook.Overtaken
+            )
             {
                 return answer;
             }
@@ -62,7 +73,11 @@ internal sealed class TreeScene(GrainsOverStorage hub)
     public Task<OrganisationAnswer> SendAsync(Asked asked)
     {
         var (by, on, tree, enterprises) = (
-            asked.By ?? Officer, asked.On, hub.Services.GetRequiredService<TreeService>(), hub.Services.GetRequiredService<EnterpriseService>());
+            asked.By ?? Officer,
+            asked.On,
+            hub.Services.GetRequiredService<TreeService>(),
+            hub.Services.GetRequiredService<EnterpriseService>()
+        );
         return asked.Command switch
         {
             FoundNode { Enterprise: not null } c => enterprises.Found(by, c),

@@ -27,7 +27,9 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var branch = await _tree.FoundAsync(general, "算法党支部");
         var member = await _tree.MemberAsync(branch);
         var node = (await _tree.Store.Node(branch, default))!;
-        var gathering = await _tree.Scene.GatheringAsync(new RosterNode(node.Id, node.Parent, node.Kind, node.Name, node.Path));
+        var gathering = await _tree.Scene.GatheringAsync(
+            new RosterNode(node.Id, node.Parent, node.Kind, node.Name, node.Path)
+        );
 
         var answer = await _tree.DoAsync(new Asked(general, new MoveNode(TreeScene.Request(), right)));
 
@@ -37,13 +39,19 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(path, (await _tree.Scene.Gatherings.Take(gathering.Charter.Id, default))!.Charter.NodePath);
         Assert.Equal(3, (await _tree.Tree.Line(path)).Count - 1);
         // Who ran the gathering until now is fenced out, so that it decides by the new path.
-        Assert.Equal(Commit.Fenced, await hub.Services.GetRequiredService<IJournal>().AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1))));
+        Assert.Equal(
+            Commit.Fenced,
+            await hub.Services.GetRequiredService<IJournal>().AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1)))
+        );
     }
 
     [Fact]
     public async Task Merging_loses_nobody_and_takes_children_seats_and_planned_gatherings_along()
     {
-        var (from, to) = (await Found(_tree.Root.Id, "一党总支", NodeKind.GeneralBranch), await Found(_tree.Root.Id, "二党总支", NodeKind.GeneralBranch));
+        var (from, to) = (
+            await Found(_tree.Root.Id, "一党总支", NodeKind.GeneralBranch),
+            await Found(_tree.Root.Id, "二党总支", NodeKind.GeneralBranch)
+        );
         var branch = await _tree.FoundAsync(from, "支部甲");
         var members = new List<string>();
         for (var i = 0; i < 20; i++)
@@ -55,7 +63,9 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         using (var lease = await hub.Database.WriteAsync(default))
         {
             await lease.Connection.ExecuteAsync(
-                "insert into membership (member, node, since, kind) values (@Guest, @From, 1, 'Seat')", new { Guest = guest, From = from });
+                "insert into membership (member, node, since, kind) values (@Guest, @From, 1, 'Seat')",
+                new { Guest = guest, From = from }
+            );
         }
 
         var row = (await _tree.Store.Node(from, default))!;
@@ -66,14 +76,23 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal((1, 10), (answer.Nodes, answer.Members));
         Assert.Null(await _tree.Store.Node(from, default));
-        Assert.All(members, member => Assert.Equal(
-            members.IndexOf(member) < 10 ? to : branch, _tree.Store.Standing(member, default).Result!.Node));
+        Assert.All(members, member =>
+            Assert.Equal(members.IndexOf(member) < 10 ? to : branch, _tree.Store.Standing(member, default).Result!.Node)
+        );
         Assert.Equal($"/{_tree.Root.Id}/{to}/{branch}/", (await _tree.Store.Node(branch, default))!.Path);
         Assert.Equal(to, (await _tree.Scene.Gatherings.Take(planned.Id, default))!.Charter.Node);
-        Assert.Equal(10, await _tree.ScalarAsync<long>(
-            "select count(*) from organisation_change where kind = 'Standing' and from_node = @From and to_node = @To", new { From = from, To = to }));
+        Assert.Equal(
+            10,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from organisation_change where kind = 'Standing' and from_node = @From and to_node = @To",
+                new { From = from, To = to }
+            )
+        );
         Assert.Equal(20, await Homes(members));
-        Assert.Equal((MembershipKind.Seat, to), (await _tree.Store.Actor(guest, default))!.Memberships.Select(static m => (m.Kind, m.Node)).Single());
+        Assert.Equal(
+            (MembershipKind.Seat, to),
+            (await _tree.Store.Actor(guest, default))!.Memberships.Select(static m => (m.Kind, m.Node)).Single()
+        );
     }
 
     [Theory]
@@ -81,8 +100,16 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
     [InlineData(false)]
     public async Task A_merge_whose_commit_breaks_is_done_once_by_the_retry(bool before)
     {
-        var (from, to) = (await Found(_tree.Root.Id, $"甲{before}", NodeKind.Branch), await Found(_tree.Root.Id, $"乙{before}", NodeKind.Branch));
-        var members = new List<string> { await _tree.MemberAsync(from), await _tree.MemberAsync(from), await _tree.MemberAsync(to) };
+        var (from, to) = (
+            await Found(_tree.Root.Id, $"甲{before}", NodeKind.Branch),
+            await Found(_tree.Root.Id, $"乙{before}", NodeKind.Branch)
+        );
+        var members = new List<string>
+        {
+            await _tree.MemberAsync(from),
+            await _tree.MemberAsync(from),
+            await _tree.MemberAsync(to),
+        };
         var command = new Asked(from, new MergeNode(TreeScene.Request(), to));
         Break(before);
         Assert.Equal(Rulebook.Uncertain, (await _tree.SendAsync(command)).Refusal);
@@ -90,8 +117,13 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(2, answer.Members);
         Assert.Equivalent(answer, await _tree.DoAsync(command));
         Assert.Equal(3, await Homes(members));
-        Assert.Equal(2, await _tree.ScalarAsync<long>(
-            "select count(*) from organisation_change where kind = 'Standing' and from_node = @From", new { From = from }));
+        Assert.Equal(
+            2,
+            await _tree.ScalarAsync<long>(
+                "select count(*) from organisation_change where kind = 'Standing' and from_node = @From",
+                new { From = from }
+            )
+        );
     }
 
     [Fact]
@@ -110,21 +142,58 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         var journal = hub.Services.GetRequiredService<IJournal>();
-        var merges = Enumerable.Range(0, 6).Select(i => _tree.DoAsync(new Asked(nodes[i % 2], new MergeNode(TreeScene.Request(), nodes[2]))));
-        var changes = members.Select(member => journal.AppendAsync(new RelationFacts
-        {
-            Writes = [new StandingChange(member, 0, nodes[3], Category.Full, Relation.Registered, hub.Clock.GetUtcNow(), "test", "", "m-officer")],
-        }));
+        var merges = Enumerable
+            .Range(0, 6)
+            .Select(i => _tree.DoAsync(new Asked(nodes[i % 2], new MergeNode(TreeScene.Request(), nodes[2]))));
+        var changes = members.Select(member =>
+            journal.AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        new StandingChange(
+                            member,
+                            0,
+                            nodes[3],
+                            Category.Full,
+                            Relation.Registered,
+                            hub.Clock.GetUtcNow(),
+                            "test",
+                            "",
+                            "m-officer"
+                        ),
+                    ],
+                }
+            )
+        );
         // A transfer that was decided on a node which is gone by now reaches nobody.
         var late = await Task.WhenAll(merges);
         await Task.WhenAll(changes);
 
         Assert.Equal(2, late.Count(static answer => answer.Refusal is null));
         Assert.Equal(12, await Homes(members));
-        Assert.Equal(Commit.Fenced, await journal.AppendAsync(new RelationFacts
-        {
-            Writes = [new StandingChange(members[0], (await _tree.Store.Standing(members[0], default))!.Version, nodes[0], Category.Full, Relation.Registered, hub.Clock.GetUtcNow(), "test", "", "m-officer")],
-        }));
+        Assert.Equal(
+            Commit.Fenced,
+            await journal.AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        new StandingChange(
+                            members[0],
+                            (await _tree.Store.Standing(members[0], default))!.Version,
+                            nodes[0],
+                            Category.Full,
+                            Relation.Registered,
+                            hub.Clock.GetUtcNow(),
+                            "test",
+                            "",
+                            "m-officer"
+                        ),
+                    ],
+                }
+            )
+        );
     }
 
     [Fact]
@@ -146,7 +215,12 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var branch = await _tree.FoundAsync(committee, "规则党支部");
         var other = await _tree.FoundAsync(committee, "另一党支部");
         var member = await _tree.MemberAsync(branch);
-        await _tree.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(member, Role.Publicity, committee)] });
+        await _tree.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Offices = [new RosterOffice(member, Role.Publicity, committee)],
+            }
+        );
         var actor = (await _tree.Store.Actor(member, default))!;
         static string Id() => TreeScene.Request();
         await _tree.RefuseAsync(TreeRefusals.Officer, new Asked(branch, new RenameNode(Id(), "改"), actor));
@@ -154,9 +228,15 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _tree.RefuseAsync(TreeRefusals.Name, new Asked(branch, new RenameNode(Id(), "甲/乙")));
         await _tree.RefuseAsync(TreeRefusals.Same, new Asked(branch, new RenameNode(Id(), "规则党支部")));
         await _tree.RefuseAsync(TreeRefusals.NameTaken, new Asked(branch, new RenameNode(Id(), "另一党支部")));
-        await _tree.RefuseAsync(TreeRefusals.Kind, new Asked("", new FoundNode(Id(), NodeKind.Committee, "不行", branch)));
+        await _tree.RefuseAsync(
+            TreeRefusals.Kind,
+            new Asked("", new FoundNode(Id(), NodeKind.Committee, "不行", branch))
+        );
         await _tree.RefuseAsync(TreeRefusals.Kind, new Asked(other, new MoveNode(Id(), branch)));
-        await _tree.RefuseAsync(Rulebook.Invalid, new Asked("", new FoundNode(Id(), NodeKind.Virtual, "不行", committee)));
+        await _tree.RefuseAsync(
+            Rulebook.Invalid,
+            new Asked("", new FoundNode(Id(), NodeKind.Virtual, "不行", committee))
+        );
         await _tree.RefuseAsync(TreeRefusals.Root, new Asked(_tree.Root.Id, new MergeNode(Id(), committee)));
         await _tree.RefuseAsync(TreeRefusals.NotEmpty, new Asked(branch, new DissolveNode(Id(), "")));
         await _tree.RefuseAsync(TreeRefusals.NotEmpty, new Asked(committee, new DissolveNode(Id(), "")));
@@ -182,7 +262,10 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (area, sector) = (await Found(_tree.Root.Id, "区党委"), await Found(_tree.Root.Id, "行业党委"));
         var branch = await _tree.FoundAsync(area, "两线党支部");
         Assert.Null((await _tree.DoAsync(new Asked(branch, new SetSector(TreeScene.Request(), sector)))).Refusal);
-        Assert.Equal(["集团党委", "行业党委", "两线党支部"], (await _tree.Tree.SectorLine(branch)).Select(static s => s.Name));
+        Assert.Equal(
+            ["集团党委", "行业党委", "两线党支部"],
+            (await _tree.Tree.SectorLine(branch)).Select(static s => s.Name)
+        );
         Assert.Contains(await _tree.Tree.Children(sector, true, null, null, null), node => node.Id == branch);
         Assert.DoesNotContain(await _tree.Tree.Children(area, true, null, null, null), node => node.Id == branch);
         Assert.Contains(await _tree.Tree.Children(area, false, null, null, null), node => node.Id == branch);
@@ -219,14 +302,22 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         days.Add(hub.Clock.GetUtcNow());
 
         Assert.Equal(
-            ["集团党委/东党委/老名字", "集团党委/东党委/新名字", "集团党委/西党委/新名字", "集团党委/西南党委/新名字", "集团党委/西南党委/别的"],
-            await Task.WhenAll(days.Select(day => _tree.PlaceAsync(member, day))));
+            [
+                "集团党委/东党委/老名字",
+                "集团党委/东党委/新名字",
+                "集团党委/西党委/新名字",
+                "集团党委/西南党委/新名字",
+                "集团党委/西南党委/别的",
+            ],
+            await Task.WhenAll(days.Select(day => _tree.PlaceAsync(member, day)))
+        );
         Assert.Equal("老名字", Assert.Single(await _tree.Past.MembersOn(left, days[0])).NodeName);
         Assert.Empty(await _tree.Past.MembersOn(left, days[2]));
         Assert.Equal("别的", Assert.Single(await _tree.Past.MembersOn(right, days[4])).NodeName);
         Assert.Equal(
             ["merged", "moved", "renamed", "founded"],
-            (await _tree.Past.Changes(branch)).Select(static c => c.Cause));
+            (await _tree.Past.Changes(branch)).Select(static c => c.Cause)
+        );
         Assert.Equal("merged", (await _tree.Past.Changes(other))[0].Cause);
     }
 
@@ -242,10 +333,16 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
     }
 
-    private Task<string> Found(string parent, string name, NodeKind kind = NodeKind.Committee) => _tree.FoundAsync(parent, name, kind);
+    private Task<string> Found(string parent, string name, NodeKind kind = NodeKind.Committee) =>
+        _tree.FoundAsync(parent, name, kind);
 
-    private async Task<long> Homes(IReadOnlyCollection<string> members) => (await hub.Database.Query<string>($"""
-        select s.member from membership s join member m on m.id = s.member and m.node = s.node join node n on n.id = s.node
-        where s.member in {members} and s.kind = 'Home' and s.until is null and n.dissolved_at is null
-        """)).Count;
+    private async Task<long> Homes(IReadOnlyCollection<string> members) =>
+        (
+            await hub.Database.Query<string>(
+                $"""
+                select s.member from membership s join member m on m.id = s.member and m.node = s.node join node n on n.id = s.node
+                where s.member in {members} and s.kind = 'Home' and s.until is null and n.dissolved_at is null
+                """
+            )
+        ).Count;
 }

@@ -8,9 +8,13 @@ namespace Grains.Tests.Organisation;
 
 public sealed class SqliteVirtualBranchTests(SqliteGrains hub) : VirtualBranchSuite(hub), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresVirtualBranchTests(PostgresGrains hub) : VirtualBranchSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresVirtualBranchTests(PostgresGrains hub)
+    : VirtualBranchSuite(hub),
+        IClassFixture<PostgresGrains>;
 
-/// <summary>Founding, joining, leaving: decided in turn, durable when answered, done once however often it is sent.</summary>
+/// <summary>
+/// Founding, joining, leaving: decided in turn, durable when answered, done once however often it is sent.
+/// </summary>
 public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private readonly VirtualWorld _world = new(hub);
@@ -32,25 +36,53 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(RightRefusals.OfficerOnly, Rights.AskOfficer(actor, actor.Path));
         Assert.Equal(Rulebook.NotFound, Rights.AskDesk(actor, id));
         Assert.Equal(1, (await _world.RowAsync(id)).Members);
-        Assert.Equal(2, await _world.Scene.ScalarAsync<long>(
-            "select count(*) from signature s join signed_text t on t.document = s.document and t.version = s.version and t.sha256 = s.sha256 where s.member = @Founder and s.at > 0",
-            new { Founder = founder }));
-        Assert.Equal(1, await _world.Scene.ScalarAsync<long>("select count(*) from audit where subject = @Id and action = 'virtual.found'", new { Id = id }));
+        Assert.Equal(
+            2,
+            await _world.Scene.ScalarAsync<long>(
+                "select count(*) from signature s join signed_text t on t.document = s.document and t.version = s.version and t.sha256 = s.sha256 where s.member = @Founder and s.at > 0",
+                new { Founder = founder }
+            )
+        );
+        Assert.Equal(
+            1,
+            await _world.Scene.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Id and action = 'virtual.found'",
+                new { Id = id }
+            )
+        );
     }
 
     [Fact]
     public async Task Founding_needs_the_texts_in_force_and_a_full_member()
     {
         var (founder, founding) = (await _world.ActorAsync(await _world.MemberAsync()), VirtualWorld.Founding());
-        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Pledge = 0 })).Refusal);
-        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Rules = 2 })).Refusal);
-        Assert.Equal(VirtualRefusals.Name, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Name = " " })).Refusal);
-        Assert.Equal(VirtualRefusals.County, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { County = "b-nowhere" })).Refusal);
+        Assert.Equal(
+            VirtualRefusals.Texts,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Pledge = 0 })).Refusal
+        );
+        Assert.Equal(
+            VirtualRefusals.Texts,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Rules = 2 })).Refusal
+        );
+        Assert.Equal(
+            VirtualRefusals.Name,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Name = " " })).Refusal
+        );
+        Assert.Equal(
+            VirtualRefusals.County,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { County = "b-nowhere" })).Refusal
+        );
         Assert.Equal(VirtualRefusals.Id, (await _world.Grain("v-short").Submit(founder, founding)).Refusal);
         var probationary = await _world.ActorAsync(await _world.MemberAsync(Category.Probationary));
-        Assert.Equal(VirtualRefusals.Leader, (await _world.Grain(VirtualWorld.NewId()).Submit(probationary, founding)).Refusal);
+        Assert.Equal(
+            VirtualRefusals.Leader,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(probationary, founding)).Refusal
+        );
         var guest = await _world.ActorAsync(await _world.MemberAsync(Category.Applicant));
-        Assert.Equal(RightRefusals.NotMember, (await _world.Grain(VirtualWorld.NewId()).Submit(guest, founding)).Refusal);
+        Assert.Equal(
+            RightRefusals.NotMember,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(guest, founding)).Refusal
+        );
     }
 
     [Fact]
@@ -80,7 +112,14 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _world.JoinAsync(id, joiner);
         Assert.Equal("refused", (await _world.AgreeAsync(id, founder, joiner, agree: false)).Result);
         Assert.Equal("requested", (await _world.JoinAsync(id, joiner)).Result);
-        Assert.Equal("taken-back", (await _world.Grain(id).Submit(await _world.ActorAsync(joiner), new TakeBackRequest(VirtualWorld.Request()))).Result);
+        Assert.Equal(
+            "taken-back",
+            (
+                await _world
+                    .Grain(id)
+                    .Submit(await _world.ActorAsync(joiner), new TakeBackRequest(VirtualWorld.Request()))
+            ).Result
+        );
         Assert.Equal(VirtualRefusals.Request, (await _world.AgreeAsync(id, founder, joiner)).Refusal);
     }
 
@@ -110,7 +149,15 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(2, answers.Count(static answer => answer.Refusal == VirtualRefusals.TooMany));
         Assert.Equal(10, (await _world.ActorAsync(joiner)).Memberships.Length);
         // Life groups are counted apart.
-        Assert.Equal("joined", (await _world.JoinAsync(await _world.FoundAsync(await _world.MemberAsync(), open: true, prefix: "l-"), joiner)).Result);
+        Assert.Equal(
+            "joined",
+            (
+                await _world.JoinAsync(
+                    await _world.FoundAsync(await _world.MemberAsync(), open: true, prefix: "l-"),
+                    joiner
+                )
+            ).Result
+        );
     }
 
     [Fact]
@@ -166,9 +213,16 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Officers_in_charge_suspend_and_dissolve_with_a_reason_and_nobody_else_does()
     {
-        var (founder, officer, member) = (await _world.MemberAsync(), await _world.OfficerAsync(), await _world.MemberAsync());
+        var (founder, officer, member) = (
+            await _world.MemberAsync(),
+            await _world.OfficerAsync(),
+            await _world.MemberAsync()
+        );
         var id = await _world.FoundAsync(founder, open: true, county: _world.Root.Id);
-        Assert.Equal(VirtualRefusals.LeaderOnly, (await SuperviseAsync(id, founder, VirtualState.Dissolved, "x")).Refusal);
+        Assert.Equal(
+            VirtualRefusals.LeaderOnly,
+            (await SuperviseAsync(id, founder, VirtualState.Dissolved, "x")).Refusal
+        );
         Assert.Equal(VirtualRefusals.Reason, (await SuperviseAsync(id, officer, VirtualState.Suspended, " ")).Refusal);
         Assert.Equal("suspended", (await SuperviseAsync(id, officer, VirtualState.Suspended, "核查")).Result);
         Assert.Equal(RightRefusals.VirtualSuspended, (await _world.JoinAsync(id, member)).Refusal);
@@ -178,8 +232,13 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("dissolved", (await SuperviseAsync(id, officer, VirtualState.Dissolved, "违反规则")).Result);
         Assert.Equal(0, await _world.RosterAsync(id));
         Assert.Empty((await _world.ActorAsync(founder)).Offices);
-        Assert.Equal(3, await _world.Scene.ScalarAsync<long>(
-            "select count(*) from audit where subject = @Id and actor = @Officer", new { Id = id, Officer = officer }));
+        Assert.Equal(
+            3,
+            await _world.Scene.ScalarAsync<long>(
+                "select count(*) from audit where subject = @Id and actor = @Officer",
+                new { Id = id, Officer = officer }
+            )
+        );
     }
 
     [Fact]
@@ -187,13 +246,33 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (founder, officer) = (await _world.MemberAsync(), await _world.OfficerAsync());
         var id = await _world.FoundAsync(founder);
-        Assert.Equal("moved", (await _world.Grain(id).Submit(await _world.ActorAsync(founder), new MoveCounty("r-1", _world.Root.Id, ""))).Result);
-        Assert.Equal(VirtualRefusals.Reason, (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-1", null, ""))).Refusal);
-        Assert.Equal("moved", (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-2", null, "不在本县"))).Result);
+        Assert.Equal(
+            "moved",
+            (
+                await _world
+                    .Grain(id)
+                    .Submit(await _world.ActorAsync(founder), new MoveCounty("r-1", _world.Root.Id, ""))
+            ).Result
+        );
+        Assert.Equal(
+            VirtualRefusals.Reason,
+            (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-1", null, ""))).Refusal
+        );
+        Assert.Equal(
+            "moved",
+            (
+                await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-2", null, "不在本县"))
+            ).Result
+        );
         Assert.Null((await _world.RowAsync(id)).County);
-        Assert.Equal(2, await _world.Scene.ScalarAsync<long>("select count(*) from county_move where node = @Id", new { Id = id }));
+        Assert.Equal(
+            2,
+            await _world.Scene.ScalarAsync<long>("select count(*) from county_move where node = @Id", new { Id = id })
+        );
     }
 
     private async Task<CommandOutcome> SuperviseAsync(string id, string by, VirtualState to, string reason) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new SuperviseVirtual(VirtualWorld.Request(), to, reason));
+        await _world
+            .Grain(id)
+            .Submit(await _world.ActorAsync(by), new SuperviseVirtual(VirtualWorld.Request(), to, reason));
 }

@@ -27,7 +27,12 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(VirtualRefusals.Heir, (await OfferAsync(id, founder, await _world.MemberAsync())).Refusal);
         Assert.Equal(VirtualRefusals.Offer, (await AcceptAsync(id, heir)).Refusal);
         Assert.Equal("offered", (await OfferAsync(id, founder, heir)).Result);
-        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(id).Submit(await _world.ActorAsync(heir), new AcceptPost(VirtualWorld.Request(), 0))).Refusal);
+        Assert.Equal(
+            VirtualRefusals.Texts,
+            (
+                await _world.Grain(id).Submit(await _world.ActorAsync(heir), new AcceptPost(VirtualWorld.Request(), 0))
+            ).Refusal
+        );
         Assert.Equal("accepted", (await AcceptAsync(id, heir)).Result);
         Assert.Equal(heir, (await _world.RowAsync(id)).Secretary);
         Assert.Empty((await _world.ActorAsync(founder)).Offices);
@@ -46,16 +51,30 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Activists_and_seat_holders_open_and_join_life_groups_without_votes_or_points()
     {
-        var (head, activist, member) = (await _world.MemberAsync(Category.SeatHolder), await _world.MemberAsync(Category.Activist), await _world.MemberAsync());
+        var (head, activist, member) = (
+            await _world.MemberAsync(Category.SeatHolder),
+            await _world.MemberAsync(Category.Activist),
+            await _world.MemberAsync()
+        );
         var id = await _world.FoundAsync(head, open: true, prefix: "l-");
         Assert.Equal("joined", (await _world.JoinAsync(id, activist)).Result);
         await _world.JoinAsync(id, member);
 
-        var charter = Scene.Charter(_world.Root, activists: false) with { Node = id, NodePath = (await _world.ActorAsync(head)).Memberships[0].Path };
+        var charter = Scene.Charter(_world.Root, activists: false) with
+        {
+            Node = id,
+            NodePath = (await _world.ActorAsync(head)).Memberships[0].Path,
+        };
         Assert.True(await _world.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", default));
-        var room = new Room(new GatheringRow(charter, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()), new RoomOptions());
+        var room = new Room(
+            new GatheringRow(charter, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()),
+            new RoomOptions()
+        );
         room.Attendance.Load(await _world.Scene.Gatherings.Freeze(charter, default));
-        Assert.Equal([false, false, true], new[] { head, activist, member }.Select(it => room.Attendance.Find(it)!.Earns));
+        Assert.Equal(
+            [false, false, true],
+            new[] { head, activist, member }.Select(it => room.Attendance.Find(it)!.Earns)
+        );
 
         hub.Clock.Advance(TimeSpan.FromDays(31));
         await _world.Grain(id).Tick();
@@ -92,7 +111,13 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(people[2], row.Secretary);
         Assert.Null(row.Election);
         Assert.Empty((await _world.ActorAsync(people[0])).Offices);
-        Assert.Equal(people[2], await _world.Scene.ScalarAsync<string>("select winner from virtual_election where node = @Id", new { Id = id }));
+        Assert.Equal(
+            people[2],
+            await _world.Scene.ScalarAsync<string>(
+                "select winner from virtual_election where node = @Id",
+                new { Id = id }
+            )
+        );
     }
 
     [Fact]
@@ -109,12 +134,21 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var seals = PollSeals.Of(hub.Database);
         Assert.Equal([null, 2], (await Opened()).Select(static plain => PollSeals.Numbers(plain)?[0]));
-        Assert.Equal((true, false), (await _world.Grain(id).HasVoted(people[2]), await _world.Grain(id).HasVoted(people[3])));
+        Assert.Equal(
+            (true, false),
+            (await _world.Grain(id).HasVoted(people[2]), await _world.Grain(id).HasVoted(people[3]))
+        );
         Assert.Equal("voted", (await VoteAsync(id, people[3], people[2])).Result);
         // All that the last voter is known to have done is to join.
         foreach (var table in new[] { "command", "audit" })
         {
-            Assert.Equal(1, await _world.Scene.ScalarAsync<long>($"select count(*) from {table} where actor = @Member", new { Member = people[3] }));
+            Assert.Equal(
+                1,
+                await _world.Scene.ScalarAsync<long>(
+                    $"select count(*) from {table} where actor = @Member",
+                    new { Member = people[3] }
+                )
+            );
         }
 
         Assert.Equal(people[1], (await _world.RowAsync(id)).Secretary);
@@ -165,7 +199,11 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         using (var lease = await hub.Database.WriteAsync(CancellationToken.None))
         {
             var foreign = Convert.ToBase64String(new byte[38]);
-            await Dapper.SqlMapper.ExecuteAsync(lease.Connection, "update ballot_count set counts = @foreign where gathering = @id", new { foreign, id });
+            await Dapper.SqlMapper.ExecuteAsync(
+                lease.Connection,
+                "update ballot_count set counts = @foreign where gathering = @id",
+                new { foreign, id }
+            );
         }
 
         foreach (var voter in people[1..])
@@ -179,7 +217,11 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task An_election_ends_as_soon_as_all_have_voted_and_a_tie_goes_to_who_stood_first()
     {
-        var (founder, first, second) = (await _world.MemberAsync(), await _world.MemberAsync(), await _world.MemberAsync());
+        var (founder, first, second) = (
+            await _world.MemberAsync(),
+            await _world.MemberAsync(),
+            await _world.MemberAsync()
+        );
         var id = await WithMembersAsync(founder, first, second);
         Assert.Equal("left", (await _world.LeaveAsync(id, founder)).Result);
         Assert.Null((await _world.RowAsync(id)).Secretary);
@@ -224,7 +266,11 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task An_election_without_a_vote_goes_on_and_who_leaves_stands_no_more()
     {
-        var (founder, stayer, leaver) = (await _world.MemberAsync(), await _world.MemberAsync(), await _world.MemberAsync());
+        var (founder, stayer, leaver) = (
+            await _world.MemberAsync(),
+            await _world.MemberAsync(),
+            await _world.MemberAsync()
+        );
         var id = await WithMembersAsync(founder, stayer, leaver);
         await _world.LeaveAsync(id, founder);
         await StandAsync(id, leaver);
@@ -282,14 +328,28 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Any_member_summons_and_keeps_order_there_until_the_policy_says_otherwise()
     {
-        var (founder, member, other) = (await _world.MemberAsync(), await _world.MemberAsync(), await _world.MemberAsync());
+        var (founder, member, other) = (
+            await _world.MemberAsync(),
+            await _world.MemberAsync(),
+            await _world.MemberAsync()
+        );
         var id = await WithMembersAsync(founder, member, other);
         var gathering = await SummonAsync(id, member);
         Assert.Null((await EnterAsync(gathering, other)).Refusal);
-        Assert.Equal(RightRefusals.OfficerOnly, (await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(other), 10))).Refusal);
+        Assert.Equal(
+            RightRefusals.OfficerOnly,
+            (await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(other), 10))).Refusal
+        );
         Assert.Null((await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(member), 10))).Refusal);
         Assert.Equal(Rulebook.NotFound, (await EnterAsync(gathering, await _world.MemberAsync())).Refusal);
-        var change = new ChangeVirtual(VirtualWorld.Request(), "新名", "新主题", "", OpenJoining: true, MemberSummons: false);
+        var change = new ChangeVirtual(
+            VirtualWorld.Request(),
+            "新名",
+            "新主题",
+            "",
+            OpenJoining: true,
+            MemberSummons: false
+        );
         Assert.Equal("changed", (await _world.Grain(id).Submit(await _world.ActorAsync(founder), change)).Result);
         Assert.Equal(RightRefusals.VirtualSummon, Rights.AskSummon(await _world.ActorAsync(member), $"/{id}/"));
         Assert.Null(Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
@@ -307,7 +367,10 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private Task<string?> TallyAsync(string id) =>
-        _world.Scene.ScalarAsync<string?>("select max(counts) from ballot_count where gathering = @Id", new { Id = id });
+        _world.Scene.ScalarAsync<string?>(
+            "select max(counts) from ballot_count where gathering = @Id",
+            new { Id = id }
+        );
 
     private async Task<string> WithMembersAsync(params string[] people)
     {
@@ -323,8 +386,23 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> SummonAsync(string node, string by)
     {
         var (id, actor, now) = (VirtualWorld.NewId("g-"), await _world.ActorAsync(by), hub.Clock.GetUtcNow());
-        var charter = new GatheringCharter(id, node, $"/{node}/", "外卖骑手学习会", false, GatheringType.Flash, "讨论", false, by, actor.Name, now, now);
-        Assert.Null((await hub.Grains.GetGrain<IGatheringGrain>(id).Summon(actor, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var charter = new GatheringCharter(
+            id,
+            node,
+            $"/{node}/",
+            "外卖骑手学习会",
+            false,
+            GatheringType.Flash,
+            "讨论",
+            false,
+            by,
+            actor.Name,
+            now,
+            now
+        );
+        Assert.Null(
+            (await hub.Grains.GetGrain<IGatheringGrain>(id).Summon(actor, charter, TimeSpan.FromMinutes(30))).Refusal
+        );
         return id;
     }
 
@@ -352,14 +430,21 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task PublishAsync(long version)
     {
         var by = await _world.ActorAsync(await _world.OfficerAsync());
-        Assert.Null(await hub.Services.GetRequiredService<VirtualService>().Publish(
-            by, new PublishText(SignedText.Rules, version, "规则", "Rules", "新", "new", null)));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<VirtualService>()
+                .Publish(by, new PublishText(SignedText.Rules, version, "规则", "Rules", "新", "new", null))
+        );
     }
 
     // The other tests of this database go on with the first version.
     private async Task ForgetAsync(long version)
     {
         using var lease = await hub.Database.WriteAsync(CancellationToken.None);
-        await Dapper.SqlMapper.ExecuteAsync(lease.Connection, "delete from signed_text where version = @Version", new { Version = version });
+        await Dapper.SqlMapper.ExecuteAsync(
+            lease.Connection,
+            "delete from signed_text where version = @Version",
+            new { Version = version }
+        );
     }
 }

@@ -22,8 +22,10 @@ internal sealed class VirtualWorld(GrainsOverStorage hub)
         return this;
     }
 
-    public async Task<string> MemberAsync(Category category = Category.Full, Relation relation = Relation.TemporaryLetter) =>
-        (await Scene.MemberAsync(_home!, category: category, relation: relation)).Id;
+    public async Task<string> MemberAsync(
+        Category category = Category.Full,
+        Relation relation = Relation.TemporaryLetter
+    ) => (await Scene.MemberAsync(_home!, category: category, relation: relation)).Id;
 
     public async Task<string> OfficerAsync()
     {
@@ -35,7 +37,8 @@ internal sealed class VirtualWorld(GrainsOverStorage hub)
     public async Task<Actor> ActorAsync(string member) =>
         (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, CancellationToken.None))!;
 
-    public static string NewId(string prefix = "v-") => prefix + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
+    public static string NewId(string prefix = "v-") =>
+        prefix + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
 
     public static string Request() => Guid.NewGuid().ToString("N");
 

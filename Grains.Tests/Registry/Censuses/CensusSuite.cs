@@ -23,7 +23,9 @@ public abstract class CensusSuite(GrainsOverStorage hub)
     {
         var (root, branch) = await TreeAsync();
         var officer = await OfficerAsync(root);
-        var members = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => _province.MemberAsync(branch, relation: Relation.Unknown)));
+        var members = await Task.WhenAll(
+            Enumerable.Range(0, 5).Select(_ => _province.MemberAsync(branch, relation: Relation.Unknown))
+        );
         await _province.MemberAsync(branch, Category.Activist);
         var census = NewId();
         Assert.Null(await OpenAsync(census, officer, root));
@@ -39,11 +41,24 @@ public abstract class CensusSuite(GrainsOverStorage hub)
             await ReconcilesAsync(officer, census, 6, answered: 1);
         }
 
-        Assert.Null(await Censuses.Answer(officer, census, members[1].Id, new AnswerCensus(Relation.TemporaryLetter, CensusEvidence.Verified)));
+        Assert.Null(
+            await Censuses.Answer(
+                officer,
+                census,
+                members[1].Id,
+                new AnswerCensus(Relation.TemporaryLetter, CensusEvidence.Verified)
+            )
+        );
         await ReconcilesAsync(officer, census, 6, answered: 2);
         Assert.Equal(Rulebook.NotFound, await Censuses.Answer(member, census, members[2].Id, pocket));
-        Assert.Equal(Rulebook.Invalid, await Censuses.Answer(member, census, member.Member, pocket with { Evidence = CensusEvidence.Verified }));
-        Assert.Equal(CensusRefusals.Open, (await Censuses.Apply(officer, census, new ApplyCensus("r-1", [members[0].Id]))).Refusal);
+        Assert.Equal(
+            Rulebook.Invalid,
+            await Censuses.Answer(member, census, member.Member, pocket with { Evidence = CensusEvidence.Verified })
+        );
+        Assert.Equal(
+            CensusRefusals.Open,
+            (await Censuses.Apply(officer, census, new ApplyCensus("r-1", [members[0].Id]))).Refusal
+        );
         Assert.Equal(RightRefusals.OfficerOnly, await Censuses.Close(member, census));
 
         Assert.Null(await Censuses.Close(officer, census));
@@ -70,7 +85,10 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         var member = await _province.MemberAsync(branch, relation: Relation.Pocket);
         var census = NewId();
         Assert.Null(await OpenAsync(census, officer, root));
-        var (actor, answer) = (await ActorAsync(member), new AnswerCensus(Relation.TemporaryLetter, CensusEvidence.Statement));
+        var (actor, answer) = (
+            await ActorAsync(member),
+            new AnswerCensus(Relation.TemporaryLetter, CensusEvidence.Statement)
+        );
         hub.Commits.BreakAfter();
         Assert.Equal(Rulebook.Uncertain, await Censuses.Answer(actor, census, member.Id, answer));
         await hub.UpAsync();
@@ -101,7 +119,14 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         Assert.Null(await OpenAsync(census, officer, root));
         foreach (var member in new[] { gone, right })
         {
-            Assert.Null(await Censuses.Answer(await ActorAsync(member), census, member.Id, new AnswerCensus(Relation.Registered, CensusEvidence.DuesReceipt)));
+            Assert.Null(
+                await Censuses.Answer(
+                    await ActorAsync(member),
+                    census,
+                    member.Id,
+                    new AnswerCensus(Relation.Registered, CensusEvidence.DuesReceipt)
+                )
+            );
         }
 
         Assert.Equal(Commit.Done, await _province.ChangeAsync(gone.Id, elsewhere.Id, Category.Full, Relation.Pocket));
@@ -122,7 +147,14 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         var unknown = await _province.MemberAsync(branch, relation: Relation.Unknown);
         var census = NewId();
         Assert.Null(await OpenAsync(census, officer, branch));
-        foreach (var (member, answer) in new[] { (voter, Relation.Unknown), (pocket, Relation.Registered), (unknown, Relation.Pocket) })
+        foreach (
+            var (member, answer) in new[]
+            {
+                (voter, Relation.Unknown),
+                (pocket, Relation.Registered),
+                (unknown, Relation.Pocket),
+            }
+        )
         {
             Assert.Null(await Censuses.Answer(officer, census, member.Id, new AnswerCensus(answer)));
         }
@@ -130,7 +162,10 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         Assert.Null(await Censuses.Close(officer, census));
         var apply = new ApplyCensus(Scene.Id("r-"), [voter.Id, pocket.Id, unknown.Id]);
         Assert.Equal(1, await ApplyAsync(officer, census, apply));
-        Assert.Equal((Relation.Registered, Relation.Pocket), ((await StandingAsync(voter)).Relation, (await StandingAsync(pocket)).Relation));
+        Assert.Equal(
+            (Relation.Registered, Relation.Pocket),
+            ((await StandingAsync(voter)).Relation, (await StandingAsync(pocket)).Relation)
+        );
         Assert.Equal(2, await ApplyAsync(above, census, apply with { RequestId = Scene.Id("r-") }));
     }
 
@@ -165,7 +200,8 @@ public abstract class CensusSuite(GrainsOverStorage hub)
 
     private async Task<Actor> ActorAsync(RosterMember member) => (await Organisation.Actor(member.Id, default))!;
 
-    private async Task<Standing> StandingAsync(RosterMember member) => (await Organisation.Standing(member.Id, default))!;
+    private async Task<Standing> StandingAsync(RosterMember member) =>
+        (await Organisation.Standing(member.Id, default))!;
 
     private IOrganisationStore Organisation => hub.Services.GetRequiredService<IOrganisationStore>();
 
@@ -173,8 +209,17 @@ public abstract class CensusSuite(GrainsOverStorage hub)
 
     private static string NewId() => Scene.Id("c-")[..24];
 
-    private async Task<Refusal?> OpenAsync(string census, Actor officer, RosterNode node, string title = "组织关系摸排") => await Censuses.Open(
-        officer, (await Organisation.Node(node.Id, default))!, new OpenCensus(census, node.Id, title, hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds()));
+    private async Task<Refusal?> OpenAsync(
+        string census,
+        Actor officer,
+        RosterNode node,
+        string title = "组织关系摸排"
+    ) =>
+        await Censuses.Open(
+            officer,
+            (await Organisation.Node(node.Id, default))!,
+            new OpenCensus(census, node.Id, title, hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds())
+        );
 
     private async Task<int> ApplyAsync(Actor officer, string census, ApplyCensus apply)
     {

@@ -13,7 +13,18 @@ public sealed class PostgresDeclarationTests(PostgresGrains hub) : DeclarationSu
 
 public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private static readonly Declare New = new(null, null, "赵新", Category.Full, "2015-06", null, "东湖街道", "", "139 0000 0000", "刚到本地");
+    private static readonly Declare New = new(
+        null,
+        null,
+        "赵新",
+        Category.Full,
+        "2015-06",
+        null,
+        "东湖街道",
+        "",
+        "139 0000 0000",
+        "刚到本地"
+    );
     private static int _serial;
     private People _people = null!;
     private string _id = "";
@@ -39,15 +50,37 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("request.not-found", (await AcceptAsync(_people.Officer))?.Rule);
         Assert.Null(await AcceptAsync(_people.Above));
         var member = (await StoredAsync("accepted"))!;
-        Assert.Equal(new Standing(member, 0, _people.Branch.Id, Category.Full, Relation.Unknown), await _people.StandingAsync(member));
-        var number = await _people.Scene.ScalarAsync<string>("select number from member where id = @Id", new { Id = member });
+        Assert.Equal(
+            new Standing(member, 0, _people.Branch.Id, Category.Full, Relation.Unknown),
+            await _people.StandingAsync(member)
+        );
+        var number = await _people.Scene.ScalarAsync<string>(
+            "select number from member where id = @Id",
+            new { Id = member }
+        );
         Assert.Null(RegistrationNumber.Parse(number, out _));
         Assert.StartsWith(region + "201506", number, StringComparison.Ordinal);
         Assert.Equal(number, (await Declarations.Status(_id))!.Number);
-        Assert.Equal("initial$code", await _people.Scene.ScalarAsync<string>("select hash from credential where member = @Id and must_change = 1", new { Id = member }));
-        Assert.Null(await _people.Scene.ScalarAsync<string>("select credential from declaration where id = @Id", new { Id = _id }));
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from organisation_change where subject = @Id and version = 0 and to_node = @Node", new { Id = member, Node = _people.Branch.Id }));
+        Assert.Equal(
+            "initial$code",
+            await _people.Scene.ScalarAsync<string>(
+                "select hash from credential where member = @Id and must_change = 1",
+                new { Id = member }
+            )
+        );
+        Assert.Null(
+            await _people.Scene.ScalarAsync<string>(
+                "select credential from declaration where id = @Id",
+                new { Id = _id }
+            )
+        );
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from organisation_change where subject = @Id and version = 0 and to_node = @Node",
+                new { Id = member, Node = _people.Branch.Id }
+            )
+        );
         Assert.Equal("declare.settled", (await AcceptAsync(_people.Above))?.Rule);
     }
 
@@ -65,8 +98,20 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(Rulebook.Uncertain.Rule, (await Declarations.Accept(_people.Above, _id, command))?.Rule);
         await hub.UpAsync();
         Assert.Null(await Declarations.Accept(_people.Above, _id, command));
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>("select count(*) from member where name = '赵新' and node = @Id", new { _people.Branch.Id }));
-        Assert.Equal(2, await _people.Scene.ScalarAsync<long>("select last from number_serial where region_month = @Key", new { Key = region + "201506" }));
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from member where name = '赵新' and node = @Id",
+                new { _people.Branch.Id }
+            )
+        );
+        Assert.Equal(
+            2,
+            await _people.Scene.ScalarAsync<long>(
+                "select last from number_serial where region_month = @Key",
+                new { Key = region + "201506" }
+            )
+        );
     }
 
     [Fact]
@@ -84,7 +129,10 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
         var pocket = await _people.PersonAsync(relation: Relation.Pocket, node: _people.Root);
         Assert.Null(await DeclareAsync(New with { Region = county }, pocket));
         Assert.Null(await AcceptAsync(_people.Above));
-        Assert.Equal(new Standing(pocket.Member, 1, _people.Branch.Id, Category.Full, Relation.Pocket), await _people.StandingAsync(pocket.Member));
+        Assert.Equal(
+            new Standing(pocket.Member, 1, _people.Branch.Id, Category.Full, Relation.Pocket),
+            await _people.StandingAsync(pocket.Member)
+        );
         Assert.Equal("declare.registered", (await Declarations.Declare("d-other", _people.Member, New, null))?.Rule);
     }
 
@@ -99,7 +147,10 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await DeclareAsync(New with { Region = county }));
         Assert.Equal("declare.answer", (await AnswerAsync(""))?.Rule);
         Assert.Null(await AnswerAsync("请到街道党群服务中心"));
-        Assert.Equal((DeclarationState.Answered, "请到街道党群服务中心"), ((await Declarations.Status(_id))!.State, (await Declarations.Status(_id))!.Answer));
+        Assert.Equal(
+            (DeclarationState.Answered, "请到街道党群服务中心"),
+            ((await Declarations.Status(_id))!.State, (await Declarations.Status(_id))!.Answer)
+        );
     }
 
     private DeclarationService Declarations => hub.Services.GetRequiredService<DeclarationService>();
@@ -107,19 +158,28 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
     private Task<string?> StoredAsync(string column) =>
         _people.Scene.ScalarAsync<string?>($"select {column} from declaration where id = @Id", new { Id = _id });
 
-    private Task<Refusal?> DeclareAsync(Declare person, Actor? by = null) => Declarations.Declare(_id, by, person, by is null ? "initial$code" : null);
+    private Task<Refusal?> DeclareAsync(Declare person, Actor? by = null) =>
+        Declarations.Declare(_id, by, person, by is null ? "initial$code" : null);
 
     private Task<Refusal?> AcceptAsync(Actor by, Relation relation = Relation.Unknown) =>
-        Declarations.Accept(by, _id, new AcceptDeclaration(People.Request(), _people.Branch.Id, Category.Full, relation));
+        Declarations.Accept(
+            by,
+            _id,
+            new AcceptDeclaration(People.Request(), _people.Branch.Id, Category.Full, relation)
+        );
 
-    private Task<Refusal?> AnswerAsync(string text) => Declarations.Answer(_people.Above, _id, new AnswerDeclaration(People.Request(), text));
+    private Task<Refusal?> AnswerAsync(string text) =>
+        Declarations.Answer(_people.Above, _id, new AnswerDeclaration(People.Request(), text));
 
     // Makes the root the committee of a county of its own.
     private async Task<string> CountyAsync()
     {
         var region = $"{430_100 + Interlocked.Increment(ref _serial)}";
         using var lease = await hub.Database.WriteAsync(Scene.None);
-        await lease.Connection.ExecuteAsync("update node set region = @Region where id = @Id", new { Region = region, _people.Root.Id });
+        await lease.Connection.ExecuteAsync(
+            "update node set region = @Region where id = @Id",
+            new { Region = region, _people.Root.Id }
+        );
         return region;
     }
 }

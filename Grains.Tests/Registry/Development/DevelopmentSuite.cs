@@ -25,28 +25,54 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
         var person = await _people.PersonAsync(Category.Guest, Relation.Unknown);
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Applied, Today.AddYears(-3), _people.Above));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Activist, Today.AddYears(-2), _people.Above));
-        Assert.Equal("development.training", (await TakeAsync(person.Member, DevelopmentStep.Candidate, Today.AddYears(-1).AddDays(-1)))?.Rule);
+        Assert.Equal(
+            "development.training",
+            (await TakeAsync(person.Member, DevelopmentStep.Candidate, Today.AddYears(-1).AddDays(-1)))?.Rule
+        );
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Candidate, Today.AddYears(-1), _people.Above));
         await KnownFromAsync(person, Today.AddYears(2));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Admitted, Today, _people.Above));
         var standing = (await _people.StandingAsync(person.Member))!;
-        Assert.Equal((Category.Probationary, Relation.Registered, 4L), (standing.Category, standing.Relation, standing.Version));
-        Assert.Equal(4, await _people.Scene.ScalarAsync<long>("select count(*) from development_step where member = @Member", new { person.Member }));
-        Assert.Equal(4, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from organisation_change where subject = @Member and cause = 'development'", new { person.Member }));
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from membership where member = @Member and kind = 'Home' and until is null", new { person.Member }));
+        Assert.Equal(
+            (Category.Probationary, Relation.Registered, 4L),
+            (standing.Category, standing.Relation, standing.Version)
+        );
+        Assert.Equal(
+            4,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from development_step where member = @Member",
+                new { person.Member }
+            )
+        );
+        Assert.Equal(
+            4,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from organisation_change where subject = @Member and cause = 'development'",
+                new { person.Member }
+            )
+        );
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from membership where member = @Member and kind = 'Home' and until is null",
+                new { person.Member }
+            )
+        );
 
         hub.Clock.Advance(TimeSpan.FromDays(366));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Converted, Today, _people.Above));
-        Assert.Null(Rights.Ask((await _people.StandingAsync(person.Member))!.Category, Relation.Registered, Right.Vote));
+        Assert.Null(
+            Rights.Ask((await _people.StandingAsync(person.Member))!.Category, Relation.Registered, Right.Vote)
+        );
     }
 
     [Fact]
     public async Task Of_many_officers_who_take_the_same_step_at_once_one_is_on_record()
     {
         var person = await _people.PersonAsync(Category.Applicant, Relation.Unknown);
-        var answers = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => TakeAsync(person.Member, DevelopmentStep.Activist, Today)));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 5).Select(_ => TakeAsync(person.Member, DevelopmentStep.Activist, Today))
+        );
         Assert.Single(answers, static refusal => refusal is null);
         Assert.Equal(Category.Activist, (await _people.StandingAsync(person.Member))!.Category);
     }
@@ -67,7 +93,10 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Only_who_keeps_the_files_takes_steps_and_nobody_for_themselves()
     {
         var person = await _people.PersonAsync(Category.Applicant, Relation.Unknown);
-        Assert.Equal("request.not-found", (await TakeAsync(person.Member, DevelopmentStep.Activist, Today, _people.Member))?.Rule);
+        Assert.Equal(
+            "request.not-found",
+            (await TakeAsync(person.Member, DevelopmentStep.Activist, Today, _people.Member))?.Rule
+        );
         Assert.Equal("development.self", (await TakeAsync(_people.Officer.Member, DevelopmentStep.Ended, Today))?.Rule);
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Activist, Today, _people.Above));
     }
@@ -76,12 +105,18 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task S18_a_branch_makes_nobody_a_member_and_dates_nothing_before_the_hub_knew_the_person()
     {
         var person = await _people.PersonAsync(Category.Applicant, Relation.Unknown);
-        Assert.Equal("development.early", (await TakeAsync(person.Member, DevelopmentStep.Activist, Today.AddYears(-2)))?.Rule);
+        Assert.Equal(
+            "development.early",
+            (await TakeAsync(person.Member, DevelopmentStep.Activist, Today.AddYears(-2)))?.Rule
+        );
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Activist, Today));
         hub.Clock.Advance(TimeSpan.FromDays(366));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Candidate, Today));
         Assert.Equal("development.above", (await TakeAsync(person.Member, DevelopmentStep.Admitted, Today))?.Rule);
-        Assert.Equal("admission.not-history", (await TakeAsync(person.Member, DevelopmentStep.Admitted, Today, _people.Above))?.Rule);
+        Assert.Equal(
+            "admission.not-history",
+            (await TakeAsync(person.Member, DevelopmentStep.Admitted, Today, _people.Above))?.Rule
+        );
         await KnownFromAsync(person, Today.AddDays(1));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Admitted, Today, _people.Above));
         hub.Clock.Advance(TimeSpan.FromDays(366));
@@ -98,7 +133,9 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var person = await _people.PersonAsync(Category.Probationary);
         Assert.Equal(
-            DevelopmentRefusals.Probation, await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 6, 30), _people.Above));
+            DevelopmentRefusals.Probation,
+            await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 6, 30), _people.Above)
+        );
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 7, 5), _people.Above));
         Assert.Equal(new DateOnly(2002, 7, 1), (await Development.File(person.Member, Category.Full)).FullSince);
     }
@@ -117,10 +154,19 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     // History from paper is only what happened before this day.
     private async Task KnownFromAsync(Actor person, DateOnly day) =>
-        await hub.Database.Execute($"update member set created_at = {new HubCalendar().At(day, TimeOnly.MinValue)} where id = {person.Member}");
+        await hub.Database.Execute(
+            $"update member set created_at = {new HubCalendar().At(day, TimeOnly.MinValue)} where id = {person.Member}"
+        );
 
     private static TakeStep Step(DevelopmentStep step, DateOnly day) =>
-        new(People.Request(), step, day, "支部大会记录", "考察", Paper: new PaperHistory(new(9, 9, 9), new(5, 5, 5), day));
+        new(
+            People.Request(),
+            step,
+            day,
+            "支部大会记录",
+            "考察",
+            Paper: new PaperHistory(new(9, 9, 9), new(5, 5, 5), day)
+        );
 
     private Task<Refusal?> TakeAsync(string member, DevelopmentStep step, DateOnly day, Actor? by = null) =>
         Development.Take(by ?? _people.Officer, member, Step(step, day));

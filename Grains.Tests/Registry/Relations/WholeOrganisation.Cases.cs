@@ -18,8 +18,21 @@ internal sealed partial class WholeOrganisation
 
     private async Task<string> BeginAsync()
     {
-        var (id, actor, request, target) = (Town.NewId(), await _town.ActorAsync(Member()), _town.Request(), _random.Next(12) == 0 ? null : Node());
-        var ask = new BeginTransfer(request, id, target, target is null ? "外省支部" : "", TransferReason.Work, "", _random.Next(6) != 0);
+        var (id, actor, request, target) = (
+            Town.NewId(),
+            await _town.ActorAsync(Member()),
+            _town.Request(),
+            _random.Next(12) == 0 ? null : Node()
+        );
+        var ask = new BeginTransfer(
+            request,
+            id,
+            target,
+            target is null ? "外省支部" : "",
+            TransferReason.Work,
+            "",
+            _random.Next(6) != 0
+        );
         _cases.Add(id);
         await DoAsync("begin", () => _town.Transfers.Begin(actor, ask));
         return "begin";
@@ -65,7 +78,11 @@ internal sealed partial class WholeOrganisation
         var desks = new[] { held.Desk, held.Above }.OfType<string>().ToArray();
         var officers = await Offices.Keepers(desks, _hub.Clock.GetUtcNow(), default);
         return officers.FirstOrDefault(o => o.Member != held.Member) is { } officer
-            ? (await _town.ActorAsync(officer.Member), id, new AdvanceTransfer(_town.Request(), state, _random.Next(4) == 0 ? "介字001" : null, 60))
+            ? (
+                await _town.ActorAsync(officer.Member),
+                id,
+                new AdvanceTransfer(_town.Request(), state, _random.Next(4) == 0 ? "介字001" : null, 60)
+            )
             : null;
     }
 
@@ -75,7 +92,11 @@ internal sealed partial class WholeOrganisation
         while (_cases.Count > 0)
         {
             var id = _cases[_random.Next(_cases.Count)];
-            if (await _town.Queries.Find(id) is { } held && !TransferPath.IsClosed(held.State) && held.Turn != TransferTurn.Nobody)
+            if (
+                await _town.Queries.Find(id) is { } held
+                && !TransferPath.IsClosed(held.State)
+                && held.Turn != TransferTurn.Nobody
+            )
             {
                 return held;
             }
@@ -100,7 +121,10 @@ internal sealed partial class WholeOrganisation
             return "withdraw";
         }
 
-        if (held.Desk is { } desk && (await Offices.Keepers([desk], _hub.Clock.GetUtcNow(), default)) is [var officer, ..])
+        if (
+            held.Desk is { } desk
+            && (await Offices.Keepers([desk], _hub.Clock.GetUtcNow(), default)) is [var officer, ..]
+        )
         {
             var (by, back) = (await _town.ActorAsync(officer.Member), new ReturnTransfer(_town.Request(), "材料不全"));
             await DoAsync("return", () => _town.Transfers.Do(by, held.Id, back));
@@ -146,7 +170,10 @@ internal sealed partial class WholeOrganisation
     {
         if (_cards.Count == 0 || _random.Next(2) == 0)
         {
-            var (id, until) = (Town.NewId("c-"), new HubCalendar().DateOf(_hub.Clock.GetUtcNow()).AddDays(_random.Next(1, 150)));
+            var (id, until) = (
+                Town.NewId("c-"),
+                new HubCalendar().DateOf(_hub.Clock.GetUtcNow()).AddDays(_random.Next(1, 150))
+            );
             var (by, ask) = (await _town.ActorAsync(Member()), new AskCard(_town.Request(), id, Node(), until, ""));
             _cards.Add(id);
             await DoAsync("card asked", () => Cards.Ask(by, ask));
@@ -165,7 +192,9 @@ internal sealed partial class WholeOrganisation
         var gives = card.State == CardState.Requested && officer is not null;
         var actor = await _town.ActorAsync(gives ? officer!.Member : card.Member);
         var what = gives ? "card given" : "card ended";
-        await DoAsync(what, () => gives ? Cards.Give(actor, chosen, new(request)) : Cards.End(actor, chosen, new(request, "")));
+        await DoAsync(what, () =>
+            gives ? Cards.Give(actor, chosen, new(request)) : Cards.End(actor, chosen, new(request, ""))
+        );
         return what;
     }
 
@@ -193,8 +222,16 @@ internal sealed partial class WholeOrganisation
         }
 
         var (by, request) = (await _town.ActorAsync(member), VirtualWorld.Request());
-        if (row.Secretary is { } secretary && _random.Next(3) == 0
-            && await _hub.Database.FirstAsync<string>("select member from join_request where node = @Id order by at", new { Id = id }, default) is { } waits)
+        if (
+            row.Secretary is { } secretary
+            && _random.Next(3) == 0
+            && await _hub.Database.FirstAsync<string>(
+                "select member from join_request where node = @Id order by at",
+                new { Id = id },
+                default
+            )
+                is { } waits
+        )
         {
             var leader = await _town.ActorAsync(secretary);
             var answer = new AnswerRequest(request, waits, true);
@@ -203,7 +240,9 @@ internal sealed partial class WholeOrganisation
         }
 
         VirtualCommand command = _random.Next(3) == 0 ? new LeaveVirtual(request) : new JoinVirtual(request, 1);
-        await DoAsync(command is LeaveVirtual ? "left" : "joined", async () => (await Virtual.Grain(id).Submit(by, command)).Refusal);
+        await DoAsync(command is LeaveVirtual ? "left" : "joined", async () =>
+            (await Virtual.Grain(id).Submit(by, command)).Refusal
+        );
         return command.GetType().Name;
     }
 
@@ -217,6 +256,8 @@ internal sealed partial class WholeOrganisation
     private Task<bool> AppointAsync(string member, string node)
     {
         var appoint = new Appoint(_town.Request(), member, Role.Secretary, 3, "届中调整");
-        return DoAsync("post", () => _hub.Services.GetRequiredService<OfficeService>().Appoint(_tree.Officer, node, appoint));
+        return DoAsync("post", () =>
+            _hub.Services.GetRequiredService<OfficeService>().Appoint(_tree.Officer, node, appoint)
+        );
     }
 }

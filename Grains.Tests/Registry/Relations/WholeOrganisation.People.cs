@@ -6,12 +6,16 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Registry;
 
-/// <summary>Development from applicant to full member, a census over it all, and people who come with an import.</summary>
+/// <summary>
+/// Development from applicant to full member, a census over it all, and people who come with an import.
+/// </summary>
 internal sealed partial class WholeOrganisation
 {
     private const int ImportsMost = 40;
 
-    /// <summary>The next step of somebody who is on the way, or the first of somebody new; refused while its time has not come.</summary>
+    /// <summary>
+    /// The next step of somebody who is on the way, or the first of somebody new; refused while its time has not come.
+    /// </summary>
     private async Task<string> DevelopAsync()
     {
         var member = Member();
@@ -22,18 +26,32 @@ internal sealed partial class WholeOrganisation
         var step = category switch
         {
             Category.Applicant => DevelopmentStep.Activist,
-            Category.Activist when dated => _random.Next(6) == 0 ? DevelopmentStep.SteppedBack : DevelopmentStep.Candidate,
+            Category.Activist when dated => _random.Next(6) == 0
+                ? DevelopmentStep.SteppedBack
+                : DevelopmentStep.Candidate,
             Category.Candidate => DevelopmentStep.Admitted,
-            Category.Probationary when dated => _random.Next(6) == 0 ? DevelopmentStep.Extended : DevelopmentStep.Converted,
+            Category.Probationary when dated => _random.Next(6) == 0
+                ? DevelopmentStep.Extended
+                : DevelopmentStep.Converted,
             Category.Guest => DevelopmentStep.Applied,
             _ => DevelopmentStep.Recorded,
         };
-        var take = new TakeStep(_town.Request(), step, today, "支部大会决议", "会议决定", 6, new PaperHistory(new(9, 9, 9), new(5, 5, 5), today));
+        var take = new TakeStep(
+            _town.Request(),
+            step,
+            today,
+            "支部大会决议",
+            "会议决定",
+            6,
+            new PaperHistory(new(9, 9, 9), new(5, 5, 5), today)
+        );
         await DoAsync("developed", () => development.Take(_tree.Officer, member, take));
         return $"develop {category} {step}";
     }
 
-    /// <summary>One census at a time: opened somewhere, answered by many, closed, its answers written into the register.</summary>
+    /// <summary>
+    /// One census at a time: opened somewhere, answered by many, closed, its answers written into the register.
+    /// </summary>
     private async Task<string> CensusAsync()
     {
         var now = _hub.Clock.GetUtcNow();
@@ -41,7 +59,11 @@ internal sealed partial class WholeOrganisation
         if (_census is not { } id || await censuses.Find(id) is not { } census)
         {
             // Mostly over everything, now and then over a part that moves while it runs.
-            var node = (await _hub.Services.GetRequiredService<IOrganisationStore>().Node(_random.Next(3) == 0 ? Node() : _tree.Root.Id, default))!;
+            var node = (
+                await _hub
+                    .Services.GetRequiredService<IOrganisationStore>()
+                    .Node(_random.Next(3) == 0 ? Node() : _tree.Root.Id, default)
+            )!;
             _census = Town.NewId("c-");
             Censuses.Add(_census);
             var open = new OpenCensus(_census, node.Id, "摸排", now.AddDays(80).ToUnixTimeMilliseconds());

@@ -20,16 +20,48 @@ internal sealed partial class WholeOrganisation
     private const int NodesMost = 45;
     private const int TriesMost = 8;
 
-    /// <summary>How often each has to happen in a thousand steps, at least; a short walk may lack what is rare.</summary>
+    /// <summary>
+    /// How often each has to happen in a thousand steps, at least; a short walk may lack what is rare.
+    /// </summary>
     public static readonly IReadOnlyList<(string What, int Least)> Least =
     [
-        ("found", 10), ("rename", 2), ("move", 10), ("merge", 4), ("dissolve", 1), ("sector", 4), ("begin", 15), ("advance", 40), ("accepted", 8),
-        ("expired", 1), ("return", 1), ("withdraw", 1), ("card asked", 4), ("card given", 1), ("joined", 8), ("left", 2),
-        ("developed", 6), ("census opened", 1), ("census answered", 15), ("census closed", 1), ("imported", 4), ("standing", 10), ("crash", 60), ("given up", 4), ("at once", 15),
+        ("found", 10),
+        ("rename", 2),
+        ("move", 10),
+        ("merge", 4),
+        ("dissolve", 1),
+        ("sector", 4),
+        ("begin", 15),
+        ("advance", 40),
+        ("accepted", 8),
+        ("expired", 1),
+        ("return", 1),
+        ("withdraw", 1),
+        ("card asked", 4),
+        ("card given", 1),
+        ("joined", 8),
+        ("left", 2),
+        ("developed", 6),
+        ("census opened", 1),
+        ("census answered", 15),
+        ("census closed", 1),
+        ("imported", 4),
+        ("standing", 10),
+        ("crash", 60),
+        ("given up", 4),
+        ("at once", 15),
     ];
 
     private static readonly NodeKind[] Kinds =
-        [NodeKind.Committee, NodeKind.GeneralBranch, NodeKind.Branch, NodeKind.Branch, NodeKind.Branch, NodeKind.JointBranch, NodeKind.Group];
+    [
+        NodeKind.Committee,
+        NodeKind.GeneralBranch,
+        NodeKind.Branch,
+        NodeKind.Branch,
+        NodeKind.Branch,
+        NodeKind.JointBranch,
+        NodeKind.Group,
+    ];
 
     private readonly GrainsOverStorage _hub;
     private readonly Random _random;
@@ -90,7 +122,9 @@ internal sealed partial class WholeOrganisation
         return it;
     }
 
-    /// <summary>One step, broken now and then; answers what it was. When it answers, nothing of it is under way.</summary>
+    /// <summary>
+    /// One step, broken now and then; answers what it was. When it answers, nothing of it is under way.
+    /// </summary>
     public async Task<string> StepAsync()
     {
         _hub.Clock.Advance(TimeSpan.FromMinutes(_random.Next(1, 400)));
@@ -101,23 +135,25 @@ internal sealed partial class WholeOrganisation
             (_random.Next(2) == 0 ? (Action)_hub.Commits.BreakBefore : _hub.Commits.BreakAfter)();
         }
 
-        var did = await (_random.Next(30) switch
-        {
-            < 7 => TreeAsync(),
-            < 9 => BeginAsync(),
-            < 14 => AdvanceAsync(),
-            14 => LeaveCaseAsync(),
-            15 => UnitAsync(),
-            16 => LeapAsync(),
-            17 or 18 => CardAsync(),
-            19 or 20 => VirtualAsync(),
-            21 or 22 => StandingAsync(),
-            23 => PostAsync(),
-            24 or 25 => DevelopAsync(),
-            26 or 27 => CensusAsync(),
-            28 => ImportAsync(),
-            _ => AtOnceAsync(),
-        });
+        var did = await (
+            _random.Next(30) switch
+            {
+                < 7 => TreeAsync(),
+                < 9 => BeginAsync(),
+                < 14 => AdvanceAsync(),
+                14 => LeaveCaseAsync(),
+                15 => UnitAsync(),
+                16 => LeapAsync(),
+                17 or 18 => CardAsync(),
+                19 or 20 => VirtualAsync(),
+                21 or 22 => StandingAsync(),
+                23 => PostAsync(),
+                24 or 25 => DevelopAsync(),
+                26 or 27 => CensusAsync(),
+                28 => ImportAsync(),
+                _ => AtOnceAsync(),
+            }
+        );
         if (broken)
         {
             // Where nothing was committed the break is still to come: it spends itself here.
@@ -196,7 +232,10 @@ internal sealed partial class WholeOrganisation
             _town.Transfers.Begin(actor, new(_town.Request(), opened, target, "", TransferReason.Study, "", true)),
             yes is { } again ? _town.Transfers.Tick(again.Id) : Task.CompletedTask,
             CorrectAsync(member, Category.Full, Relation.Registered),
-            _virtuals.Count == 0 ? Task.CompletedTask : Virtual.Grain(_virtuals[^1]).Submit(actor, new JoinVirtual(VirtualWorld.Request(), 1)));
+            _virtuals.Count == 0
+                ? Task.CompletedTask
+                : Virtual.Grain(_virtuals[^1]).Submit(actor, new JoinVirtual(VirtualWorld.Request(), 1))
+        );
         Count("at once");
         return $"at once: {one}, {other} and others";
     }
@@ -222,19 +261,38 @@ internal sealed partial class WholeOrganisation
     private async Task<Commit> CorrectAsync(string member, Category category, Relation relation)
     {
         var standing = (await _tree.Store.Standing(member, default))!;
-        return await _hub.Services.GetRequiredService<IJournal>().AppendAsync(new RelationFacts
-        {
-            Writes = [new StandingChange(
-                member, standing.Version, standing.Node, category, relation, _hub.Clock.GetUtcNow(), "correction", "", _tree.Officer.Member)],
-            Audit = [new AuditFact(_hub.Clock.GetUtcNow(), _tree.Officer.Member, "test.correct", member, "")],
-        });
+        return await _hub
+            .Services.GetRequiredService<IJournal>()
+            .AppendAsync(
+                new RelationFacts
+                {
+                    Writes =
+                    [
+                        new StandingChange(
+                            member,
+                            standing.Version,
+                            standing.Node,
+                            category,
+                            relation,
+                            _hub.Clock.GetUtcNow(),
+                            "correction",
+                            "",
+                            _tree.Officer.Member
+                        ),
+                    ],
+                    Audit = [new AuditFact(_hub.Clock.GetUtcNow(), _tree.Officer.Member, "test.correct", member, "")],
+                }
+            );
     }
 
     // What is there now; a client that gave up may have founded something it does not know of.
     private async Task LookAsync()
     {
         var there = await _hub.Database.QueryAsync<string>(
-            "select id from node where dissolved_at is null and path like @Path", new { Path = $"/{_tree.Root.Id}/%" }, default);
+            "select id from node where dissolved_at is null and path like @Path",
+            new { Path = $"/{_tree.Root.Id}/%" },
+            default
+        );
         var set = there.ToHashSet(StringComparer.Ordinal);
         _nodes.RemoveAll(node => !set.Remove(node));
         _nodes.AddRange(set);

@@ -3,9 +3,13 @@ using Grains.Tests.Support;
 
 namespace Grains.Tests.Registry;
 
-public sealed class SqliteWholeOrganisationTests(SqliteGrains hub) : WholeOrganisationSuite(hub, Extent.Of(1_500, 600)), IClassFixture<SqliteGrains>;
+public sealed class SqliteWholeOrganisationTests(SqliteGrains hub)
+    : WholeOrganisationSuite(hub, Extent.Of(1_500, 600)),
+        IClassFixture<SqliteGrains>;
 
-public sealed class PostgresWholeOrganisationTests(PostgresGrains hub) : WholeOrganisationSuite(hub, Extent.Of(400, 120)), IClassFixture<PostgresGrains>;
+public sealed class PostgresWholeOrganisationTests(PostgresGrains hub)
+    : WholeOrganisationSuite(hub, Extent.Of(400, 120)),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>
 /// Everything that moves people and nodes at once, by the product's own grains: tree, transfers, cards, virtual branches,
@@ -17,9 +21,21 @@ public abstract class WholeOrganisationSuite(GrainsOverStorage hub, int steps)
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public async Task After_each_of_thousands_of_random_steps_everyone_has_one_formal_branch_counts_equal_a_recount_and_the_audit_chain_is_whole(int walk)
+    public async Task After_each_of_thousands_of_random_steps_everyone_has_one_formal_branch_counts_equal_a_recount_and_the_audit_chain_is_whole(
+        int walk
+    )
     {
-        var seed = walk + (int.TryParse(Environment.GetEnvironmentVariable("HUB_FAULT_SEED"), CultureInfo.InvariantCulture, out var given) ? given : 1921);
+        var seed =
+            walk
+            + (
+                int.TryParse(
+                    Environment.GetEnvironmentVariable("HUB_FAULT_SEED"),
+                    CultureInfo.InvariantCulture,
+                    out var given
+                )
+                    ? given
+                    : 1921
+            );
         var organisation = await WholeOrganisation.SetAsync(hub, seed);
         var truths = new WholeOrganisationTruths(hub);
         await truths.CheckAsync($"seed {seed}, before the first step", organisation);
@@ -32,9 +48,14 @@ public abstract class WholeOrganisationSuite(GrainsOverStorage hub, int steps)
 
         await truths.EndAsync();
         // A walk on which nothing much happened would show nothing.
-        Assert.True(Lacking(organisation) is null, $"seed {seed}: too little of {Lacking(organisation)}; {organisation}");
+        Assert.True(
+            Lacking(organisation) is null,
+            $"seed {seed}: too little of {Lacking(organisation)}; {organisation}"
+        );
     }
 
-    private string? Lacking(WholeOrganisation organisation) => WholeOrganisation.Least
-        .FirstOrDefault(l => organisation.Done.GetValueOrDefault(l.What) < steps * l.Least / 1_000).What;
+    private string? Lacking(WholeOrganisation organisation) =>
+        WholeOrganisation
+            .Least.FirstOrDefault(l => organisation.Done.GetValueOrDefault(l.What) < steps * l.Least / 1_000)
+            .What;
 }

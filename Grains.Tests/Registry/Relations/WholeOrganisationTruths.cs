@@ -29,7 +29,8 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
         select id, parent, sector_parent as sector, kind, dissolved_at as dissolved from node where kind not in ('Virtual', 'LifeGroup')
         """;
 
-    private const string PeopleSql = "select node, category, relation, count(*) as count from member group by node, category, relation";
+    private const string PeopleSql =
+        "select node, category, relation, count(*) as count from member group by node, category, relation";
 
     private const string AuditSql = """
         select id, at, actor, action, subject, detail, place, salt, digest, hash from audit where id > @After order by id
@@ -72,23 +73,41 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
             return;
         }
 
-        var (cells, _) = await service.Counts(new CensusPlace(census, new NodeRow(census.Node, null, default, "", census.Path), Decides: true));
+        var (cells, _) = await service.Counts(
+            new CensusPlace(census, new NodeRow(census.Node, null, default, "", census.Path), Decides: true)
+        );
         using var lease = await hub.Database.ReadAsync(default);
         var (asked, answered) = await lease.Connection.QuerySingleAsync<(long, long)>(
-            "select count(*), count(answer) from census_line where census = @Id", new { census.Id });
-        Assert.True(asked == cells.Sum(static cell => cell.Count), $"{when}: the census counts {cells.Sum(static cell => cell.Count)} of {asked}");
+            "select count(*), count(answer) from census_line where census = @Id",
+            new { census.Id }
+        );
         Assert.True(
-            answered == cells.Where(static cell => cell.Answer is not null).Sum(static cell => cell.Count), $"{when}: the census counts other answers than there are");
-        Assert.True(_asked.TryAdd(census.Id, asked) || _asked[census.Id] == asked, $"{when}: the census asked {_asked[census.Id]} and now asks {asked}");
+            asked == cells.Sum(static cell => cell.Count),
+            $"{when}: the census counts {cells.Sum(static cell => cell.Count)} of {asked}"
+        );
+        Assert.True(
+            answered == cells.Where(static cell => cell.Answer is not null).Sum(static cell => cell.Count),
+            $"{when}: the census counts other answers than there are"
+        );
+        Assert.True(
+            _asked.TryAdd(census.Id, asked) || _asked[census.Id] == asked,
+            $"{when}: the census asked {_asked[census.Id]} and now asks {asked}"
+        );
     }
 
     private async Task HomesAsync(string when, int imported)
     {
         Assert.True(await FirstAsync(HomelessSql) is null, $"{when}: a member has not exactly one formal branch");
-        Assert.True(await FirstAsync(MiscountedVirtualSql) is null, $"{when}: a virtual branch counts others than it has");
+        Assert.True(
+            await FirstAsync(MiscountedVirtualSql) is null,
+            $"{when}: a virtual branch counts others than it has"
+        );
         using var lease = await hub.Database.ReadAsync(default);
         var people = await lease.Connection.ExecuteScalarAsync<long>("select count(*) from member");
-        Assert.True(_people < 0 || _people == people - imported, $"{when}: there were {_people} people, {imported} came and there are {people}");
+        Assert.True(
+            _people < 0 || _people == people - imported,
+            $"{when}: there were {_people} people, {imported} came and there are {people}"
+        );
         _people = people - imported;
     }
 
@@ -96,13 +115,27 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
     {
         await _counts.CatchUp();
         using var lease = await hub.Database.ReadAsync(default);
-        var nodes = (await lease.Connection.QueryAsync<(string Id, string? Parent, string? Sector, string Kind, long? Dissolved)>(NodesSql)).ToList();
-        var people = (await lease.Connection.QueryAsync<(string Node, string Category, string Relation, long Count)>(PeopleSql)).ToList();
-        var head = await lease.Connection.ExecuteScalarAsync<long>("select coalesce(max(seq), 0) from organisation_change");
+        var nodes = (
+            await lease.Connection.QueryAsync<(
+                string Id,
+                string? Parent,
+                string? Sector,
+                string Kind,
+                long? Dissolved
+            )>(NodesSql)
+        ).ToList();
+        var people = (
+            await lease.Connection.QueryAsync<(string Node, string Category, string Relation, long Count)>(PeopleSql)
+        ).ToList();
+        var head = await lease.Connection.ExecuteScalarAsync<long>(
+            "select coalesce(max(seq), 0) from organisation_change"
+        );
         Assert.True(head == (await _counts.Where()).Seq, $"{when}: the counts have not followed the log");
         foreach (var line in Enum.GetValues<Line>())
         {
-            var above = nodes.Where(static n => n.Dissolved is null).ToDictionary(static n => n.Id, n => line == Line.Sector ? n.Sector ?? n.Parent : n.Parent);
+            var above = nodes
+                .Where(static n => n.Dissolved is null)
+                .ToDictionary(static n => n.Id, n => line == Line.Sector ? n.Sector ?? n.Parent : n.Parent);
             var expected = new Dictionary<(string, string), int>();
             void Add(string? node, string cell, int count)
             {
@@ -122,11 +155,19 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
                     continue;
                 }
 
-                foreach (var (cell, count) in figures.Cells.Where(static c => c.Subtree != 0).Select(static c => ($"{c.Category} {c.Relation}", c.Subtree))
-                    .Concat(figures.Kinds.Where(static k => k.Count != 0).Select(static k => ($"{k.Kind}", k.Count))))
+                foreach (
+                    var (cell, count) in figures
+                        .Cells.Where(static c => c.Subtree != 0)
+                        .Select(static c => ($"{c.Category} {c.Relation}", c.Subtree))
+                        .Concat(
+                            figures.Kinds.Where(static k => k.Count != 0).Select(static k => ($"{k.Kind}", k.Count))
+                        )
+                )
                 {
                     Assert.True(
-                        expected.Remove((node, cell), out var is_) && is_ == count, $"{when}: {line} counts say {count} {cell}, the database says {is_}");
+                        expected.Remove((node, cell), out var is_) && is_ == count,
+                        $"{when}: {line} counts say {count} {cell}, the database says {is_}"
+                    );
                 }
             }
 
@@ -139,9 +180,14 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
         foreach (var row in await hub.Database.QueryAsync<AuditRow>(AuditSql, new { After = _audit.Id }, default))
         {
             Assert.True(row.Id == _audit.Id + 1, $"{when}: the audit has a gap");
-            Assert.True(AuditHash.Digest(row.Salt, row.Actor, row.Subject, row.Detail) == row.Digest, $"{when}: an audit entry is not what was written");
             Assert.True(
-                AuditHash.Link(_audit.Hash, row.Id, row.At, row.Action, row.Place, row.Digest) == row.Hash, $"{when}: the audit chain is broken");
+                AuditHash.Digest(row.Salt, row.Actor, row.Subject, row.Detail) == row.Digest,
+                $"{when}: an audit entry is not what was written"
+            );
+            Assert.True(
+                AuditHash.Link(_audit.Hash, row.Id, row.At, row.Action, row.Place, row.Digest) == row.Hash,
+                $"{when}: the audit chain is broken"
+            );
             _audit = (row.Id, row.Hash);
         }
 
@@ -151,5 +197,15 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
     private async Task<string?> FirstAsync(string sql) => await hub.Database.FirstAsync<string>(sql, null, default);
 
     private sealed record AuditRow(
-        long Id, long At, string Actor, string Action, string Subject, string Detail, string Place, string Salt, string Digest, string Hash);
+        long Id,
+        long At,
+        string Actor,
+        string Action,
+        string Subject,
+        string Detail,
+        string Place,
+        string Salt,
+        string Digest,
+        string Hash
+    );
 }

@@ -25,7 +25,10 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var town = await Town.BuildAsync(hub);
         var member = await town.MemberAsync();
         var id = await AskAsync(town, member, Today.AddMonths(3));
-        Assert.Equal("transfer.hands", (await Cards.Give(await town.ActorAsync(town.ToOfficer), id, new(town.Request())))?.Rule);
+        Assert.Equal(
+            "transfer.hands",
+            (await Cards.Give(await town.ActorAsync(town.ToOfficer), id, new(town.Request())))?.Rule
+        );
         Assert.Empty((await town.ActorAsync(member)).Memberships);
         Done(await Cards.Give(await town.ActorAsync(town.FromOfficer), id, new(town.Request())));
         var actor = await town.ActorAsync(member);
@@ -46,7 +49,8 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var town = await Town.BuildAsync(hub);
         var member = await town.MemberAsync();
         var actor = await town.ActorAsync(member);
-        async Task<string?> Try(DateOnly until) => (await Cards.Ask(actor, new(town.Request(), Town.NewId("c-"), town.To.Id, until, "")))?.Rule;
+        async Task<string?> Try(DateOnly until) =>
+            (await Cards.Ask(actor, new(town.Request(), Town.NewId("c-"), town.To.Id, until, "")))?.Rule;
         Assert.Equal("card.until", await Try(Today.AddMonths(6).AddDays(2)));
         Assert.Equal("card.until", await Try(Today.AddDays(-1)));
         var id = await AskAsync(town, member, Today.AddMonths(4));
@@ -65,11 +69,17 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var other = await town.Scene.NodeAsync(town.West, "四支部");
         var member = await town.MemberAsync();
         var officer = await town.ActorAsync(town.FromOfficer);
-        var (here, there) = (await AskAsync(town, member, Today.AddMonths(3)), await AskAsync(town, member, Today.AddMonths(3), other));
+        var (here, there) = (
+            await AskAsync(town, member, Today.AddMonths(3)),
+            await AskAsync(town, member, Today.AddMonths(3), other)
+        );
         Done(await Cards.Give(officer, here, new(town.Request())));
         Done(await Cards.Give(officer, there, new(town.Request())));
         await town.BringAsync(member, TransferState.TargetBranchAccepted);
-        Assert.Equal((CardState.Ended, CardState.Running, town.To.Id), ((await CardAsync(here)).State, (await CardAsync(there)).State, (await CardAsync(there)).Home));
+        Assert.Equal(
+            (CardState.Ended, CardState.Running, town.To.Id),
+            ((await CardAsync(here)).State, (await CardAsync(there)).State, (await CardAsync(there)).Home)
+        );
         Assert.Equal(other.Id, Assert.Single((await town.ActorAsync(member)).Memberships).Node);
         Assert.Equal([town.To.Id], await town.HomesAsync(member));
     }
@@ -84,7 +94,8 @@ public abstract class CardSuite(GrainsOverStorage hub)
             var id = await AskAsync(town, member, Today.AddMonths(1));
             await Task.WhenAll(
                 Cards.Give(await town.ActorAsync(town.FromOfficer), id, new(town.Request())),
-                Cards.End(await town.ActorAsync(member), id, new(town.Request(), "")));
+                Cards.End(await town.ActorAsync(member), id, new(town.Request(), ""))
+            );
             var running = (await CardAsync(id)).State == CardState.Running;
             Assert.Equal(running ? 1 : 0, (await town.ActorAsync(member)).Memberships.Length);
         }
@@ -102,11 +113,20 @@ public abstract class CardSuite(GrainsOverStorage hub)
         await TickAsync();
         var card = await CardAsync(id);
         Assert.Equal((CardState.Ended, until), (card.State, card.EndedAt));
-        Assert.Equal(until.ToUnixTimeMilliseconds(), await town.ScalarAsync<long>("select until from membership where member = @member and kind = 'Card'", new { member }));
+        Assert.Equal(
+            until.ToUnixTimeMilliseconds(),
+            await town.ScalarAsync<long>(
+                "select until from membership where member = @member and kind = 'Card'",
+                new { member }
+            )
+        );
         // A request that nobody answered is over too, and cannot be given any more.
         var asked = await AskAsync(town, member, Today.AddDays(3));
         hub.Clock.Advance(TimeSpan.FromDays(5));
-        Assert.Equal("card.state", (await Cards.Give(await town.ActorAsync(town.FromOfficer), asked, new(town.Request())))?.Rule);
+        Assert.Equal(
+            "card.state",
+            (await Cards.Give(await town.ActorAsync(town.FromOfficer), asked, new(town.Request())))?.Rule
+        );
         await TickAsync();
         Assert.Empty((await town.ActorAsync(member)).Memberships);
     }
@@ -148,9 +168,17 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var id = await AskAsync(town, member, Today.AddMonths(1));
         Done(await Cards.Give(await town.ActorAsync(town.FromOfficer), id, new(town.Request())));
         var together = Assert.Single(await FreezeAsync(Scene.Charter(town.Root)), line => line.Member == member);
-        Assert.Equal((Relation.Registered, true, true, "一支部"), (together.Relation, together.Expected, together.Eligible, together.Unit));
-        var guest = Assert.Single(await FreezeAsync(Scene.Charter(town.To, subtree: false)), line => line.Member == member);
-        Assert.Equal((Relation.ActivityCard, true, false, "一支部"), (guest.Relation, guest.Expected, guest.Eligible, guest.Unit));
+        Assert.Equal(
+            (Relation.Registered, true, true, "一支部"),
+            (together.Relation, together.Expected, together.Eligible, together.Unit)
+        );
+        var guest = Assert.Single(await FreezeAsync(Scene.Charter(town.To, subtree: false)), line =>
+            line.Member == member
+        );
+        Assert.Equal(
+            (Relation.ActivityCard, true, false, "一支部"),
+            (guest.Relation, guest.Expected, guest.Eligible, guest.Unit)
+        );
 
         async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringCharter charter)
         {
@@ -163,8 +191,13 @@ public abstract class CardSuite(GrainsOverStorage hub)
     public async Task Who_has_no_formal_relation_here_or_asks_for_the_own_branch_gets_no_card()
     {
         var town = await Town.BuildAsync(hub);
-        async Task<string?> TryAsync(string member, RosterNode host) => (await Cards.Ask(
-            await town.ActorAsync(member), new(town.Request(), Town.NewId("c-"), host.Id, Today.AddDays(20), "")))?.Rule;
+        async Task<string?> TryAsync(string member, RosterNode host) =>
+            (
+                await Cards.Ask(
+                    await town.ActorAsync(member),
+                    new(town.Request(), Town.NewId("c-"), host.Id, Today.AddDays(20), "")
+                )
+            )?.Rule;
         Assert.Equal("card.registered", await TryAsync(await town.MemberAsync(relation: Relation.Pocket), town.To));
         Assert.Equal("transfer.member", await TryAsync(await town.MemberAsync(category: Category.Activist), town.To));
         Assert.Equal("card.host", await TryAsync(await town.MemberAsync(), town.From));
@@ -180,14 +213,24 @@ public abstract class CardSuite(GrainsOverStorage hub)
     {
         var now = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
         var ended = now.AddDays(-gapDays);
-        Card[] earlier = months == 0
-            ? [Stay("b-other", now.AddMonths(-5), now)]
-            : [Stay("b-host", ended.AddMonths(-months), ended), Stay("b-other", now.AddMonths(-5), now), Stay("b-host", null, now)];
+        Card[] earlier =
+            months == 0
+                ? [Stay("b-other", now.AddMonths(-5), now)]
+                :
+                [
+                    Stay("b-host", ended.AddMonths(-months), ended),
+                    Stay("b-other", now.AddMonths(-5), now),
+                    Stay("b-host", null, now),
+                ];
         var start = left == 6 ? now : ended.AddMonths(-months);
         Assert.Equal(start.AddMonths(6), CardService.Latest(earlier, "b-host", now));
 
-        static Card Stay(string host, DateTimeOffset? since, DateTimeOffset ended) => new(
-            "c-1", "m-1", "李明", "b-home", "", host, "", "", ended.AddYears(-1), ended, CardState.Ended, 3) { Since = since, EndedAt = ended };
+        static Card Stay(string host, DateTimeOffset? since, DateTimeOffset ended) =>
+            new("c-1", "m-1", "李明", "b-home", "", host, "", "", ended.AddYears(-1), ended, CardState.Ended, 3)
+            {
+                Since = since,
+                EndedAt = ended,
+            };
     }
 
     /// <summary>A gathering that opened now and was entered, once for each time that somebody is named.</summary>
@@ -197,15 +240,23 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var charter = Scene.Charter(node, subtree: false, opens: now);
         Assert.True(await town.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, now), "e-1", default));
         var row = (await town.Scene.Gatherings.Take(charter.Id, default))!;
-        var marks = entered.SelectMany(member => new[] { new AttendanceMark(member, true, now), new AttendanceMark(member, false, now.AddMinutes(1)) });
-        Assert.Equal(Commit.Done, await hub.Services.GetRequiredService<IJournal>().AppendAsync(
-            new GatheringFacts(charter.Id, row.Fence, row.Head, now) { Marks = [.. marks] }));
+        var marks = entered.SelectMany(member =>
+            new[] { new AttendanceMark(member, true, now), new AttendanceMark(member, false, now.AddMinutes(1)) }
+        );
+        Assert.Equal(
+            Commit.Done,
+            await hub
+                .Services.GetRequiredService<IJournal>()
+                .AppendAsync(new GatheringFacts(charter.Id, row.Fence, row.Head, now) { Marks = [.. marks] })
+        );
     }
 
     private async Task<string> AskAsync(Town town, string member, DateOnly until, RosterNode? host = null)
     {
         var id = Town.NewId("c-");
-        Done(await Cards.Ask(await town.ActorAsync(member), new(town.Request(), id, (host ?? town.To).Id, until, "出差")));
+        Done(
+            await Cards.Ask(await town.ActorAsync(member), new(town.Request(), id, (host ?? town.To).Id, until, "出差"))
+        );
         return id;
     }
 

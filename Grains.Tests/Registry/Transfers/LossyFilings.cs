@@ -2,7 +2,9 @@ using Grains.Registry;
 
 namespace Grains.Tests.Registry;
 
-/// <summary>A line to the addressees that can be cut, before a filing comes there or before its receipt comes back.</summary>
+/// <summary>
+/// A line to the addressees that can be cut, before a filing comes there or before its receipt comes back.
+/// </summary>
 internal sealed class LossyFilings : IFilingPort
 {
     private IFilingPort? _inner;

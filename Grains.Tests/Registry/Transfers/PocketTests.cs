@@ -11,7 +11,9 @@ public sealed class SqlitePocketTests(SqliteGrains hub) : PocketTests(hub), ICla
 
 public sealed class PostgresPocketTests(PostgresGrains hub) : PocketTests(hub), IClassFixture<PostgresGrains>;
 
-/// <summary>Members whose relation is not registered: who is on the list, in which order, and what the hub knows of each.</summary>
+/// <summary>
+/// Members whose relation is not registered: who is on the list, in which order, and what the hub knows of each.
+/// </summary>
 public abstract partial class PocketTests(GrainsOverStorage hub)
 {
     [Fact]
@@ -21,7 +23,16 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
         var pockets = hub.Services.GetRequiredService<PocketService>();
         var (officer, now) = (await town.ActorAsync(town.EastOfficer), hub.Clock.GetUtcNow());
         var expected = new List<string>();
-        foreach (var relation in new[] { Relation.Pocket, Relation.Unknown, Relation.TemporaryLetter, Relation.Pocket, Relation.Unknown })
+        foreach (
+            var relation in new[]
+            {
+                Relation.Pocket,
+                Relation.Unknown,
+                Relation.TemporaryLetter,
+                Relation.Pocket,
+                Relation.Unknown,
+            }
+        )
         {
             expected.Add(await town.MemberAsync(relation: relation));
         }
@@ -41,7 +52,7 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
         await town.MemberAsync(town.To, Relation.Pocket);
 
         var paged = new List<string>();
-        for (string? after = null; ;)
+        for (string? after = null; ; )
         {
             var page = await pockets.People(officer, town.East.Path, null, after, now, 2);
             paged.AddRange(page.Lines.Select(static person => person.Member!));
@@ -56,7 +67,14 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
         Assert.Equal(expected, paged);
         Assert.Equal(2, (await pockets.People(officer, town.East.Path, Relation.Pocket, null, now)).Lines.Length);
         var figures = await pockets.Figures(town.Root.Path);
-        Assert.Equal((3, 2, 1), (figures.Elsewhere[Relation.Pocket], figures.Elsewhere[Relation.Unknown], figures.Elsewhere[Relation.TemporaryLetter]));
+        Assert.Equal(
+            (3, 2, 1),
+            (
+                figures.Elsewhere[Relation.Pocket],
+                figures.Elsewhere[Relation.Unknown],
+                figures.Elsewhere[Relation.TemporaryLetter]
+            )
+        );
         Assert.Equal((6, 5), (figures.NeverStarted, figures.LongAway));
     }
 
@@ -78,10 +96,24 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
         var people = (await pockets.People(officer, town.From.Path, null, null, now)).Lines;
         Assert.Equal([holder, none], people.Select(static person => person.Member));
         Assert.Equal(issued.ToUnixTimeMilliseconds(), people[0].Since.ToUnixTimeMilliseconds());
-        Assert.Equal((id, TransferState.InTransit, "字 9 号"), (people[0].Transfer, people[0].State, people[0].LetterNumber));
+        Assert.Equal(
+            (id, TransferState.InTransit, "字 9 号"),
+            (people[0].Transfer, people[0].State, people[0].LetterNumber)
+        );
         Assert.Null(people[1].Transfer);
-        Town.Ok(await town.Transfers.Do(await town.ActorAsync(town.FromOfficer), id, new ReachOut(town.Request(), OutreachWay.Call, "")));
-        Assert.Equal([1, 0], (await pockets.People(officer, town.From.Path, null, null, now)).Lines.Select(static person => person.Sought));
+        Town.Ok(
+            await town.Transfers.Do(
+                await town.ActorAsync(town.FromOfficer),
+                id,
+                new ReachOut(town.Request(), OutreachWay.Call, "")
+            )
+        );
+        Assert.Equal(
+            [1, 0],
+            (await pockets.People(officer, town.From.Path, null, null, now)).Lines.Select(static person =>
+                person.Sought
+            )
+        );
     }
 
     private Task SinceAsync(string member, long since) =>
@@ -90,8 +122,25 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
     private async Task StandAsync(string member, string node, Relation relation)
     {
         var version = (await hub.Services.GetRequiredService<IOrganisationStore>().Standing(member, default))!.Version;
-        Town.Ok(await hub.Services.GetRequiredService<CommandRunner>().Run(
-            new Changes().Write(new StandingChange(member, version, node, Category.Full, relation, hub.Clock.GetUtcNow(), "correction", "", ""))));
+        Town.Ok(
+            await hub
+                .Services.GetRequiredService<CommandRunner>()
+                .Run(
+                    new Changes().Write(
+                        new StandingChange(
+                            member,
+                            version,
+                            node,
+                            Category.Full,
+                            relation,
+                            hub.Clock.GetUtcNow(),
+                            "correction",
+                            "",
+                            ""
+                        )
+                    )
+                )
+        );
     }
 
     private async Task ChangeAsync(string sql, string member, long since)

@@ -47,7 +47,8 @@ internal sealed class Town(GrainsOverStorage hub)
         return town;
     }
 
-    public static string NewId(string prefix = "t-") => prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
+    public static string NewId(string prefix = "t-") =>
+        prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
 
     public async Task<string> OfficerAsync(RosterNode node, Role role = Role.Secretary)
     {
@@ -56,19 +57,43 @@ internal sealed class Town(GrainsOverStorage hub)
         return member.Id;
     }
 
-    public async Task<string> MemberAsync(RosterNode? node = null, Relation relation = Relation.Registered, Category category = Category.Full) =>
-        (await Scene.MemberAsync(node ?? From, "李明", category, relation)).Id;
+    public async Task<string> MemberAsync(
+        RosterNode? node = null,
+        Relation relation = Relation.Registered,
+        Category category = Category.Full
+    ) => (await Scene.MemberAsync(node ?? From, "李明", category, relation)).Id;
 
     public async Task<Actor> ActorAsync(string member) =>
         (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, CancellationToken.None))!;
 
     public string Request() => $"r-{Interlocked.Increment(ref _requests)}";
 
-    public async Task<Refusal?> BeginAsync(string id, string member, RosterNode? to, string place = "", bool send = true, string? request = null) =>
-        await Transfers.Begin(await ActorAsync(member), new(request ?? Request(), id, to?.Id, place, TransferReason.Work, "", send));
+    public async Task<Refusal?> BeginAsync(
+        string id,
+        string member,
+        RosterNode? to,
+        string place = "",
+        bool send = true,
+        string? request = null
+    ) =>
+        await Transfers.Begin(
+            await ActorAsync(member),
+            new(request ?? Request(), id, to?.Id, place, TransferReason.Work, "", send)
+        );
 
-    public async Task<Refusal?> AdvanceAsync(string id, string officer, TransferState from, string? letter = null, int days = 90, string? request = null) =>
-        await Transfers.Do(await ActorAsync(officer), id, new AdvanceTransfer(request ?? Request(), from, letter, days));
+    public async Task<Refusal?> AdvanceAsync(
+        string id,
+        string officer,
+        TransferState from,
+        string? letter = null,
+        int days = 90,
+        string? request = null
+    ) =>
+        await Transfers.Do(
+            await ActorAsync(officer),
+            id,
+            new AdvanceTransfer(request ?? Request(), from, letter, days)
+        );
 
     /// <summary>Opens a case inside and brings it to the state named, each step by who has it.</summary>
     public async Task<string> BringAsync(string member, TransferState to)
@@ -101,9 +126,16 @@ internal sealed class Town(GrainsOverStorage hub)
     public async Task<string[]> HomesAsync(string member)
     {
         using var lease = await hub.Database.ReadAsync(CancellationToken.None);
-        var homes = (await lease.Connection.QueryAsync<string>(
-            "select node from membership where member = @member and kind = 'Home' and until is null", new { member })).ToArray();
-        var row = await lease.Connection.QuerySingleAsync<string>("select node from member where id = @member", new { member });
+        var homes = (
+            await lease.Connection.QueryAsync<string>(
+                "select node from membership where member = @member and kind = 'Home' and until is null",
+                new { member }
+            )
+        ).ToArray();
+        var row = await lease.Connection.QuerySingleAsync<string>(
+            "select node from member where id = @member",
+            new { member }
+        );
         Assert.Equal([row], homes);
         return homes;
     }
@@ -114,7 +146,11 @@ internal sealed class Town(GrainsOverStorage hub)
     public async Task BackAsync()
     {
         var journal = hub.Services.GetRequiredService<IJournal>();
-        while (await journal.AppendAsync(new AuditFacts([new AuditFact(hub.Clock.GetUtcNow(), "hub", "test.back", "town", "")])) != Commit.Done)
+        while (
+            await journal.AppendAsync(
+                new AuditFacts([new AuditFact(hub.Clock.GetUtcNow(), "hub", "test.back", "town", "")])
+            ) != Commit.Done
+        )
         {
             await Task.Yield();
         }

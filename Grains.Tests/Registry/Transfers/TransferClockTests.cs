@@ -8,7 +8,9 @@ namespace Grains.Tests.Registry;
 
 public sealed class SqliteTransferClockTests(SqliteGrains hub) : TransferClockSuite(hub), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresTransferClockTests(PostgresGrains hub) : TransferClockSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresTransferClockTests(PostgresGrains hub)
+    : TransferClockSuite(hub),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>Clocks of transfers, and their filings, with time moved ahead.</summary>
 public abstract class TransferClockSuite(GrainsOverStorage hub)
@@ -18,10 +20,15 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
     {
         var town = await Town.BuildAsync(hub);
         await hub.Database.Execute($"update office set member = {town.FromOfficer} where node = {town.To.Id}");
-        await hub.Database.Execute($"insert into office (member, node, role, since) values ({town.FromOfficer}, {town.East.Id}, 'Deputy', 0)");
+        await hub.Database.Execute(
+            $"insert into office (member, node, role, since) values ({town.FromOfficer}, {town.East.Id}, 'Deputy', 0)"
+        );
         var id = await town.BringAsync(await town.MemberAsync(), TransferState.SourceBranchOk);
 
-        Assert.Equal("transfer.second-officer", (await town.AdvanceAsync(id, town.FromOfficer, TransferState.SourceBranchOk))?.Rule);
+        Assert.Equal(
+            "transfer.second-officer",
+            (await town.AdvanceAsync(id, town.FromOfficer, TransferState.SourceBranchOk))?.Rule
+        );
         Town.Ok(await town.AdvanceAsync(id, town.EastOfficer, TransferState.SourceBranchOk));
 
         // The other branch has nobody else, so its committee decides.
@@ -48,7 +55,10 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         await PassAsync(town, id);
         Assert.Null((await town.CaseAsync(id)).AlarmAt);
         Town.Ok(await town.AdvanceAsync(id, town.RootOfficer, TransferState.Submitted));
-        Assert.Equal((TransferState.SourceBranchOk, null, false), ((await town.CaseAsync(id)).State, (await town.CaseAsync(id)).Above, (await town.CaseAsync(id)).Reminded));
+        Assert.Equal(
+            (TransferState.SourceBranchOk, null, false),
+            ((await town.CaseAsync(id)).State, (await town.CaseAsync(id)).Above, (await town.CaseAsync(id)).Reminded)
+        );
     }
 
     [Theory]
@@ -75,7 +85,10 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         var town = await Town.BuildAsync(hub);
         var id = await town.BringAsync(await town.MemberAsync(), TransferState.TargetCommitteeReceived);
         var it = await town.CaseAsync(id);
-        var midnight = HubCalendar.Usual.At(HubCalendar.Usual.DateOf(it.IssuedAt!.Value).AddDays(91), TimeOnly.MinValue);
+        var midnight = HubCalendar.Usual.At(
+            HubCalendar.Usual.DateOf(it.IssuedAt!.Value).AddDays(91),
+            TimeOnly.MinValue
+        );
         Assert.Equal(midnight.AddMilliseconds(-1), it.ExpiresAt);
 
         hub.Clock.Advance(midnight - hub.Clock.Now());
@@ -132,7 +145,13 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         var filings = await town.Queries.Filings(id);
         Assert.Equal([town.East.Id, town.West.Id], filings.OrderBy(static f => f.To).Select(static f => f.Addressee));
         Assert.Equal(2, filings.Select(static f => f.Receipt).Distinct().Count());
-        Assert.Equal(2, await town.ScalarAsync<long>("select count(*) from filing_inbox where id in (select id from filing where matter = @id)", new { id }));
+        Assert.Equal(
+            2,
+            await town.ScalarAsync<long>(
+                "select count(*) from filing_inbox where id in (select id from filing where matter = @id)",
+                new { id }
+            )
+        );
 
         await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => town.Transfers.Tick(id)));
         Assert.Equal(filings, await town.Queries.Filings(id));
@@ -142,19 +161,31 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         foreach (var (node, come, left) in new[] { (town.East.Id, 0L, 1L), (town.West.Id, 1L, 0L) })
         {
             var page = await received.Of([node], hub.Clock.Now());
-            Assert.Equal((town.From.Name, town.To.Name, Category.Full), Assert.Single(page.Transfers) is var one ? (one.From, one.To, one.Category!.Value) : default);
+            Assert.Equal(
+                (town.From.Name, town.To.Name, Category.Full),
+                Assert.Single(page.Transfers) is var one ? (one.From, one.To, one.Category!.Value) : default
+            );
             Assert.Equal((come, left), Assert.Single(page.Sums) is var sum ? (sum.In, sum.Out) : default);
         }
 
         // A whole unit has no category. The page must also open when it is the first row.
         var unit = id + "-unit";
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into transfer (id, kind, member_name, source_name, target_name, reason, note, opened_at, members, state, version, since, reminded)
             select {unit}, kind, member_name, source_name, target_name, reason, note, opened_at, members, state, version, since, reminded from transfer where id = {id}
-            """);
-        await hub.Database.Execute($"insert into filing (id, matter, sent_to, addressee, body, queued_at, attempts) values ({unit}, {unit}, 'Source', {town.East.Id}, '', 0, 1)");
-        await hub.Database.Execute($"insert into filing_inbox (id, addressee, body, receipt, at) values ({unit}, {town.East.Id}, '', '', {hub.Clock.Now().AddMinutes(1)})");
-        Assert.Equal([null, Category.Full], (await received.Of([town.East.Id], hub.Clock.Now())).Transfers.Select(static it => it.Category));
+            """
+        );
+        await hub.Database.Execute(
+            $"insert into filing (id, matter, sent_to, addressee, body, queued_at, attempts) values ({unit}, {unit}, 'Source', {town.East.Id}, '', 0, 1)"
+        );
+        await hub.Database.Execute(
+            $"insert into filing_inbox (id, addressee, body, receipt, at) values ({unit}, {town.East.Id}, '', '', {hub.Clock.Now().AddMinutes(1)})"
+        );
+        Assert.Equal(
+            [null, Category.Full],
+            (await received.Of([town.East.Id], hub.Clock.Now())).Transfers.Select(static it => it.Category)
+        );
     }
 
     [Theory]
@@ -178,7 +209,13 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         hub.Clock.Advance(TimeSpan.FromHours(2));
         await town.TickAsync(id);
         Assert.Equal(TransferState.Filed, (await town.CaseAsync(id)).State);
-        Assert.Equal(2, await town.ScalarAsync<long>("select count(*) from filing_inbox where id in (select id from filing where matter = @id)", new { id }));
+        Assert.Equal(
+            2,
+            await town.ScalarAsync<long>(
+                "select count(*) from filing_inbox where id in (select id from filing where matter = @id)",
+                new { id }
+            )
+        );
     }
 
     [Fact]
@@ -193,7 +230,9 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         Town.Ok(await town.AdvanceAsync(id, town.EastOfficer, TransferState.SourceBranchOk));
         Town.Ok(await town.AdvanceAsync(id, officer, TransferState.TargetCommitteeReceived));
         Assert.Equal(
-            [town.East.Id, town.Root.Id], (await town.Queries.Filings(id)).OrderBy(static f => f.To).Select(static f => f.Addressee));
+            [town.East.Id, town.Root.Id],
+            (await town.Queries.Filings(id)).OrderBy(static f => f.To).Select(static f => f.Addressee)
+        );
     }
 
     // To the next alarm of the case.

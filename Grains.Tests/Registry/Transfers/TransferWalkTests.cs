@@ -6,9 +6,13 @@ using Grains.Tests.Support;
 
 namespace Grains.Tests.Registry;
 
-public sealed class SqliteTransferWalkTests(SqliteGrains hub) : TransferWalkSuite(hub, 250), IClassFixture<SqliteGrains>;
+public sealed class SqliteTransferWalkTests(SqliteGrains hub)
+    : TransferWalkSuite(hub, 250),
+        IClassFixture<SqliteGrains>;
 
-public sealed class PostgresTransferWalkTests(PostgresGrains hub) : TransferWalkSuite(hub, Extent.Of(250, 60)), IClassFixture<PostgresGrains>;
+public sealed class PostgresTransferWalkTests(PostgresGrains hub)
+    : TransferWalkSuite(hub, Extent.Of(250, 60)),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>
 /// Random members, officers, crashes and leaps of time against a model of one line a member: which node holds it. After
@@ -21,7 +25,13 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
     [Fact]
     public async Task In_a_random_walk_of_cases_crashes_and_expiries_each_member_has_one_formal_branch_after_each_step()
     {
-        var seed = int.TryParse(Environment.GetEnvironmentVariable("HUB_FAULT_SEED"), CultureInfo.InvariantCulture, out var given) ? given : 20261;
+        var seed = int.TryParse(
+            Environment.GetEnvironmentVariable("HUB_FAULT_SEED"),
+            CultureInfo.InvariantCulture,
+            out var given
+        )
+            ? given
+            : 20261;
         var random = new Random(seed);
         var town = await Town.BuildAsync(hub);
         var nodes = new[] { town.From, town.To };
@@ -57,27 +67,52 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
                     // Moved just now, which only an accepted case of this member to that node explains.
                     var held = (await town.Queries.Find(cases[who]))!;
                     Assert.True(
-                        held.State is TransferState.TargetBranchAccepted or TransferState.Filed && held.Target == found && held.Source == home,
-                        $"seed {seed}, step {step}");
+                        held.State is TransferState.TargetBranchAccepted or TransferState.Filed
+                            && held.Target == found
+                            && held.Source == home,
+                        $"seed {seed}, step {step}"
+                    );
                     homes[who] = found;
                 }
-                else if (cases.TryGetValue(who, out var id) && await town.Queries.Find(id) is { } open && TransferPath.IsRunning(open.State))
+                else if (
+                    cases.TryGetValue(who, out var id)
+                    && await town.Queries.Find(id) is { } open
+                    && TransferPath.IsRunning(open.State)
+                )
                 {
                     Assert.Equal(id, await town.Queries.RunningOf(who));
                     Assert.Equal(home, open.Source);
-                    Assert.Equal(0, await town.ScalarAsync<long>("select count(*) from filing where matter = @id", new { id }));
+                    Assert.Equal(
+                        0,
+                        await town.ScalarAsync<long>("select count(*) from filing where matter = @id", new { id })
+                    );
                 }
             }
         }
 
         // Every acceptance is one change, two filings and one route of dues.
         Assert.Equal(
-            2 * await town.ScalarAsync<long>("select count(*) from organisation_change where cause = 'transfer' and source in (select id from transfer where source in (@From, @To))", new { From = town.From.Id, To = town.To.Id }),
-            await town.ScalarAsync<long>("select count(*) from filing where matter in (select id from transfer where source in (@From, @To))", new { From = town.From.Id, To = town.To.Id }));
+            2
+                * await town.ScalarAsync<long>(
+                    "select count(*) from organisation_change where cause = 'transfer' and source in (select id from transfer where source in (@From, @To))",
+                    new { From = town.From.Id, To = town.To.Id }
+                ),
+            await town.ScalarAsync<long>(
+                "select count(*) from filing where matter in (select id from transfer where source in (@From, @To))",
+                new { From = town.From.Id, To = town.To.Id }
+            )
+        );
     }
 
     private async Task MoveAsync(
-        Town town, Random random, string member, RosterNode[] nodes, Dictionary<string, string> homes, Dictionary<string, string> cases, string[] officers)
+        Town town,
+        Random random,
+        string member,
+        RosterNode[] nodes,
+        Dictionary<string, string> homes,
+        Dictionary<string, string> cases,
+        string[] officers
+    )
     {
         var id = cases.GetValueOrDefault(member);
         var held = id is null ? null : await town.Queries.Find(id);
@@ -96,7 +131,11 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
                 await town.Transfers.Do(await town.ActorAsync(member), id!, new WithdrawTransfer(town.Request()));
                 break;
             case 3 when held is not null:
-                await town.Transfers.Do(await town.ActorAsync(officers[random.Next(officers.Length)]), id!, new ReturnTransfer(town.Request(), "退回"));
+                await town.Transfers.Do(
+                    await town.ActorAsync(officers[random.Next(officers.Length)]),
+                    id!,
+                    new ReturnTransfer(town.Request(), "退回")
+                );
                 break;
             case 4 when held is not null && random.Next(4) == 0:
                 hub.Clock.Advance(TimeSpan.FromDays(random.Next(60)));
@@ -105,7 +144,8 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
             case 5 when held is not null:
                 await Task.WhenAll(
                     town.Transfers.Tick(id!),
-                    town.Transfers.Do(await town.ActorAsync(member), id!, new SendTransfer(town.Request())));
+                    town.Transfers.Do(await town.ActorAsync(member), id!, new SendTransfer(town.Request()))
+                );
                 break;
             case 6 when held is not null:
                 // All officers press at once.
@@ -115,7 +155,11 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
                     everyone.Add(await town.ActorAsync(officer));
                 }
 
-                await Task.WhenAll(everyone.Select(by => town.Transfers.Do(by, id!, new AdvanceTransfer(town.Request(), held.State, null, 0))));
+                await Task.WhenAll(
+                    everyone.Select(by =>
+                        town.Transfers.Do(by, id!, new AdvanceTransfer(town.Request(), held.State, null, 0))
+                    )
+                );
                 break;
             default:
                 if (held?.Desk is { } desk && officers.FirstOrDefault(o => Node(town, o) == desk) is { } hand)

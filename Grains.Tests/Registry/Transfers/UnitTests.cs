@@ -18,22 +18,57 @@ public abstract class UnitSuite(GrainsOverStorage hub)
     {
         var town = await Town.BuildAsync(hub);
         var (full, letter, probationary) = (
-            await town.MemberAsync(), await town.MemberAsync(relation: Relation.Pocket), await town.MemberAsync(category: Category.Probationary));
+            await town.MemberAsync(),
+            await town.MemberAsync(relation: Relation.Pocket),
+            await town.MemberAsync(category: Category.Probationary)
+        );
         var id = Town.NewId();
-        Assert.Equal("transfer.hands", (await town.Transfers.BeginUnit(await town.ActorAsync(town.FromOfficer), new(town.Request(), id, town.From.Id, town.To.Id, "")))?.Rule);
-        Assert.Equal("request.not-found", (await town.Transfers.BeginUnit(await town.ActorAsync(town.WestOfficer), new(town.Request(), id, town.From.Id, town.To.Id, "")))?.Rule);
-        Town.Ok(await town.Transfers.BeginUnit(await town.ActorAsync(town.EastOfficer), new(town.Request(), id, town.From.Id, town.To.Id, "拆分")));
+        Assert.Equal(
+            "transfer.hands",
+            (
+                await town.Transfers.BeginUnit(
+                    await town.ActorAsync(town.FromOfficer),
+                    new(town.Request(), id, town.From.Id, town.To.Id, "")
+                )
+            )?.Rule
+        );
+        Assert.Equal(
+            "request.not-found",
+            (
+                await town.Transfers.BeginUnit(
+                    await town.ActorAsync(town.WestOfficer),
+                    new(town.Request(), id, town.From.Id, town.To.Id, "")
+                )
+            )?.Rule
+        );
+        Town.Ok(
+            await town.Transfers.BeginUnit(
+                await town.ActorAsync(town.EastOfficer),
+                new(town.Request(), id, town.From.Id, town.To.Id, "拆分")
+            )
+        );
         Assert.Equal("transfer.running", (await town.BeginAsync(Town.NewId(), full, town.To))?.Rule);
 
         Town.Ok(await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived));
-        foreach (var (member, relation) in new[] { (full, Relation.Registered), (letter, Relation.Pocket), (probationary, Relation.Registered), (town.FromOfficer, Relation.Registered) })
+        foreach (
+            var (member, relation) in new[]
+            {
+                (full, Relation.Registered),
+                (letter, Relation.Pocket),
+                (probationary, Relation.Registered),
+                (town.FromOfficer, Relation.Registered),
+            }
+        )
         {
             Assert.Equal([town.To.Id], await town.HomesAsync(member));
             Assert.Equal(relation, (await town.ActorAsync(member)).Relation);
         }
 
         Assert.Equal(Category.Probationary, (await town.ActorAsync(probationary)).Category);
-        Assert.Equal(0, await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.From.Id }));
+        Assert.Equal(
+            0,
+            await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.From.Id })
+        );
         Assert.Equal(2, await town.ScalarAsync<long>("select count(*) from filing where matter = @id", new { id }));
     }
 
@@ -45,7 +80,12 @@ public abstract class UnitSuite(GrainsOverStorage hub)
         async Task<string> OpenAsync()
         {
             var opened = Town.NewId();
-            Town.Ok(await town.Transfers.BeginUnit(await town.ActorAsync(town.RootOfficer), new(town.Request(), opened, town.From.Id, town.To.Id, "")));
+            Town.Ok(
+                await town.Transfers.BeginUnit(
+                    await town.ActorAsync(town.RootOfficer),
+                    new(town.Request(), opened, town.From.Id, town.To.Id, "")
+                )
+            );
             return opened;
         }
 
@@ -67,7 +107,11 @@ public abstract class UnitSuite(GrainsOverStorage hub)
         // The office is what it took: without it the case is the committee's alone.
         id = await OpenAsync();
         var resign = new EndOffice(town.Request(), town.RootOfficer, Role.Secretary, "");
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().End(await town.ActorAsync(town.RootOfficer), town.Root.Id, resign));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .End(await town.ActorAsync(town.RootOfficer), town.Root.Id, resign)
+        );
         Assert.Equal("transfer.owner", await WithdrawAsync(id, town.RootOfficer));
     }
 
@@ -83,7 +127,12 @@ public abstract class UnitSuite(GrainsOverStorage hub)
         }
 
         var id = Town.NewId();
-        Town.Ok(await town.Transfers.BeginUnit(await town.ActorAsync(town.EastOfficer), new(town.Request(), id, town.From.Id, town.To.Id, "")));
+        Town.Ok(
+            await town.Transfers.BeginUnit(
+                await town.ActorAsync(town.EastOfficer),
+                new(town.Request(), id, town.From.Id, town.To.Id, "")
+            )
+        );
         if (after)
         {
             hub.Commits.BreakAfter();
@@ -93,12 +142,28 @@ public abstract class UnitSuite(GrainsOverStorage hub)
             hub.Commits.BreakBefore();
         }
 
-        Assert.NotNull(await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived, request: $"unit-{after}"));
-        Assert.Equal(after ? 0 : 31, await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.From.Id }));
+        Assert.NotNull(
+            await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived, request: $"unit-{after}")
+        );
+        Assert.Equal(
+            after ? 0 : 31,
+            await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.From.Id })
+        );
         await town.BackAsync();
-        Town.Ok(await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived, request: $"unit-{after}"));
-        Assert.Equal(32, await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.To.Id }));
-        Assert.Equal(32, await town.ScalarAsync<long>("select count(*) from membership where node = @Id and kind = 'Home' and until is null", new { town.To.Id }));
+        Town.Ok(
+            await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived, request: $"unit-{after}")
+        );
+        Assert.Equal(
+            32,
+            await town.ScalarAsync<long>("select count(*) from member where node = @Id", new { town.To.Id })
+        );
+        Assert.Equal(
+            32,
+            await town.ScalarAsync<long>(
+                "select count(*) from membership where node = @Id and kind = 'Home' and until is null",
+                new { town.To.Id }
+            )
+        );
     }
 
     [Fact]
@@ -106,7 +171,10 @@ public abstract class UnitSuite(GrainsOverStorage hub)
     {
         var town = await Town.BuildAsync(hub);
         await town.BringAsync(await town.MemberAsync(), TransferState.Submitted);
-        var answer = await town.Transfers.BeginUnit(await town.ActorAsync(town.EastOfficer), new(town.Request(), Town.NewId(), town.From.Id, town.To.Id, ""));
+        var answer = await town.Transfers.BeginUnit(
+            await town.ActorAsync(town.EastOfficer),
+            new(town.Request(), Town.NewId(), town.From.Id, town.To.Id, "")
+        );
         Assert.Equal("transfer.running", answer?.Rule);
     }
 }

@@ -23,8 +23,14 @@ public abstract partial class ActivitySuite
         var first = await SeekAsync(HostingWay.Rota);
         Assert.Equal(["asked"], await WaitingAsync<ActivityQueries>(_a));
         Assert.Equal(ActivityRefusals.NotAsked, await HostAsync(_b, first));
-        Assert.Equal(ActivityRefusals.Reason, await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, " ")));
-        Assert.Null(await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, "正在搬家")) ?? await HostAsync(_b, first));
+        Assert.Equal(
+            ActivityRefusals.Reason,
+            await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, " "))
+        );
+        Assert.Null(
+            await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, "正在搬家"))
+                ?? await HostAsync(_b, first)
+        );
 
         foreach (var unit in new[] { _a, _c, _b })
         {
@@ -48,7 +54,9 @@ public abstract partial class ActivitySuite
         var id = await SeekAsync(HostingWay.Bid);
         Assert.Null(await BidAsync(_b, id) ?? await Get<Bidding>().Bid(_b, id, new PlaceBid(NewId, _b.Node)));
         await PassDeadlineAsync();
-        Assert.True(await ViewAsync(id) is { Brief.Way: HostingWay.Rota, Hosts: [{ Name: "A", State: HostState.Asked }] });
+        Assert.True(
+            await ViewAsync(id) is { Brief.Way: HostingWay.Rota, Hosts: [{ Name: "A", State: HostState.Asked }] }
+        );
     }
 
     [Fact]
@@ -64,33 +72,59 @@ public abstract partial class ActivitySuite
 
         var jurors = await PeopleAsync(Enumerable.Repeat(_committee.Id, 3), Role.CommitteeMember);
         Assert.DoesNotContain(_a.Member, (await Get<Jury>().Choices(_organiser, id, null))!.Select(static it => it.Id));
-        Assert.Equal((ActivityRefusals.BidJurors, ActivityRefusals.BidJurors), (await NameAsync(id, jurors[..2]), await NameAsync(id, [.. jurors, _a])));
+        Assert.Equal(
+            (ActivityRefusals.BidJurors, ActivityRefusals.BidJurors),
+            (await NameAsync(id, jurors[..2]), await NameAsync(id, [.. jurors, _a]))
+        );
         Assert.Null(await NameAsync(id, jurors));
         Assert.Equal(["mark"], await WaitingAsync<ActivityQueries>(jurors[0]));
-        Assert.Equal((ActivityRefusals.BidMarkRange, Rulebook.NotFound), (await MarkAsync(jurors[0], id, _a, 11, 0, 0), await MarkAsync(_c, id, _a, 1, 1, 1)));
+        Assert.Equal(
+            (ActivityRefusals.BidMarkRange, Rulebook.NotFound),
+            (await MarkAsync(jurors[0], id, _a, 11, 0, 0), await MarkAsync(_c, id, _a, 1, 1, 1))
+        );
         Assert.Null(await MarkAsync(jurors[0], id, _a, 8, 6, 9) ?? await MarkAsync(jurors[1], id, _a, 9, 7, 9));
         Assert.All((await ViewAsync(id)).Contest!.Bids, static bid => Assert.True(bid is { Marks: null, Total: null }));
         Assert.Null(await MarkAsync(jurors[2], id, _a, 7, 8, 9));
         Assert.Equal([79.00, null], await TotalsAsync(id));
-        Assert.Equal((ActivityRefusals.BidMarked, ActivityRefusals.BidMarking), (await MarkAsync(jurors[2], id, _a, 0, 0, 0), await Get<Jury>().Count(_organiser, id, Request)));
-        Assert.Null(await MarkAsync(jurors[0], id, _b, 9, 7, 8) ?? await MarkAsync(jurors[1], id, _b, 8, 7, 8) ?? await MarkAsync(jurors[2], id, _b, 8, 7, 6));
+        Assert.Equal(
+            (ActivityRefusals.BidMarked, ActivityRefusals.BidMarking),
+            (await MarkAsync(jurors[2], id, _a, 0, 0, 0), await Get<Jury>().Count(_organiser, id, Request))
+        );
+        Assert.Null(
+            await MarkAsync(jurors[0], id, _b, 9, 7, 8)
+                ?? await MarkAsync(jurors[1], id, _b, 8, 7, 8)
+                ?? await MarkAsync(jurors[2], id, _b, 8, 7, 6)
+        );
         Assert.Null(await Get<Jury>().Count(_organiser, id, Request));
         Assert.Equal([79.00, 77.33], await TotalsAsync(id));
 
-        Assert.Equal(ActivityRefusals.BidReason, await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node)));
+        Assert.Equal(
+            ActivityRefusals.BidReason,
+            await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node))
+        );
         Assert.Null(await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node, "A 的场地装修")));
-        Assert.All([await NoticesAsync(_a), await NoticesAsync(_b)], static it => Assert.True(it is [{ News: ActivityNews.AwardedOtherwise, Why: "A 的场地装修" }]));
+        Assert.All([await NoticesAsync(_a), await NoticesAsync(_b)], static it =>
+            Assert.True(it is [{ News: ActivityNews.AwardedOtherwise, Why: "A 的场地装修" }])
+        );
         Assert.Equal(["B"], (await ViewAsync(id, _member)).Brief.Hosts);
     }
 
     [Fact]
     public async Task A_juror_who_misses_one_bid_is_left_out_for_all_and_a_draw_is_on_record()
     {
-        var (id, jurors) = (await SeekAsync(HostingWay.Bid), await PeopleAsync(Enumerable.Repeat(_c.Node, 4), Role.CommitteeMember));
+        var (id, jurors) = (
+            await SeekAsync(HostingWay.Bid),
+            await PeopleAsync(Enumerable.Repeat(_c.Node, 4), Role.CommitteeMember)
+        );
         Assert.Null(await BidAsync(_a, id) ?? await BidAsync(_b, id));
         await PassDeadlineAsync();
         Assert.Null(await NameAsync(id, jurors) ?? await MarkAsync(jurors[3], id, _a, 10, 10, 10));
-        Assert.All(await AtOnceAsync(jurors[..3], async it => await MarkAsync(it, id, _a, 6, 6, 6) ?? await MarkAsync(it, id, _b, 6, 6, 6)), Assert.Null);
+        Assert.All(
+            await AtOnceAsync(jurors[..3], async it =>
+                await MarkAsync(it, id, _a, 6, 6, 6) ?? await MarkAsync(it, id, _b, 6, 6, 6)
+            ),
+            Assert.Null
+        );
         Assert.Equal([70.00, null], await TotalsAsync(id));
 
         await PassDeadlineAsync();
@@ -98,17 +132,27 @@ public abstract partial class ActivitySuite
         Assert.Null(await Get<Jury>().Count(_organiser, id, Request));
         var bids = (await ViewAsync(id)).Contest!.Bids;
         Assert.True(bids is [{ Total: 60, Lot: 1 }, { Total: 60, Lot: 2 }]);
-        Assert.Equal($"{id} {bids[0].Unit}", await Get<HubDatabase>().First<string>($"select detail from audit where subject = {_committee.Id} and action = {ActivityActions.Draw}"));
+        Assert.Equal(
+            $"{id} {bids[0].Unit}",
+            await Get<HubDatabase>()
+                .First<string>(
+                    $"select detail from audit where subject = {_committee.Id} and action = {ActivityActions.Draw}"
+                )
+        );
     }
 
-    private Task<Refusal?> BidAsync(Actor by, string id) => Get<Bidding>().Bid(by, id, new PlaceBid(NewId, by.Node, "我们的方案"));
+    private Task<Refusal?> BidAsync(Actor by, string id) =>
+        Get<Bidding>().Bid(by, id, new PlaceBid(NewId, by.Node, "我们的方案"));
 
     private Task<Refusal?> NameAsync(string id, Actor[] jurors) =>
-        Get<Jury>().Name(_organiser, id, new NameJury(NewId, [.. jurors.Select(static it => it.Member)], Now.AddDays(1).Ms()));
+        Get<Jury>()
+            .Name(_organiser, id, new NameJury(NewId, [.. jurors.Select(static it => it.Member)], Now.AddDays(1).Ms()));
 
-    private Task<Refusal?> MarkAsync(Actor juror, string id, Actor bidder, params int[] marks) => Get<Jury>().Mark(juror, id, new MarkBid(NewId, bidder.Node, marks));
+    private Task<Refusal?> MarkAsync(Actor juror, string id, Actor bidder, params int[] marks) =>
+        Get<Jury>().Mark(juror, id, new MarkBid(NewId, bidder.Node, marks));
 
-    private async Task<double?[]> TotalsAsync(string id) => [.. (await ViewAsync(id, _member)).Contest!.Bids.Select(static it => it.Total)];
+    private async Task<double?[]> TotalsAsync(string id) =>
+        [.. (await ViewAsync(id, _member)).Contest!.Bids.Select(static it => it.Total)];
 
     private Task PassDeadlineAsync()
     {

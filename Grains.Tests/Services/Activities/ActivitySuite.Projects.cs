@@ -26,9 +26,19 @@ public abstract partial class ActivitySuite
         var answers = await AtOnceAsync(ids, id => ClaimAsync(_a, id));
         Assert.Equal(3, answers.Count(static it => it == ProjectRefusals.ProjectsOpen));
 
-        var (held, other) = (ids[Array.IndexOf(answers, null)], ids[Array.IndexOf(answers, ProjectRefusals.ProjectsOpen)]);
-        Assert.Equal(ActivityRefusals.Reason, await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "")));
-        Assert.Null(await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "人手不够")) ?? await ClaimAsync(_a, other) ?? await ClaimAsync(_b, held));
+        var (held, other) = (
+            ids[Array.IndexOf(answers, null)],
+            ids[Array.IndexOf(answers, ProjectRefusals.ProjectsOpen)]
+        );
+        Assert.Equal(
+            ActivityRefusals.Reason,
+            await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, ""))
+        );
+        Assert.Null(
+            await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "人手不够"))
+                ?? await ClaimAsync(_a, other)
+                ?? await ClaimAsync(_b, held)
+        );
         Assert.True(await NoticesAsync(_organiser) is [{ News: ActivityNews.ProjectReturned, Why: "人手不够" }]);
     }
 
@@ -37,7 +47,9 @@ public abstract partial class ActivitySuite
     {
         var (id, monday) = (await OfferAsync(), Today);
         Assert.Null(await ClaimAsync(_a, id));
-        await ActivatorUtilities.CreateInstance<ProjectClock>(hub.Services, KnownCalendar.With(monday.AddDays(1))).RecountDeadlines();
+        await ActivatorUtilities
+            .CreateInstance<ProjectClock>(hub.Services, KnownCalendar.With(monday.AddDays(1)))
+            .RecountDeadlines();
         Assert.Equal(ProjectState.Running, await StateOnAsync(id, monday.AddDays(15), hour: 23));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(16)));
 
@@ -54,7 +66,10 @@ public abstract partial class ActivitySuite
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(15)));
         Assert.Equal(["report"], await WaitingAsync<ProjectQueries>(_a));
 
-        Assert.Equal(ProjectRefusals.Report, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
+        Assert.Equal(
+            ProjectRefusals.Report,
+            await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", []))
+        );
         Assert.Equal(1, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
         Assert.Null(await ReportAsync(id));
         Assert.Equal(0, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
@@ -62,9 +77,18 @@ public abstract partial class ActivitySuite
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(36), hour: 23));
         Assert.Equal(ProjectState.Free, await StateOnAsync(id, monday.AddDays(37)));
         Assert.Equal(
-            [ProjectEntryKind.Freed, ProjectEntryKind.Asked, ProjectEntryKind.Progress, ProjectEntryKind.Asked, ProjectEntryKind.Claimed],
-            (await ProjectAsync(id)).Entries.Select(static it => it.Kind));
-        Assert.True(await Get<ProjectQueries>().Shows(_member, id, (await ProjectAsync(id)).Entries[2].Pictures.Single()));
+            [
+                ProjectEntryKind.Freed,
+                ProjectEntryKind.Asked,
+                ProjectEntryKind.Progress,
+                ProjectEntryKind.Asked,
+                ProjectEntryKind.Claimed,
+            ],
+            (await ProjectAsync(id)).Entries.Select(static it => it.Kind)
+        );
+        Assert.True(
+            await Get<ProjectQueries>().Shows(_member, id, (await ProjectAsync(id)).Entries[2].Pictures.Single())
+        );
     }
 
     [Fact]
@@ -81,7 +105,10 @@ public abstract partial class ActivitySuite
     public async Task A_long_running_project_is_asked_on_its_dates_only_and_the_level_above_decides_5_days_later()
     {
         var tooLong = new ProjectPlan("驿站", "共建", "", "", 0, [new(Today.AddYears(5).AddDays(1), "验收")]);
-        Assert.Equal(ProjectRefusals.Steps, (await Get<ProjectService>().Offer(_organiser, new OfferProject(NewId, _committee.Id, tooLong))).Refusal);
+        Assert.Equal(
+            ProjectRefusals.Steps,
+            (await Get<ProjectService>().Offer(_organiser, new OfferProject(NewId, _committee.Id, tooLong))).Refusal
+        );
         DateOnly[] mondays = [Today.AddDays(70), Today.AddDays(140), Today.AddDays(210)];
         var id = await OfferAsync(mondays);
         Assert.Null(await ClaimAsync(_a, id) ?? await ReportAsync(id, ahead: true));
@@ -91,25 +118,50 @@ public abstract partial class ActivitySuite
         Assert.Equal(ProjectState.Overdue, await StateOnAsync(id, mondays[1].AddDays(8)));
         Assert.Equal(["decide"], await WaitingAsync<ProjectQueries>(_organiser));
 
-        Assert.Equal(Rulebook.NotFound, await Get<ProjectService>().Decide(_a, id, new DecideProject(NewId, false, "再等等")));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<ProjectService>().Decide(_a, id, new DecideProject(NewId, false, "再等等"))
+        );
         Assert.Null(await Get<ProjectService>().Decide(_organiser, id, new DecideProject(NewId, false, "再等等")));
         Assert.Equal(mondays[2], (await ProjectAsync(id)).Step);
         await StateOnAsync(id, mondays[2]);
         await StateOnAsync(id, mondays[2].AddDays(30));
-        Assert.Null(await Get<ProjectService>().Decide(_organiser, id, new DecideProject(NewId, true, "没有进展")) ?? await ClaimAsync(_b, id));
+        Assert.Null(
+            await Get<ProjectService>().Decide(_organiser, id, new DecideProject(NewId, true, "没有进展"))
+                ?? await ClaimAsync(_b, id)
+        );
     }
 
-    private async Task<string> OfferAsync(params DateOnly[] steps) => (await Get<ProjectService>().Offer(
-        _organiser, new OfferProject(NewId, _committee.Id, new ProjectPlan("爱心驿站", "给骑手歇脚", "", "", 1, [.. steps.Select(static day => new ProjectStep(day, "节点"))])))).Result;
+    private async Task<string> OfferAsync(params DateOnly[] steps) =>
+        (
+            await Get<ProjectService>()
+                .Offer(
+                    _organiser,
+                    new OfferProject(
+                        NewId,
+                        _committee.Id,
+                        new ProjectPlan(
+                            "爱心驿站",
+                            "给骑手歇脚",
+                            "",
+                            "",
+                            1,
+                            [.. steps.Select(static day => new ProjectStep(day, "节点"))]
+                        )
+                    )
+                )
+        ).Result;
 
-    private Task<Refusal?> ClaimAsync(Actor by, string id) => Get<ProjectService>().Claim(by, id, new UnitRequest(NewId, by.Node));
+    private Task<Refusal?> ClaimAsync(Actor by, string id) =>
+        Get<ProjectService>().Claim(by, id, new UnitRequest(NewId, by.Node));
 
     private async Task<ProjectView> ProjectAsync(string id) => (await Get<ProjectQueries>().View(_member, id))!;
 
     private async Task<Refusal?> ReportAsync(string id, bool ahead = false)
     {
         using var bytes = new MemoryStream([1, 2, 3]);
-        var picture = await Get<MediaStore>().SaveAsync(new NewMedia(_a.Member, id, MediaPurpose.Original, null, "image/png", 1, 1), bytes);
+        var picture = await Get<MediaStore>()
+            .SaveAsync(new NewMedia(_a.Member, id, MediaPurpose.Original, null, "image/png", 1, 1), bytes);
         return await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "桌椅到了", [picture.Id], ahead));
     }
 

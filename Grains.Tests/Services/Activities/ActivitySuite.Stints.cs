@@ -11,7 +11,12 @@ public abstract partial class ActivitySuite
     [Theory]
     [InlineData(8, 15, 4, 0)]
     [InlineData(7, 1, 6, 1)]
-    public async Task A_move_into_the_office_on_15_August_owes_no_stint_and_one_on_1_July_owes_1(int month, int day, int months, int owed)
+    public async Task A_move_into_the_office_on_15_August_owes_no_stint_and_one_on_1_July_owes_1(
+        int month,
+        int day,
+        int months,
+        int owed
+    )
     {
         Assert.Null(await QuotaAsync(_b, 0, Today.Year, 2));
         GoTo(new DateOnly(Today.Year, month, day), hour: 23);
@@ -24,19 +29,35 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task Only_the_units_whose_quota_the_officer_can_set_are_offered()
     {
-        var group = await _scene.NodeAsync(new RosterNode(_a.Node, _committee.Id, NodeKind.Branch, "A", _a.Path), "一组", NodeKind.Group);
+        var group = await _scene.NodeAsync(
+            new RosterNode(_a.Node, _committee.Id, NodeKind.Branch, "A", _a.Path),
+            "一组",
+            NodeKind.Group
+        );
         Assert.Empty((await Get<Quotas>().View(_a)).Units);
-        Assert.Equal(Rulebook.NotFound, await Get<Quotas>().Set(_a, new SetQuota(NewId, group.Id, 0, Today.Year, 0, "自己")));
-        Assert.Equal([_committee.Id, _a.Node, _b.Node, _c.Node], (await Get<Quotas>().View(_organiser)).Units.Select(static it => it.Id));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<Quotas>().Set(_a, new SetQuota(NewId, group.Id, 0, Today.Year, 0, "自己"))
+        );
+        Assert.Equal(
+            [_committee.Id, _a.Node, _b.Node, _c.Node],
+            (await Get<Quotas>().View(_organiser)).Units.Select(static it => it.Id)
+        );
         Assert.Equal(_b.Node, (await Get<Quotas>().View(_organiser, "B")).Units.Single().Id);
     }
 
     [Fact]
     public async Task A_quota_is_set_from_above_and_changes_from_the_next_year()
     {
-        Assert.Equal(Rulebook.NotFound, await Get<Quotas>().Set(_a, new SetQuota(NewId, _a.Node, 0, Today.Year, 0, "自己")));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<Quotas>().Set(_a, new SetQuota(NewId, _a.Node, 0, Today.Year, 0, "自己"))
+        );
         Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2));
-        Assert.Equal((StintRefusals.QuotaYear, StintRefusals.QuotaChanged), (await QuotaAsync(_a, 1, Today.Year, 3), await QuotaAsync(_a, 0, Today.Year + 1, 3)));
+        Assert.Equal(
+            (StintRefusals.QuotaYear, StintRefusals.QuotaChanged),
+            (await QuotaAsync(_a, 1, Today.Year, 3), await QuotaAsync(_a, 0, Today.Year + 1, 3))
+        );
         Assert.Null(await QuotaAsync(_a, 1, Today.Year + 1, 3));
         Assert.Equal(2, (await YearAsync(_member)).Owed);
         GoTo(Today.AddYears(1));
@@ -46,7 +67,13 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task A_stint_is_2_hours_confirmed_by_the_host_counts_once_a_day_and_moves_with_the_person()
     {
-        StintFacts[] all = [new(Today, 120, true, "分拣"), new(Today, 180, true, "配送"), new(Today.AddDays(-1), 119, true, "分拣"), new(Today.AddDays(-2), 240, false, "写稿")];
+        StintFacts[] all =
+        [
+            new(Today, 120, true, "分拣"),
+            new(Today, 180, true, "配送"),
+            new(Today.AddDays(-1), 119, true, "分拣"),
+            new(Today.AddDays(-2), 240, false, "写稿"),
+        ];
         foreach (var facts in all)
         {
             Assert.Null(await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, facts)));
@@ -57,7 +84,10 @@ public abstract partial class ActivitySuite
         Assert.Equal((0, 4), ((await YearAsync(_member)).Done, (await WaitingAsync<StintQueries>(_c)).Length));
         Assert.Null(await Get<StintQueries>().Certificate(_member, ids[0]));
         Assert.Equal(Rulebook.NotFound, await Get<Stints>().Decide(_a, ids[0], new DecideStint(NewId, true)));
-        Assert.All(await AtOnceAsync(ids, id => Get<Stints>().Decide(_c, id, new DecideStint(NewId, true))), Assert.Null);
+        Assert.All(
+            await AtOnceAsync(ids, id => Get<Stints>().Decide(_c, id, new DecideStint(NewId, true))),
+            Assert.Null
+        );
 
         await MoveAsync(_member, _b);
         Assert.True(await YearAsync(_member) is { Done: 1, Minutes: 659 });
@@ -69,18 +99,31 @@ public abstract partial class ActivitySuite
     public async Task From_1_October_only_their_own_secretary_sees_who_lacks_a_stint()
     {
         var (id, facts) = (await SeekAsync(HostingWay.Own), new StintFacts(Today, 120, true, "值守"));
-        Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2) ?? await JoinAsync(_a, id) ?? await JoinAsync(_organiser, id));
-        Assert.Equal((StintRefusals.Own, StintRefusals.People), (await EnterAsync(_organiser, facts), await EnterAsync(_member, facts)));
-        Assert.Null(await EnterAsync(_a, facts) ?? await EnterAsync(_a, facts) ?? await EnterAsync(_a, facts with { Day = Today.AddDays(-1) }));
+        Assert.Null(
+            await QuotaAsync(_a, 0, Today.Year, 2) ?? await JoinAsync(_a, id) ?? await JoinAsync(_organiser, id)
+        );
+        Assert.Equal(
+            (StintRefusals.Own, StintRefusals.People),
+            (await EnterAsync(_organiser, facts), await EnterAsync(_member, facts))
+        );
+        Assert.Null(
+            await EnterAsync(_a, facts)
+                ?? await EnterAsync(_a, facts)
+                ?? await EnterAsync(_a, facts with { Day = Today.AddDays(-1) })
+        );
 
         GoTo(new DateOnly(Today.Year, 9, 30), hour: 23);
         Assert.Null(Assert.Single(await Get<StintQueries>().Short(_a)).People);
         GoTo(Today.AddDays(1), hour: 1);
-        Assert.Equal([new ShortPerson(_member.Name, 2, 0, false)], Assert.Single(await Get<StintQueries>().Short(_a)).People!);
+        Assert.Equal(
+            [new ShortPerson(_member.Name, 2, 0, false)],
+            Assert.Single(await Get<StintQueries>().Short(_a)).People!
+        );
         Assert.Empty(Assert.Single(await Get<StintQueries>().Short(_organiser)).People!);
         Assert.Empty(await Get<StintQueries>().Short((await PeopleAsync([_a.Node], Role.Deputy))[0]));
 
-        Task<Refusal?> EnterAsync(Actor person, StintFacts done) => Get<Stints>().Enter(_organiser, new EnterStints(NewId, id, [person.Member], done));
+        Task<Refusal?> EnterAsync(Actor person, StintFacts done) =>
+            Get<Stints>().Enter(_organiser, new EnterStints(NewId, id, [person.Member], done));
     }
 
     [Fact]
@@ -88,10 +131,13 @@ public abstract partial class ActivitySuite
     {
         GoTo(new DateOnly(Today.Year, 10, 9));
         Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2));
-        var (refusal, id) = await Get<CorrectionService>().File(_member.Member, new FileCorrection(NewId, CorrectionField.Stints, About: $"{Today.Year}/stints"));
+        var (refusal, id) = await Get<CorrectionService>()
+            .File(_member.Member, new FileCorrection(NewId, CorrectionField.Stints, About: $"{Today.Year}/stints"));
         Assert.Null(refusal);
         Assert.Single((await Get<StintQueries>().Short(_a))[0].People!, static it => it.Disputed);
-        Assert.Null((await Get<CorrectionService>().Decide(_a, id, new DecideCorrection(NewId, true, "漏登了两次", 2))).Refusal);
+        Assert.Null(
+            (await Get<CorrectionService>().Decide(_a, id, new DecideCorrection(NewId, true, "漏登了两次", 2))).Refusal
+        );
         Assert.Equal(2, (await YearAsync(_member)).Done);
         Assert.Single((await Get<StintQueries>().Short(_a))[0].People!);
     }
@@ -101,18 +147,42 @@ public abstract partial class ActivitySuite
     {
         var (_, proposal) = await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _a.Node, Plan()));
         Assert.Null(await Get<ActivityService>().Cancel(_a, proposal, new ReasonedRequest(NewId, "没有场地")));
-        Assert.Null(await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, new StintFacts(Today, 120, true, "分拣"))));
-        Assert.Null(await Get<Stints>().Decide(_c, (await YearAsync(_member)).Stints[0].Id, new DecideStint(NewId, false, "没见到人")));
+        Assert.Null(
+            await Get<Stints>()
+                .Report(_member, new ReportStint(NewId, _c.Node, new StintFacts(Today, 120, true, "分拣")))
+        );
+        Assert.Null(
+            await Get<Stints>()
+                .Decide(_c, (await YearAsync(_member)).Stints[0].Id, new DecideStint(NewId, false, "没见到人"))
+        );
 
         Assert.Equal([DecisionKind.Stint, DecisionKind.Proposal], await Annulments.AnnulAllAsync(hub, _member));
         Assert.Single(await WaitingAsync<StintQueries>(_c));
         Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingWay.Own)));
     }
 
-    private Task<Refusal?> QuotaAsync(Actor of, long version, int year, int stints) => Get<Quotas>().Set(_organiser, new SetQuota(NewId, of.Node, version, year, stints, "机关党建要点"));
+    private Task<Refusal?> QuotaAsync(Actor of, long version, int year, int stints) =>
+        Get<Quotas>().Set(_organiser, new SetQuota(NewId, of.Node, version, year, stints, "机关党建要点"));
 
     private async Task<VolunteerYear> YearAsync(Actor of) => (await Get<StintQueries>().Of(of))!;
 
-    private async Task MoveAsync(Actor member, Actor to) => Assert.Null(await Get<CommandRunner>().Run(
-        new Changes().Write(new StandingChange(member.Member, 0, to.Node, member.Category, member.Relation, Now, "transfer", "", ""))));
+    private async Task MoveAsync(Actor member, Actor to) =>
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(
+                    new Changes().Write(
+                        new StandingChange(
+                            member.Member,
+                            0,
+                            to.Node,
+                            member.Category,
+                            member.Relation,
+                            Now,
+                            "transfer",
+                            "",
+                            ""
+                        )
+                    )
+                )
+        );
 }

@@ -9,10 +9,25 @@ public sealed class BidRulesTests
     [Fact]
     public void Criteria_are_3_to_6_and_their_weights_add_up_to_100()
     {
-        int[][] sound = [[50, 30, 20], [10, 10, 20, 20, 20, 20]];
-        int[][] unsound = [[50, 50], [10, 10, 10, 10, 20, 20, 20], [50, 30, 19], [110, -30, 20], [100, 0, 0]];
-        Assert.All(sound, static weights => Assert.True(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))])));
-        Assert.All(unsound, static weights => Assert.False(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))])));
+        int[][] sound =
+        [
+            [50, 30, 20],
+            [10, 10, 20, 20, 20, 20],
+        ];
+        int[][] unsound =
+        [
+            [50, 50],
+            [10, 10, 10, 10, 20, 20, 20],
+            [50, 30, 19],
+            [110, -30, 20],
+            [100, 0, 0],
+        ];
+        Assert.All(sound, static weights =>
+            Assert.True(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))]))
+        );
+        Assert.All(unsound, static weights =>
+            Assert.False(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))]))
+        );
     }
 
     [Fact]
@@ -21,7 +36,10 @@ public sealed class BidRulesTests
         BidCriterion[] criteria = [new("内容", 40), new("组织", 40), new("经费", 20)];
         // All three total 70.
         BidMarks[] marks = [new("a", "j", [9, 5, 7]), new("b", "j", [6, 9, 5]), new("c", "j", [5, 9, 7])];
-        Assert.Equal([new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)], BidRules.Rank(criteria, marks, Array.Reverse));
+        Assert.Equal(
+            [new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)],
+            BidRules.Rank(criteria, marks, Array.Reverse)
+        );
     }
 
     [Fact]
@@ -29,6 +47,9 @@ public sealed class BidRulesTests
     {
         // All three total 70.
         BidMarks[] marks = [new("a", "j", [7, 7, 7]), new("b", "j", [6, 8, 6]), new("c", "j", [7, 7, 7])];
-        Assert.Equal([new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)], BidRules.Rank(Criteria, marks, Array.Reverse));
+        Assert.Equal(
+            [new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)],
+            BidRules.Rank(Criteria, marks, Array.Reverse)
+        );
     }
 }

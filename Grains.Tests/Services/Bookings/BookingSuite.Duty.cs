@@ -19,7 +19,10 @@ public abstract partial class BookingSuite
 
         GoTo(56, 0);
         await Task.WhenAll(Get<DutyRota>().Wake(null!, Now, default), Get<DutyRota>().Wake(null!, Now, default));
-        Assert.Equal(first.Select(static it => (it.Agency, it.StartsAt.AddDays(56))), (await DaysAsync()).Select(static it => (it.Agency, it.StartsAt)));
+        Assert.Equal(
+            first.Select(static it => (it.Agency, it.StartsAt.AddDays(56))),
+            (await DaysAsync()).Select(static it => (it.Agency, it.StartsAt))
+        );
     }
 
     [Fact]
@@ -45,8 +48,14 @@ public abstract partial class BookingSuite
         var (days, duty) = (await DaysAsync(), Get<DutyDays>());
         Assert.Null(await SlotAsync(_member, days[0], 0));
         Assert.Null(await duty.Swap(Contact(0), days[0].Id, new SwapDuty(NewId, days[1].Id, true, null)));
-        Assert.Equal(Rulebook.NotFound, await duty.Swap(Contact(0), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null)));
-        Assert.Equal(RotaRefusals.Who, await duty.Swap(DutyCaller.Of(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null)));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await duty.Swap(Contact(0), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null))
+        );
+        Assert.Equal(
+            RotaRefusals.Who,
+            await duty.Swap(DutyCaller.Of(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null))
+        );
 
         // A consent that was declined is gone, so the other's later yes is only half of it.
         Assert.Null(await duty.Swap(Contact(1), days[1].Id, new SwapDuty(NewId, days[0].Id, false, null)));
@@ -54,8 +63,13 @@ public abstract partial class BookingSuite
         Assert.Equal(_agencies, (await DaysAsync())[..3].Select(static it => it.Agency));
         Assert.Empty(await NewsAsync(_member));
 
-        Assert.Null(await duty.Swap(DutyCaller.Of(_keeper), days[0].Id, new SwapDuty(NewId, days[1].Id, true, "王科长")));
-        Assert.Equal([(_agencies[1], 0), (_agencies[0], 0)], (await DaysAsync())[..2].Select(static it => (it.Agency, it.Booked)));
+        Assert.Null(
+            await duty.Swap(DutyCaller.Of(_keeper), days[0].Id, new SwapDuty(NewId, days[1].Id, true, "王科长"))
+        );
+        Assert.Equal(
+            [(_agencies[1], 0), (_agencies[0], 0)],
+            (await DaysAsync())[..2].Select(static it => (it.Agency, it.Booked))
+        );
         Assert.Equal([ActivityNews.DutyCancelled], await NewsAsync(_member));
     }
 
@@ -63,13 +77,25 @@ public abstract partial class BookingSuite
     public async Task An_agency_adds_a_single_day_which_counts_and_cancelling_it_tells_those_who_booked()
     {
         await AgenciesAsync(2);
-        Assert.Equal(Rulebook.NotFound, await Get<DutyDays>().Add(Contact(1), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon)));
-        AssertWon(1, RotaRefusals.Twice, await RushAsync(Enumerable.Range(0, 5), _ => Get<DutyDays>().Add(Contact(0), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<DutyDays>().Add(Contact(1), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))
+        );
+        AssertWon(
+            1,
+            RotaRefusals.Twice,
+            await RushAsync(Enumerable.Range(0, 5), _ =>
+                Get<DutyDays>().Add(Contact(0), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))
+            )
+        );
         await RotaAsync(0);
         var days = await DaysAsync();
         Assert.Equal([0, 1, 0], days[..3].Select(it => _agencies.IndexOf(it.Agency)));
 
-        Assert.Null(await SlotAsync(_member, days[0], 0) ?? await Get<DutyDays>().Cancel(Contact(0), days[0].Id, new ReasonedRequest(NewId, "临时开会")));
+        Assert.Null(
+            await SlotAsync(_member, days[0], 0)
+                ?? await Get<DutyDays>().Cancel(Contact(0), days[0].Id, new ReasonedRequest(NewId, "临时开会"))
+        );
         Assert.Equal([ActivityNews.DutyCancelled], await NewsAsync(_member));
         Assert.True(await RingsAtOnceAsync(_member));
         Assert.Equal(AppointmentRefusals.DutyOver, await SlotAsync(_neighbour, days[0], 1));
@@ -84,7 +110,9 @@ public abstract partial class BookingSuite
         foreach (var (agency, day) in new[] { (0, 0), (1, 2), (0, 4), (1, 7) })
         {
             Assert.Null(
-                await Get<DutyDays>().Add(Contact(agency), new(NewId, _agencies[agency], _monday.AddDays(ahead + day), Afternoon)));
+                await Get<DutyDays>()
+                    .Add(Contact(agency), new(NewId, _agencies[agency], _monday.AddDays(ahead + day), Afternoon))
+            );
         }
 
         GoTo(14, 9);
@@ -97,26 +125,45 @@ public abstract partial class BookingSuite
     {
         await RotaAsync(2);
         Assert.Null(await SlotAsync(_member, (await DaysAsync())[1], 0));
-        Assert.Null(await Get<DutyRota>().Set(_keeper, _committee.Id, new SetRota(NewId, 1, new RotaPlan([3], Afternoon))));
+        Assert.Null(
+            await Get<DutyRota>().Set(_keeper, _committee.Id, new SetRota(NewId, 1, new RotaPlan([3], Afternoon)))
+        );
         Assert.Equal([At(2, 14), At(3, 14), At(9, 14)], (await DaysAsync())[..3].Select(static it => it.StartsAt));
     }
 
-    private DutyCaller Contact(int nth) => DutyCaller.Of(new LinkedContact($"contact-{_agencies[nth]}", "联络员", _agencies[nth], "", _committee.Id));
+    private DutyCaller Contact(int nth) =>
+        DutyCaller.Of(new LinkedContact($"contact-{_agencies[nth]}", "联络员", _agencies[nth], "", _committee.Id));
 
     /// <summary>Each has one service, of its own id.</summary>
     private async Task AgenciesAsync(int count)
     {
         _agencies.AddRange(Enumerable.Range(0, count).Select(static _ => Scene.Id("ag-")));
-        Assert.Null(await Get<CommandRunner>().Run(new Changes()
-            .Insert($"agency (id, node, kind, name, position, created_at)", _agencies.Index().TakeLast(count), it => $"{it.Item}, {_committee.Id}, 'Agency', '公安分局', {it.Index}, {Now}")
-            .Insert($"agency_service (id, agency, name, papers, usual_days, partners, created_at)", _agencies.TakeLast(count), id => $"{id}, {id}, '居住证', {"身份证\n照片"}, 3, '', {Now}")
-            .Audit(RotaActions.Add, _committee.Id)));
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(
+                    new Changes()
+                        .Insert(
+                            $"agency (id, node, kind, name, position, created_at)",
+                            _agencies.Index().TakeLast(count),
+                            it => $"{it.Item}, {_committee.Id}, 'Agency', '公安分局', {it.Index}, {Now}"
+                        )
+                        .Insert(
+                            $"agency_service (id, agency, name, papers, usual_days, partners, created_at)",
+                            _agencies.TakeLast(count),
+                            id => $"{id}, {id}, '居住证', {"身份证\n照片"}, 3, '', {Now}"
+                        )
+                        .Audit(RotaActions.Add, _committee.Id)
+                )
+        );
     }
 
     private async Task RotaAsync(int agencies, DutyHours? hours = null)
     {
         await AgenciesAsync(agencies);
-        Assert.Null(await Get<DutyRota>().Set(_keeper, _committee.Id, new SetRota(NewId, 0, new RotaPlan([2, 4], hours ?? Afternoon))));
+        Assert.Null(
+            await Get<DutyRota>()
+                .Set(_keeper, _committee.Id, new SetRota(NewId, 0, new RotaPlan([2, 4], hours ?? Afternoon)))
+        );
     }
 
     private async Task<BoardDay[]> DaysAsync() => (await Get<RotaQueries>().Boards(_keeper)).Boards[0].Days;

@@ -11,13 +11,19 @@ public sealed class SqliteBookingTests(SqliteGrains hub) : BookingSuite(hub), IC
 
 public sealed class PostgresBookingTests(PostgresGrains hub) : BookingSuite(hub), IClassFixture<PostgresGrains>;
 
-/// <summary>Venues, duty and appointments of a committee with two branches. Each test begins at 9:00 on a Monday in a year without holidays.</summary>
+/// <summary>
+/// Venues, duty and appointments of a committee with two branches. Each test begins at 9:00 on a Monday in a year
+/// without holidays.
+/// </summary>
 public abstract partial class BookingSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private static readonly HubCalendar Calendar = new();
     private readonly Scene _scene = new(hub.Database);
     private RosterNode _committee = null!;
-    private Actor _keeper = null!, _secretary = null!, _member = null!, _neighbour = null!;
+    private Actor _keeper = null!,
+        _secretary = null!,
+        _member = null!,
+        _neighbour = null!;
     private DateOnly _monday;
 
     private static string NewId => StudyScene.Request();
@@ -31,29 +37,53 @@ public abstract partial class BookingSuite(GrainsOverStorage hub) : IAsyncLifeti
         _committee = await _scene.NodeAsync(null, "街道党委", NodeKind.Committee);
         _keeper = (await PeopleAsync(1, _committee.Id, Role.Secretary))[0];
         var members = await BranchesAsync(2);
-        (_member, _neighbour, _secretary) = (members[0], members[1], (await PeopleAsync(1, members[0].Node, Role.Secretary))[0]);
+        (_member, _neighbour, _secretary) = (
+            members[0],
+            members[1],
+            (await PeopleAsync(1, members[0].Node, Role.Secretary))[0]
+        );
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    private T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     /// <param name="day">Counted from the first Monday.</param>
-    private DateTimeOffset At(int day, double hour) => Calendar.At(_monday.AddDays(day), TimeOnly.MinValue).AddHours(hour);
+    private DateTimeOffset At(int day, double hour) =>
+        Calendar.At(_monday.AddDays(day), TimeOnly.MinValue).AddHours(hour);
 
     private void GoTo(int day, double hour) => hub.Clock.Advance(At(day, hour) - Now);
 
     /// <summary>Answers one member of each.</summary>
     private Task<Actor[]> BranchesAsync(int count)
     {
-        RosterNode[] nodes = [.. Enumerable.Range(0, count).Select(static _ => Scene.Id("b-")).Select(id => new RosterNode(id, _committee.Id, NodeKind.Branch, id, $"{_committee.Path}{id}/"))];
-        return ActorsAsync(RosterPlan.Empty with { Nodes = nodes, Members = [.. nodes.Select(static it => Scene.Person(it.Id, "支部党员"))] });
+        RosterNode[] nodes =
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(static _ => Scene.Id("b-"))
+                .Select(id => new RosterNode(id, _committee.Id, NodeKind.Branch, id, $"{_committee.Path}{id}/")),
+        ];
+        return ActorsAsync(
+            RosterPlan.Empty with
+            {
+                Nodes = nodes,
+                Members = [.. nodes.Select(static it => Scene.Person(it.Id, "支部党员"))],
+            }
+        );
     }
 
     private Task<Actor[]> PeopleAsync(int count, string node, Role? post = null)
     {
         RosterMember[] people = [.. Enumerable.Range(0, count).Select(nth => Scene.Person(node, $"{post}{nth}号"))];
-        return ActorsAsync(RosterPlan.Empty with { Members = people, Offices = post is { } role ? [.. people.Select(it => new RosterOffice(it.Id, role, node))] : [] });
+        return ActorsAsync(
+            RosterPlan.Empty with
+            {
+                Members = people,
+                Offices = post is { } role ? [.. people.Select(it => new RosterOffice(it.Id, role, node))] : [],
+            }
+        );
     }
 
     private async Task<Actor[]> ActorsAsync(RosterPlan plan)
@@ -63,14 +93,20 @@ public abstract partial class BookingSuite(GrainsOverStorage hub) : IAsyncLifeti
         return [.. plan.Members.Select(it => actors[it.Id])];
     }
 
-    private async Task<ActivityNews[]> NewsAsync(Actor of) => [.. (await Get<ActivityNotices>().Of(of.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.News)];
+    private async Task<ActivityNews[]> NewsAsync(Actor of) =>
+        [.. (await Get<ActivityNotices>().Of(of.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.News)];
 
-    private async Task<bool> RingsAtOnceAsync(Actor of) => await hub.Database.First<string>($"select event from inbox where member = {of.Member} and urgency = 'Alarm'") is not null;
+    private async Task<bool> RingsAtOnceAsync(Actor of) =>
+        await hub.Database.First<string>($"select event from inbox where member = {of.Member} and urgency = 'Alarm'")
+            is not null;
 
     /// <summary>Answers the rules that refused, and null for each that was done.</summary>
     private static async Task<string?[]> RushAsync<T>(IEnumerable<T> all, Func<T, Task<Refusal?>> act) =>
         [.. (await Task.WhenAll(all.Select(it => Task.Run(() => act(it))))).Select(static it => it?.Rule)];
 
     private static void AssertWon(int winners, Refusal others, string?[] answers) =>
-        Assert.Equal((winners, answers.Length - winners), (answers.Count(static it => it is null), answers.Count(it => it == others.Rule)));
+        Assert.Equal(
+            (winners, answers.Length - winners),
+            (answers.Count(static it => it is null), answers.Count(it => it == others.Rule))
+        );
 }

@@ -10,13 +10,25 @@ public sealed class PositionTests
     {
         var (onTheMap, real) = (new Position(39.91640428150164, 116.41024449916938), new Position(39.915, 116.404));
         Assert.InRange(real.MetresTo(onTheMap), 500, 600);
-        Assert.Equal(0, real.MetresTo(Position.Of(new Coordinates(CoordinateSystem.Gcj02, onTheMap.Latitude, onTheMap.Longitude))!.Value));
-        Assert.Equal(0, Position.Of(new Coordinates(CoordinateSystem.Gcj02, 39.915, 116.404))!.Value.MetresTo(
-            Position.Of(new Coordinates(CoordinateSystem.Bd09, 39.92133699351022, 116.41036949371029))!.Value));
+        Assert.Equal(
+            0,
+            real.MetresTo(
+                Position.Of(new Coordinates(CoordinateSystem.Gcj02, onTheMap.Latitude, onTheMap.Longitude))!.Value
+            )
+        );
+        Assert.Equal(
+            0,
+            Position
+                .Of(new Coordinates(CoordinateSystem.Gcj02, 39.915, 116.404))!
+                .Value.MetresTo(
+                    Position.Of(new Coordinates(CoordinateSystem.Bd09, 39.92133699351022, 116.41036949371029))!.Value
+                )
+        );
     }
 
     [Theory]
     [InlineData(116.4, 39.9)]
     [InlineData(double.NaN, 116.4)]
-    public void What_is_not_on_Earth_is_no_position(double latitude, double longitude) => Assert.Null(Position.Of(new Coordinates(CoordinateSystem.Wgs84, latitude, longitude)));
+    public void What_is_not_on_Earth_is_no_position(double latitude, double longitude) =>
+        Assert.Null(Position.Of(new Coordinates(CoordinateSystem.Wgs84, latitude, longitude)));
 }

@@ -12,13 +12,19 @@ public sealed class RotaTests
     {
         RotaMember[] agencies = [.. Enumerable.Range(0, 16).Select(static nth => new RotaMember($"{nth}", Tuesday))];
         var turns = new List<RotaTurn>();
-        foreach (var day in Enumerable.Range(0, 120).SelectMany(static week => new[] { Tuesday.AddDays(7 * week), Tuesday.AddDays((7 * week) + 2) }))
+        foreach (
+            var day in Enumerable
+                .Range(0, 120)
+                .SelectMany(static week => new[] { Tuesday.AddDays(7 * week), Tuesday.AddDays((7 * week) + 2) })
+        )
         {
             turns.Add(new RotaTurn(Rota.Line(agencies, turns, day)[0], day));
         }
 
         Assert.Equal(agencies.Select(static it => it.Id), turns.Take(16).Select(static it => it.Member));
-        Assert.All(turns.Zip(turns.Skip(16)), static pair => Assert.Equal(pair.First with { At = pair.First.At.AddDays(56) }, pair.Second));
+        Assert.All(turns.Zip(turns.Skip(16)), static pair =>
+            Assert.Equal(pair.First with { At = pair.First.At.AddDays(56) }, pair.Second)
+        );
     }
 
     [Fact]
@@ -33,7 +39,16 @@ public sealed class RotaTests
     public void A_newcomer_starts_at_the_lowest_count_and_does_not_have_to_catch_up()
     {
         RotaMember[] members = [.. Three, new("new", Tuesday.AddDays(10))];
-        RotaTurn[] turns = [Turn("a", 1), Turn("b", 2), Turn("c", 3), Turn("a", 4), Turn("b", 5), Turn("c", 6), Turn("a", 7)];
+        RotaTurn[] turns =
+        [
+            Turn("a", 1),
+            Turn("b", 2),
+            Turn("c", 3),
+            Turn("a", 4),
+            Turn("b", 5),
+            Turn("c", 6),
+            Turn("a", 7),
+        ];
         Assert.Equal(["new", "b", "c", "a"], Rota.Line(members, turns, Tuesday.AddDays(11)));
         Assert.Equal(["b", "c", "a", "new"], Rota.Line(members, [.. turns, Turn("new", 11)], Tuesday.AddDays(12)));
     }

@@ -34,12 +34,23 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task The_own_branch_sees_a_lesson_at_once_and_others_after_their_publicity_officer_released_it()
     {
-        var (colleague, beijinger, villager) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Beijing), await _scene.MemberAsync(_scene.Village));
+        var (colleague, beijinger, villager) = (
+            await _scene.MemberAsync(_scene.Branch),
+            await _scene.MemberAsync(_scene.Beijing),
+            await _scene.MemberAsync(_scene.Village)
+        );
         var id = await RecordAsync();
-        Assert.Equal((true, false, false), (await SeesAsync(colleague, id), await SeesAsync(beijinger, id), await SeesAsync(villager, id)));
+        Assert.Equal(
+            (true, false, false),
+            (await SeesAsync(colleague, id), await SeesAsync(beijinger, id), await SeesAsync(villager, id))
+        );
         Assert.Single((await Lessons.ForOfficer(_scene.Writer(_scene.Beijing), waiting: true, null)).Items);
         Assert.Equal(Rulebook.NotFound, await ReviewAsync(_scene.Henan, id));
-        Assert.Equal(LessonRefusals.Reviewer, await Get<LessonService>().Review(_scene.Writer(_scene.Branch), id, new ReviewLesson(Request(), _scene.Beijing.Id, true)));
+        Assert.Equal(
+            LessonRefusals.Reviewer,
+            await Get<LessonService>()
+                .Review(_scene.Writer(_scene.Branch), id, new ReviewLesson(Request(), _scene.Beijing.Id, true))
+        );
 
         Assert.Null(await ReviewAsync(_scene.Beijing, id));
         Assert.Equal((true, false), (await SeesAsync(beijinger, id), await SeesAsync(villager, id)));
@@ -48,21 +59,33 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.False(await SeesAsync(beijinger, id));
         Assert.Null(await ReviewAsync(_scene.Centre, id));
         Assert.True(await SeesAsync(villager, id));
-        Assert.Equal(LessonRefusals.Own, await ReviewAsync(_scene.Beijing, await RecordAsync(_scene.Writer(_scene.Beijing))));
+        Assert.Equal(
+            LessonRefusals.Own,
+            await ReviewAsync(_scene.Beijing, await RecordAsync(_scene.Writer(_scene.Beijing)))
+        );
     }
 
     [Fact]
     public async Task A_lesson_shared_with_another_branch_waits_for_the_release_there()
     {
         var node = Scene.Id("b-");
-        var other = new RosterNode(node, _scene.Beijing.Id, NodeKind.Branch, "仓储党支部", $"{_scene.Beijing.Path}{node}/");
+        var other = new RosterNode(
+            node,
+            _scene.Beijing.Id,
+            NodeKind.Branch,
+            "仓储党支部",
+            $"{_scene.Beijing.Path}{node}/"
+        );
         await _scene.Scene.WriteAsync(RosterPlan.Empty with { Nodes = [other] });
         var (member, holder) = (await _scene.MemberAsync(other), await _scene.Scene.MemberAsync(other));
         await _scene.Scene.OfficeAsync(holder, other, Role.Publicity);
         var id = await RecordAsync();
         await ShareAsync(_speaker, id, node: node);
         Assert.Empty((await Lessons.SharedIn(member, Chat.IdOf(node)))!);
-        Assert.Null(await Get<LessonService>().Review(await _scene.ActorAsync(holder.Id), id, new ReviewLesson(Request(), node, true)));
+        Assert.Null(
+            await Get<LessonService>()
+                .Review(await _scene.ActorAsync(holder.Id), id, new ReviewLesson(Request(), node, true))
+        );
         Assert.Equal(id, Assert.Single((await Lessons.SharedIn(member, Chat.IdOf(node)))!).Lesson);
     }
 
@@ -71,7 +94,10 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         Assert.Null((await SendAsync(_speaker, SampleRecordings.Read("video-300s.mp4"))).Refusal);
         Assert.Equal(MediaRefusals.LessonSize, (await SendAsync(_speaker, SampleRecordings.Mp3(301))).Refusal);
-        Assert.Equal(MediaRefusals.RecordingType, (await SendAsync(_speaker, SampleRecordings.Read("opus.mp4"))).Refusal);
+        Assert.Equal(
+            MediaRefusals.RecordingType,
+            (await SendAsync(_speaker, SampleRecordings.Read("opus.mp4"))).Refusal
+        );
 
         const long Limit = 200 * 1024 * 1024;
         var id = Scene.Id("y-");
@@ -94,12 +120,15 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.All(await Task.WhenAll(FinishAsync(), FinishAsync()), Assert.Null);
         hub.Clock.Advance(TimeSpan.FromDays(2));
         await Get<CleanUp>().RunAsync();
-        var stored = await Get<MediaStore>().FindAsync(Assert.Single((await Lessons.Own(_speaker.Member, null)).Items).Media);
+        var stored = await Get<MediaStore>()
+            .FindAsync(Assert.Single((await Lessons.Own(_speaker.Member, null)).Items).Media);
         Assert.Equal(Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(bytes)), stored!.Sha256);
         await RecordAsync();
         Assert.Empty((await Lessons.Own(_speaker.Member, after: id)).Items);
 
-        Task<Refusal?> FinishAsync() => Get<LessonService>().Send(_speaker, new SendLesson(id, "交接班", bytes.Length, null, null), new MemoryStream());
+        Task<Refusal?> FinishAsync() =>
+            Get<LessonService>()
+                .Send(_speaker, new SendLesson(id, "交接班", bytes.Length, null, null), new MemoryStream());
     }
 
     [Fact]
@@ -107,10 +136,18 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("预备期") with { Author = "李明" });
         Assert.Equal(LessonRefusals.Script, (await SendAsync(_speaker, item: item)).Refusal);
-        Assert.Equal(Rulebook.NotFound, await Get<LessonScripts>().Mark(_speaker, item, new MarkScript(Request(), true)));
-        Assert.Null(await Get<LessonScripts>().Mark(_scene.Writer(_scene.Branch), item, new MarkScript(Request(), true)));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<LessonScripts>().Mark(_speaker, item, new MarkScript(Request(), true))
+        );
+        Assert.Null(
+            await Get<LessonScripts>().Mark(_scene.Writer(_scene.Branch), item, new MarkScript(Request(), true))
+        );
         Assert.Single(await Get<LessonScripts>().ForMember(_speaker));
-        Assert.Equal(LessonRefusals.Script, (await SendAsync(await _scene.MemberAsync(_scene.Village), item: item)).Refusal);
+        Assert.Equal(
+            LessonRefusals.Script,
+            (await SendAsync(await _scene.MemberAsync(_scene.Village), item: item)).Refusal
+        );
 
         var lesson = (await Lessons.Find(_speaker, (await SendAsync(_speaker, item: item)).Id))!;
         Assert.Equal(("李明", _speaker.Name), (lesson.TextAuthor, lesson.Speaker));
@@ -160,7 +197,21 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Ten_shares_by_6_people_lose_to_eight_shares_by_8_people()
     {
         var (six, eight, node) = (await RecordAsync(), await RecordAsync(), Scene.Id("b-"));
-        await _scene.Scene.WriteAsync(RosterPlan.Empty with { Nodes = [new RosterNode(node, _scene.Beijing.Id, NodeKind.Branch, "仓储党支部", $"{_scene.Beijing.Path}{node}/")] });
+        await _scene.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Nodes =
+                [
+                    new RosterNode(
+                        node,
+                        _scene.Beijing.Id,
+                        NodeKind.Branch,
+                        "仓储党支部",
+                        $"{_scene.Beijing.Path}{node}/"
+                    ),
+                ],
+            }
+        );
         foreach (var sharer in (await SharersAsync(six, 6)).Take(4))
         {
             await ShareAsync(sharer, six, node: node);
@@ -170,7 +221,11 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([.. Enumerable.Repeat(1L, 10), 0, 0, 0, 0], await PointsAsync(_speaker, PointRules.LessonShared));
         var best = await EndMonthAsync();
         Assert.All(best, it => Assert.Equal(eight, it.Lesson));
-        Assert.Equivalent(new[] { _scene.Centre.Id, _scene.Beijing.Id, _scene.Company.Id }, best.Select(static it => it.Node), strict: true);
+        Assert.Equivalent(
+            new[] { _scene.Centre.Id, _scene.Beijing.Id, _scene.Company.Id },
+            best.Select(static it => it.Node),
+            strict: true
+        );
         Assert.Equal(1, await hub.Database.First<long>($"select count(*) from inbox where member = {_speaker.Member}"));
         Assert.Equal(best, await EndMonthAsync());
     }
@@ -188,7 +243,15 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(later, (await EndMonthAsync())[0].Lesson);
 
         var now = hub.Clock.Now();
-        Assert.Equal("y-old", LessonRules.Best([new LessonTally("y-new", 3, now, now.AddDays(-1)), new LessonTally("y-old", 3, now, now.AddDays(-2))])?.Lesson);
+        Assert.Equal(
+            "y-old",
+            LessonRules
+                .Best([
+                    new LessonTally("y-new", 3, now, now.AddDays(-1)),
+                    new LessonTally("y-old", 3, now, now.AddDays(-2)),
+                ])
+                ?.Lesson
+        );
     }
 
     [Fact]
@@ -203,8 +266,19 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_call_shows_the_branch_that_23_of_59_have_recorded_until_its_last_day()
     {
         var calls = Get<LessonCalls>();
-        Assert.Equal(LessonRefusals.Call, await calls.Open(_scene.Writer(_scene.Company), new CallForLessons(Request(), _scene.Company.Id, "小事", Today.AddDays(-1))));
-        Assert.Null(await calls.Open(_scene.Writer(_scene.Company), new CallForLessons(Request(), _scene.Company.Id, "小事", Today)));
+        Assert.Equal(
+            LessonRefusals.Call,
+            await calls.Open(
+                _scene.Writer(_scene.Company),
+                new CallForLessons(Request(), _scene.Company.Id, "小事", Today.AddDays(-1))
+            )
+        );
+        Assert.Null(
+            await calls.Open(
+                _scene.Writer(_scene.Company),
+                new CallForLessons(Request(), _scene.Company.Id, "小事", Today)
+            )
+        );
         var call = Assert.Single(await calls.ForMember(_speaker)).Id;
         for (var nth = 0; nth < 56; nth++)
         {
@@ -216,8 +290,14 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
             }
         }
 
-        Assert.Equal(new LessonCall(call, "公司", "小事", Today, 59, 23), Assert.Single(await calls.ForMember(_speaker)));
-        Assert.Equal(new LessonCall(call, "公司", "小事", Today, 61, 23), Assert.Single(await calls.ForOfficer(_scene.Writer(_scene.Company))));
+        Assert.Equal(
+            new LessonCall(call, "公司", "小事", Today, 59, 23),
+            Assert.Single(await calls.ForMember(_speaker))
+        );
+        Assert.Equal(
+            new LessonCall(call, "公司", "小事", Today, 61, 23),
+            Assert.Single(await calls.ForOfficer(_scene.Writer(_scene.Company)))
+        );
         Assert.Empty(await calls.ForMember(_scene.Writer(_scene.Village)));
         GoTo(Today.AddDays(1));
         Assert.Equal(LessonRefusals.CallOver, (await SendAsync(_speaker, call: call)).Refusal);
@@ -229,8 +309,14 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await RecordAsync();
         var sharer = (await SharersAsync(id, 3))[0];
         Assert.Equal(1, await CountedAsync());
-        Assert.Equal(Rulebook.NotFound, await Get<LessonService>().Withdraw(sharer, id, new WithdrawLesson(Request(), "不喜欢")));
-        Assert.Null(await Get<LessonService>().Withdraw(_scene.Editor(_scene.Beijing), id, new WithdrawLesson(Request(), "说出了客户的地址")));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Get<LessonService>().Withdraw(sharer, id, new WithdrawLesson(Request(), "不喜欢"))
+        );
+        Assert.Null(
+            await Get<LessonService>()
+                .Withdraw(_scene.Editor(_scene.Beijing), id, new WithdrawLesson(Request(), "说出了客户的地址"))
+        );
 
         var shown = (await Lessons.Page(sharer, id))!.Lesson;
         Assert.Equal(("", "说出了客户的地址"), (shown.Title, shown.WithdrawnWhy));
@@ -241,19 +327,26 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1, 1, 1], await PointsAsync(_speaker, PointRules.LessonShared));
         Assert.Empty(await EndMonthAsync());
 
-        async Task<long?> CountedAsync() => (await Get<MonthLines>().Of(_speaker.Member, Month.Of(Today))).Figures[(int)MonthFigure.Lessons].Count;
+        async Task<long?> CountedAsync() =>
+            (await Get<MonthLines>().Of(_speaker.Member, Month.Of(Today))).Figures[(int)MonthFigure.Lessons].Count;
     }
 
     [Fact]
     public async Task The_speakers_list_shows_a_withdrawn_lesson_below_a_newer_one()
     {
-        Assert.Null(await Get<LessonService>().Withdraw(_speaker, await RecordAsync(), new WithdrawLesson(Request(), "重录")));
+        Assert.Null(
+            await Get<LessonService>().Withdraw(_speaker, await RecordAsync(), new WithdrawLesson(Request(), "重录"))
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await RecordAsync();
-        Assert.Equal([null, "重录"], (await Lessons.Own(_speaker.Member, null)).Items.Select(static it => it.WithdrawnWhy));
+        Assert.Equal(
+            [null, "重录"],
+            (await Lessons.Own(_speaker.Member, null)).Items.Select(static it => it.WithdrawnWhy)
+        );
     }
 
-    private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    private T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     private void GoTo(DateOnly day) => hub.Clock.Advance(_calendar.At(day, TimeOnly.MinValue) - hub.Clock.GetUtcNow());
 
@@ -261,11 +354,19 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Get<ResumableUploads>().Append(by.Member, id, offset, new MemoryStream(part), default);
 
     /// <summary>Sends a minute of sound, unless other bytes are given.</summary>
-    private async Task<(string Id, Refusal? Refusal)> SendAsync(Actor by, byte[]? bytes = null, string? item = null, string? call = null)
+    private async Task<(string Id, Refusal? Refusal)> SendAsync(
+        Actor by,
+        byte[]? bytes = null,
+        string? item = null,
+        string? call = null
+    )
     {
         var id = Scene.Id("y-");
         var (_, size) = await AppendAsync(by, id, 0, bytes ?? SampleRecordings.Mp3(60));
-        return (id, await Get<LessonService>().Send(by, new SendLesson(id, "交接班", size, item, call), new MemoryStream()));
+        return (
+            id,
+            await Get<LessonService>().Send(by, new SendLesson(id, "交接班", size, item, call), new MemoryStream())
+        );
     }
 
     private async Task<string> RecordAsync(Actor? by = null)
@@ -275,7 +376,8 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         return id;
     }
 
-    private Task<Refusal?> ReviewAsync(RosterNode node, string id, bool release = true) => Get<LessonService>().Review(_scene.Writer(node), id, new ReviewLesson(Request(), node.Id, release));
+    private Task<Refusal?> ReviewAsync(RosterNode node, string id, bool release = true) =>
+        Get<LessonService>().Review(_scene.Writer(node), id, new ReviewLesson(Request(), node.Id, release));
 
     private async Task<bool> SeesAsync(Actor member, string id)
     {
@@ -295,7 +397,9 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private async Task ShareAsync(Actor member, string id, bool shared = true, string? node = null) =>
-        Assert.Null(await Get<LessonShares>().Share(member, id, new ShareLesson(Request(), node ?? _scene.Branch.Id, shared)));
+        Assert.Null(
+            await Get<LessonShares>().Share(member, id, new ShareLesson(Request(), node ?? _scene.Branch.Id, shared))
+        );
 
     private async Task<List<Actor>> SharersAsync(string id, int count)
     {
@@ -317,5 +421,8 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         return await Lessons.WonBy(_speaker.Member, DateTimeOffset.UnixEpoch);
     }
 
-    private Task<IReadOnlyList<long>> PointsAsync(Actor member, string rule) => hub.Database.Query<long>($"select points from ledger where member = {member.Member} and rule = {rule} order by seq");
+    private Task<IReadOnlyList<long>> PointsAsync(Actor member, string rule) =>
+        hub.Database.Query<long>(
+            $"select points from ledger where member = {member.Member} and rule = {rule} order by seq"
+        );
 }

@@ -13,7 +13,9 @@ public sealed class SqliteMonthTests(SqliteGrains hub) : MonthSuite(hub), IClass
 
 public sealed class PostgresMonthTests(PostgresGrains hub) : MonthSuite(hub), IClassFixture<PostgresGrains>;
 
-/// <summary>What is counted of members in a month, who sees it, how it is frozen and filed, and how a figure is disputed.</summary>
+/// <summary>
+/// What is counted of members in a month, who sees it, how it is frozen and filed, and how a figure is disputed.
+/// </summary>
 public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private static int _requests;
@@ -30,7 +32,10 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>Each test has a month of its own, and begins at noon on its 8th.</summary>
     public async Task InitializeAsync()
     {
-        var (running, closed) = (Month.Of(_calendar.DateOf(hub.Clock.GetUtcNow())), Month.Parse(await hub.Database.First<string>($"select max(month) from month_close")));
+        var (running, closed) = (
+            Month.Of(_calendar.DateOf(hub.Clock.GetUtcNow())),
+            Month.Parse(await hub.Database.First<string>($"select max(month) from month_close"))
+        );
         _month = (closed is { } last && last.First > running.First ? last : running).Add(1);
         GoTo(_month.First.AddDays(7), new TimeOnly(12, 0));
         await _scene.SetAsync();
@@ -42,14 +47,21 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_month_before_the_first_filing_is_not_shown_as_still_to_be_filed()
     {
         await CloseAsync();
-        Assert.True(await Lines.Of(_scene.Editor(_scene.Branch).Member, Month.Of(new DateOnly(2020, 1, 1))) is { Filed: true, Figures: [] });
+        Assert.True(
+            await Lines.Of(_scene.Editor(_scene.Branch).Member, Month.Of(new DateOnly(2020, 1, 1)))
+                is { Filed: true, Figures: [] }
+        );
     }
 
     [Fact]
     public async Task Each_figure_counts_what_the_rule_says_and_opens_to_the_events_behind_it()
     {
         var member = await _scene.MemberAsync(_scene.Branch);
-        var (basics, theory, news) = (await PublishAsync("常识", StudyColumn.Basics), await PublishAsync("理论", StudyColumn.Theory), await PublishAsync("动态", StudyColumn.News));
+        var (basics, theory, news) = (
+            await PublishAsync("常识", StudyColumn.Basics),
+            await PublishAsync("理论", StudyColumn.Theory),
+            await PublishAsync("动态", StudyColumn.News)
+        );
         for (var day = 0; day < 2; day++)
         {
             // Several visits on a day are one.
@@ -65,7 +77,19 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         await ReflectAsync(basics, member, "我们站点九个人三名党员，主题党日总排不开班。");
         var article = Scene.Id("s-");
-        Assert.Null(await _scene.Readers.Send(member, new SendArticle(Request(), article, _scene.Branch.Id, StudyColumn.Society, "站点的一天", "早上六点半开门。")));
+        Assert.Null(
+            await _scene.Readers.Send(
+                member,
+                new SendArticle(
+                    Request(),
+                    article,
+                    _scene.Branch.Id,
+                    StudyColumn.Society,
+                    "站点的一天",
+                    "早上六点半开门。"
+                )
+            )
+        );
         Assert.Null(await _scene.Study.Release(_scene.Editor(_scene.Branch), article, new StepItem(Request(), 1)));
         await SessionAsync(member, came: true, spoke: true);
         await SessionAsync(member, came: true);
@@ -76,12 +100,18 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.False(line.Filed);
         foreach (var (figure, count) in line.Figures.Select(static it => (it.Figure, it.Count)))
         {
-            Assert.Equal(count, (await hub.Services.GetRequiredService<MonthFacts>().Events(member.Member, _month, figure)).Count);
+            Assert.Equal(
+                count,
+                (await hub.Services.GetRequiredService<MonthFacts>().Events(member.Member, _month, figure)).Count
+            );
         }
 
         // Titles can be cleared, and what they counted for stays.
         Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Clear());
-        Assert.Equal([2L, 4L, 2L], (await Lines.Of(member.Member, _month)).Figures.Take(3).Select(static it => it.Count!.Value));
+        Assert.Equal(
+            [2L, 4L, 2L],
+            (await Lines.Of(member.Member, _month)).Figures.Take(3).Select(static it => it.Count!.Value)
+        );
         await CloseAsync();
         Assert.Equal((2, 4, 2, 1, 1, 1, 3, 2), await FiledAsync(member));
     }
@@ -100,7 +130,12 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var person in people)
         {
             var isFiled = Rights.IsPartyMember(person.Category);
-            Assert.Equal(isFiled ? 1 : 0, await CountAsync($"select count(*) from month_line where member = {person.Member} and month = {_month.Text}"));
+            Assert.Equal(
+                isFiled ? 1 : 0,
+                await CountAsync(
+                    $"select count(*) from month_line where member = {person.Member} and month = {_month.Text}"
+                )
+            );
             Assert.Equal(isFiled, (await Lines.Of(person.Member, _month)).Figures.Length > 0);
         }
     }
@@ -115,7 +150,10 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         await SessionAsync(member, came: true, at: _calendar.At(_month.Last, new TimeOnly(20, 0)));
         await Closing.Turn(hub.Clock.Now());
         var line = await Lines.Of(member.Member, _month);
-        Assert.Equal((false, 1, _calendar.At(_month.Last.AddDays(2), TimeOnly.MinValue)), (line.Filed, line.Figures[^1].Count, line.FreezesAt));
+        Assert.Equal(
+            (false, 1, _calendar.At(_month.Last.AddDays(2), TimeOnly.MinValue)),
+            (line.Filed, line.Figures[^1].Count, line.FreezesAt)
+        );
 
         GoTo(_month.Last.AddDays(2), TimeOnly.MinValue);
         Assert.Equal(_month.Add(1), Lines.Shown(null));
@@ -152,25 +190,43 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         await CloseAsync();
         await CloseAsync();
         Assert.Equal(files, await FilesAsync());
-        Assert.Equal(3, await CountAsync($"select count(*) from filing where matter = {_month.Text} and addressee in {Addressees}"));
+        Assert.Equal(
+            3,
+            await CountAsync($"select count(*) from filing where matter = {_month.Text} and addressee in {Addressees}")
+        );
     }
 
     [Fact]
     public async Task A_line_goes_to_the_centre_and_where_the_member_takes_part_on_the_last_day_and_each_file_follows_the_one_before()
     {
         var courier = await _scene.MemberAsync(_scene.Village);
-        await hub.Database.Execute($"insert into membership (member, node, since, kind) values ({courier.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')");
+        await hub.Database.Execute(
+            $"insert into membership (member, node, since, kind) values ({courier.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')"
+        );
         await CloseAsync();
-        Assert.Equal((_scene.Centre.Id, _scene.Beijing.Id), Assert.Single(await hub.Database.Query<(string, string)>(
-            $"select distinct centre, office from month_line where member = {courier.Member} and month = {_month.Text}")));
+        Assert.Equal(
+            (_scene.Centre.Id, _scene.Beijing.Id),
+            Assert.Single(
+                await hub.Database.Query<(string, string)>(
+                    $"select distinct centre, office from month_line where member = {courier.Member} and month = {_month.Text}"
+                )
+            )
+        );
         Assert.Equal(2, (await Lines.Of(courier.Member, _month)).Periods.Length);
         // The centre's own officers take part there: one body, one filing.
-        Assert.Equal(1, await CountAsync($"select count(*) from filing where matter = {_month.Text} and addressee = {_scene.Centre.Id}"));
+        Assert.Equal(
+            1,
+            await CountAsync(
+                $"select count(*) from filing where matter = {_month.Text} and addressee = {_scene.Centre.Id}"
+            )
+        );
 
         var first = await FilesAsync();
         _month = _month.Add(1);
         await CloseAsync();
-        var previous = await hub.Database.Query<(string, string)>($"select addressee, previous from month_file where month = {_month.Text} and addressee in {Addressees} order by addressee");
+        var previous = await hub.Database.Query<(string, string)>(
+            $"select addressee, previous from month_file where month = {_month.Text} and addressee in {Addressees} order by addressee"
+        );
         Assert.Equal(first, previous);
     }
 
@@ -187,11 +243,18 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             await Closing.Turn(hub.Clock.Now());
         }
 
-        var ids = await hub.Database.Query<string>($"select id from filing where matter = {_month.Text} and addressee in {Addressees} and receipt is not null order by id");
+        var ids = await hub.Database.Query<string>(
+            $"select id from filing where matter = {_month.Text} and addressee in {Addressees} and receipt is not null order by id"
+        );
         Assert.Equal(Addressees.Order(StringComparer.Ordinal).Select(node => $"{_month}/{node}"), ids);
-        Assert.Equal(ids, await hub.Database.Query<string>($"select id from filing_inbox where addressee in {Addressees} order by id"));
+        Assert.Equal(
+            ids,
+            await hub.Database.Query<string>($"select id from filing_inbox where addressee in {Addressees} order by id")
+        );
 
-        var received = await hub.Services.GetRequiredService<ReceivedQueries>().Of([_scene.Beijing.Id], hub.Clock.Now());
+        var received = await hub
+            .Services.GetRequiredService<ReceivedQueries>()
+            .Of([_scene.Beijing.Id], hub.Clock.Now());
         var month = Assert.Single(received.Months);
         Assert.Equal(($"{_month}", "北京", 5L), (month.Month, month.Addressee, month.Sums[0].Members));
     }
@@ -206,9 +269,16 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (closed, frozen) = (_month, await FilesAsync());
         _month = _month.Add(1);
         await CloseAsync();
-        Assert.Equal((1L, 1L, 0L), Assert.Single(await hub.Database.Query<(long, long, long)>($"""
-            select expected, attended, days from month_line where month = {_month.Text} and about = {closed.Text} and member = {member.Member}
-            """)));
+        Assert.Equal(
+            (1L, 1L, 0L),
+            Assert.Single(
+                await hub.Database.Query<(long, long, long)>(
+                    $"""
+                    select expected, attended, days from month_line where month = {_month.Text} and about = {closed.Text} and member = {member.Member}
+                    """
+                )
+            )
+        );
         var line = await Lines.Of(member.Member, closed);
         Assert.Equal(2, line.Figures[^1].Count);
         Assert.Equal($"{_month}", Assert.Single(line.Later).Month);
@@ -216,7 +286,12 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         // Once, and the frozen month is as it was.
         _month = _month.Add(1);
         await CloseAsync();
-        Assert.Equal(0, await CountAsync($"select count(*) from month_line where month = {_month.Text} and about <> month and member = {member.Member}"));
+        Assert.Equal(
+            0,
+            await CountAsync(
+                $"select count(*) from month_line where month = {_month.Text} and about <> month and member = {member.Member}"
+            )
+        );
         _month = closed;
         Assert.Equal(frozen, await FilesAsync());
     }
@@ -238,7 +313,10 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var adjustment = Assert.Single((await Lines.Of(member.Member, first)).Later);
         Assert.Equal(first.Add(3).Text, adjustment.Month);
-        Assert.Equal([new MonthCount(MonthFigure.Expected, 1), new MonthCount(MonthFigure.Attended, 1)], adjustment.Figures);
+        Assert.Equal(
+            [new MonthCount(MonthFigure.Expected, 1), new MonthCount(MonthFigure.Attended, 1)],
+            adjustment.Figures
+        );
     }
 
     [Fact]
@@ -252,10 +330,18 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[(int)MonthFigure.Items].Count);
-        Assert.Equal(1, await CountAsync($"select count(*) from ledger where member = {member.Member} and rule = 'read'"));
+        Assert.Equal(
+            1,
+            await CountAsync($"select count(*) from ledger where member = {member.Member} and rule = 'read'")
+        );
         hub.Clock.Advance(TimeSpan.FromDays(2));
         await hub.Services.GetRequiredService<RetentionJob>().Delete(DataKind.Reading, hub.Clock.GetUtcNow());
-        Assert.Equal(0, await CountAsync($"select count(*) from reading where member = {member.Member} and coalesce(item, cleared_item) is not null"));
+        Assert.Equal(
+            0,
+            await CountAsync(
+                $"select count(*) from reading where member = {member.Member} and coalesce(item, cleared_item) is not null"
+            )
+        );
     }
 
     [Fact]
@@ -264,24 +350,75 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         var member = await _scene.MemberAsync(_scene.Branch);
         var (secretary, above) = (_scene.Editor(_scene.Branch), _scene.Editor(_scene.Beijing));
         var session = await SessionAsync(member, came: false);
-        await hub.Database.Execute($"insert into excuse (gathering, member, reason, excused_by, at) values ({session}, {member.Member}, 'Work', {secretary.Member}, {hub.Clock.Now()})");
+        await hub.Database.Execute(
+            $"insert into excuse (gathering, member, reason, excused_by, at) values ({session}, {member.Member}, 'Work', {secretary.Member}, {hub.Clock.Now()})"
+        );
         var about = $"{_month}/attended";
-        var (refusal, id) = await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about));
+        var (refusal, id) = await Corrections.File(
+            member.Member,
+            new FileCorrection(Request(), CorrectionField.Figure, null, null, about)
+        );
         Assert.Null(refusal);
         var open = Assert.Single(await Corrections.OfMember(member.Member));
-        Assert.Equal(hub.Services.GetRequiredService<WorkingDays>().EndOf(hub.Clock.GetUtcNow(), 5).ToUnixTimeMilliseconds(), open.DueAt);
-        Assert.Equal(CorrectionRefusals.Running, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
+        Assert.Equal(
+            hub.Services.GetRequiredService<WorkingDays>().EndOf(hub.Clock.GetUtcNow(), 5).ToUnixTimeMilliseconds(),
+            open.DueAt
+        );
+        Assert.Equal(
+            CorrectionRefusals.Running,
+            (
+                await Corrections.File(
+                    member.Member,
+                    new FileCorrection(Request(), CorrectionField.Figure, null, null, about)
+                )
+            ).Refusal
+        );
 
-        Assert.Equal(CorrectionRefusals.Entered, (await Corrections.Decide(secretary, id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
-        Assert.Equal(CorrectionRefusals.Reason, (await Corrections.Decide(above, id, new DecideCorrection(Request(), true, " ", 1))).Refusal);
-        Assert.Null((await Corrections.Decide(above, id, new DecideCorrection(Request(), false, "签到表上没有"))).Refusal);
+        Assert.Equal(
+            CorrectionRefusals.Entered,
+            (await Corrections.Decide(secretary, id, new DecideCorrection(Request(), true, "到了", 1))).Refusal
+        );
+        Assert.Equal(
+            CorrectionRefusals.Reason,
+            (await Corrections.Decide(above, id, new DecideCorrection(Request(), true, " ", 1))).Refusal
+        );
+        Assert.Null(
+            (await Corrections.Decide(above, id, new DecideCorrection(Request(), false, "签到表上没有"))).Refusal
+        );
 
-        var up = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Result;
-        Assert.Equal(CorrectionRefusals.Entered, (await Corrections.Decide(above, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
-        Assert.Equal(RightRefusals.CorrectionAbove, (await Corrections.Decide(secretary, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
-        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Centre), up, new DecideCorrection(Request(), true, "有照片为证", 1))).Refusal);
+        var up = (
+            await Corrections.File(
+                member.Member,
+                new FileCorrection(Request(), CorrectionField.Figure, null, null, about)
+            )
+        ).Result;
+        Assert.Equal(
+            CorrectionRefusals.Entered,
+            (await Corrections.Decide(above, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal
+        );
+        Assert.Equal(
+            RightRefusals.CorrectionAbove,
+            (await Corrections.Decide(secretary, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal
+        );
+        Assert.Null(
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Centre),
+                    up,
+                    new DecideCorrection(Request(), true, "有照片为证", 1)
+                )
+            ).Refusal
+        );
         Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
-        Assert.Equal(CorrectionRefusals.Final, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
+        Assert.Equal(
+            CorrectionRefusals.Final,
+            (
+                await Corrections.File(
+                    member.Member,
+                    new FileCorrection(Request(), CorrectionField.Figure, null, null, about)
+                )
+            ).Refusal
+        );
     }
 
     [Fact]
@@ -289,8 +426,21 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (member, held) = (await _scene.MemberAsync(_scene.Branch), hub.Clock.Now());
         hub.Clock.Advance(_month.FreezesAt(_calendar) - held - TimeSpan.FromHours(12));
-        var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/attended"))).Result;
-        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
+        var id = (
+            await Corrections.File(
+                member.Member,
+                new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/attended")
+            )
+        ).Result;
+        Assert.Null(
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Branch),
+                    id,
+                    new DecideCorrection(Request(), true, "到了", 1)
+                )
+            ).Refusal
+        );
         await SessionAsync(member, came: true, at: held);
         Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
     }
@@ -298,10 +448,24 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_decision_never_gives_more_days_than_the_month_has()
     {
-        var (member, officer, days) = (await _scene.MemberAsync(_scene.Branch), _scene.Editor(_scene.Branch), _month.Last.Day);
-        var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days"))).Result;
-        Assert.Equal(CorrectionRefusals.Figure, (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days + 1))).Refusal);
-        Assert.Null((await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days))).Refusal);
+        var (member, officer, days) = (
+            await _scene.MemberAsync(_scene.Branch),
+            _scene.Editor(_scene.Branch),
+            _month.Last.Day
+        );
+        var id = (
+            await Corrections.File(
+                member.Member,
+                new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days")
+            )
+        ).Result;
+        Assert.Equal(
+            CorrectionRefusals.Figure,
+            (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days + 1))).Refusal
+        );
+        Assert.Null(
+            (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days))).Refusal
+        );
         await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
         Assert.Equal(days, (await Lines.Of(member.Member, _month)).Figures[0].Count);
     }
@@ -314,9 +478,29 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = (await Corrections.File(member.Member, asked)).Result;
         hub.Clock.Advance(TimeSpan.FromDays(9));
         Assert.Equal(id, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Result);
-        Assert.Equal(CorrectionRefusals.Running, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Refusal);
-        Assert.Equal(RightRefusals.CorrectionAbove, (await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), false, "没有来过"))).Refusal);
-        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Beijing), id, new DecideCorrection(Request(), false, "没有来过"))).Refusal);
+        Assert.Equal(
+            CorrectionRefusals.Running,
+            (await Corrections.File(member.Member, asked with { RequestId = Request() })).Refusal
+        );
+        Assert.Equal(
+            RightRefusals.CorrectionAbove,
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Branch),
+                    id,
+                    new DecideCorrection(Request(), false, "没有来过")
+                )
+            ).Refusal
+        );
+        Assert.Null(
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Beijing),
+                    id,
+                    new DecideCorrection(Request(), false, "没有来过")
+                )
+            ).Refusal
+        );
     }
 
     [Fact]
@@ -324,18 +508,49 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var member = await _scene.MemberAsync(_scene.Branch);
         await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
-        var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days"))).Result;
+        var id = (
+            await Corrections.File(
+                member.Member,
+                new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days")
+            )
+        ).Result;
         await CloseAsync();
         Assert.Null((await FiledAsync(member)).Days);
         Assert.Null((await Lines.Of(member.Member, _month)).Figures[0].Count);
-        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), false, "只来过一天"))).Refusal);
+        Assert.Null(
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Branch),
+                    id,
+                    new DecideCorrection(Request(), false, "只来过一天")
+                )
+            ).Refusal
+        );
         Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[0].Count);
-        id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days"))).Result;
-        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Beijing), id, new DecideCorrection(Request(), true, "手机没有网络的那天也算", 2))).Refusal);
+        id = (
+            await Corrections.File(
+                member.Member,
+                new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days")
+            )
+        ).Result;
+        Assert.Null(
+            (
+                await Corrections.Decide(
+                    _scene.Editor(_scene.Beijing),
+                    id,
+                    new DecideCorrection(Request(), true, "手机没有网络的那天也算", 2)
+                )
+            ).Refusal
+        );
         var disputed = _month;
         _month = _month.Add(1);
         await CloseAsync();
-        Assert.Equal(2, await CountAsync($"select days from month_line where month = {_month.Text} and about = {disputed.Text} and member = {member.Member}"));
+        Assert.Equal(
+            2,
+            await CountAsync(
+                $"select days from month_line where month = {_month.Text} and about = {disputed.Text} and member = {member.Member}"
+            )
+        );
         Assert.Equal(2, (await Lines.Of(member.Member, disputed)).Figures[0].Count);
     }
 
@@ -343,11 +558,13 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private static string Request() => $"r-month-{Interlocked.Increment(ref _requests)}";
 
-    private void GoTo(DateOnly day, TimeOnly time) => hub.Clock.Advance(_calendar.At(day, time) - hub.Clock.GetUtcNow());
+    private void GoTo(DateOnly day, TimeOnly time) =>
+        hub.Clock.Advance(_calendar.At(day, time) - hub.Clock.GetUtcNow());
 
     private Task CloseAsync() => Closing.Close(_month);
 
-    private Task<string> PublishAsync(string title, StudyColumn column) => _scene.PublishAsync(_scene.Branch, StudyScene.Text(title, column));
+    private Task<string> PublishAsync(string title, StudyColumn column) =>
+        _scene.PublishAsync(_scene.Branch, StudyScene.Text(title, column));
 
     private async Task ReadAsync(Actor member, string item, TimeSpan time, int times = 1)
     {
@@ -355,7 +572,9 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         {
             var from = hub.Clock.Now();
             hub.Clock.Advance(time);
-            await hub.Grains.GetGrain<IReadingGrain>(member.Member).Add([new ReadingStretch(item, from, from, from + time, IsHeard: false)]);
+            await hub
+                .Grains.GetGrain<IReadingGrain>(member.Member)
+                .Add([new ReadingStretch(item, from, from, from + time, IsHeard: false)]);
         }
 
         Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Finish());
@@ -366,9 +585,12 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         RoomAnswer answer;
         do
         {
-            answer = (await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", [new Post(member, Request(), text, null, null)]))[0];
-        }
-        while (answer.Refusal == Rulebook.Overtaken);
+            answer = (
+                await hub
+                    .Grains.GetGrain<IReflectionsGrain>(item)
+                    .Submit("w-1", [new Post(member, Request(), text, null, null)])
+            )[0];
+        } while (answer.Refusal == Rulebook.Overtaken);
         Assert.Null(answer.Refusal);
     }
 
@@ -377,18 +599,26 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (opened, id) = (at ?? _calendar.At(_month.First.AddDays(9), new TimeOnly(19, 0)), Scene.Id("g-"));
         var charter = Scene.Charter(_scene.Branch, opens: opened) with { Id = id };
-        Assert.True(await _scene.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, opened), "e-1", default));
-        await hub.Database.Execute($"""
+        Assert.True(
+            await _scene.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, opened), "e-1", default)
+        );
+        await hub.Database.Execute(
+            $"""
             insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible) values ({id}, {member.Member}, '王芳', '', 'Full', 'Registered', 1, 1)
-            """);
+            """
+        );
         if (came)
         {
-            await hub.Database.Execute($"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {opened})");
+            await hub.Database.Execute(
+                $"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {opened})"
+            );
         }
 
         if (spoke)
         {
-            await hub.Database.Execute($"insert into message (gathering, seq, kind, at, author, client_id, body) values ({id}, 1, 'Message', {opened}, {member.Member}, 'c-1', '')");
+            await hub.Database.Execute(
+                $"insert into message (gathering, seq, kind, at, author, client_id, body) values ({id}, 1, 'Message', {opened}, {member.Member}, 'c-1', '')"
+            );
         }
 
         return id;
@@ -396,12 +626,18 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task<(long? Days, long?, long?, long?, long?, long?, long?, long?)> FiledAsync(Actor member)
     {
-        var row = (await hub.Database.First<MonthRow>($"select * from month_line where month = {_month.Text} and about = month and member = {member.Member}"))!;
+        var row = (
+            await hub.Database.First<MonthRow>(
+                $"select * from month_line where month = {_month.Text} and about = month and member = {member.Member}"
+            )
+        )!;
         return (row.Days, row.Columns, row.Items, row.Reflections, row.Articles, row.Spoke, row.Expected, row.Attended);
     }
 
-    private Task<IReadOnlyList<(string Addressee, string Sha256)>> FilesAsync() => hub.Database.Query<(string, string)>(
-        $"select addressee, sha256 from month_file where month = {_month.Text} and addressee in {Addressees} order by addressee");
+    private Task<IReadOnlyList<(string Addressee, string Sha256)>> FilesAsync() =>
+        hub.Database.Query<(string, string)>(
+            $"select addressee, sha256 from month_file where month = {_month.Text} and addressee in {Addressees} order by addressee"
+        );
 
     private Task<long> CountAsync(Sql sql) => hub.Database.First<long>(sql);
 }

@@ -5,10 +5,14 @@ namespace Grains.Tests.Study;
 /// <summary>The examples by which a 心得 earns its point or not.</summary>
 public sealed class PairSetTests
 {
-    private const string Article = "党支部应当每月开展1次主题党日,贴近党员思想和工作实际,组织党员集中学习、过组织生活、进行民主议事和开展志愿服务等。";
-    private const string Own = "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
-    private const string Borrowed = "我们站点9个人三名党员，主题党日总排不开班；这个月改成交接班前二十分钟、一人讲一条、反而都来了！";
-    private const string Copied = "党支部每月开展主题党日,贴近党员思想和工作实际,组织党员集中学习,进行民主议事和开展志愿服务,深受教育!";
+    private const string Article =
+        "党支部应当每月开展1次主题党日,贴近党员思想和工作实际,组织党员集中学习、过组织生活、进行民主议事和开展志愿服务等。";
+    private const string Own =
+        "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
+    private const string Borrowed =
+        "我们站点9个人三名党员，主题党日总排不开班；这个月改成交接班前二十分钟、一人讲一条、反而都来了！";
+    private const string Copied =
+        "党支部每月开展主题党日,贴近党员思想和工作实际,组织党员集中学习,进行民主议事和开展志愿服务,深受教育!";
     private const string Empty = "认真学习,深刻领会,坚决贯彻落实,学习学习再学习!";
 
     [Theory]
@@ -35,5 +39,6 @@ public sealed class PairSetTests
     [InlineData("ＡＢＣ　１２３", "abc123")]
     [InlineData("①㈠ ﬁ", "1一fi")]
     [InlineData("100 %_*\"", "100")]
-    public void What_reads_the_same_is_folded_to_the_same(string written, string folded) => Assert.Equal(folded, Folded.Of(written));
+    public void What_reads_the_same_is_folded_to_the_same(string written, string folded) =>
+        Assert.Equal(folded, Folded.Of(written));
 }

@@ -20,7 +20,9 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         // At noon, so that no test runs into another day, and weeks after what the tests before have published.
         var (calendar, now) = (new HubCalendar(), hub.Clock.GetUtcNow());
-        hub.Clock.Advance(calendar.At(StudyRules.MondayOf(calendar.DateOf(now)).AddDays(36), new TimeOnly(12, 0)) - now);
+        hub.Clock.Advance(
+            calendar.At(StudyRules.MondayOf(calendar.DateOf(now)).AddDays(36), new TimeOnly(12, 0)) - now
+        );
         await _scene.SetAsync();
         _reader = await _scene.MemberAsync(_scene.Branch);
     }
@@ -33,10 +35,15 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         await PublishAsync(7);
         var asked = await OpenAsync();
         Assert.Equal(5, asked.Cards.Length);
-        Assert.All(asked.Cards, static card => Assert.Equal((null, null, null, null), (card.Choice, card.Correct, card.Right, card.Why)));
+        Assert.All(asked.Cards, static card =>
+            Assert.Equal((null, null, null, null), (card.Choice, card.Correct, card.Right, card.Why))
+        );
 
         var view = await AnswerAsync(asked, 1, right: true);
-        Assert.Equal((0, true, 0, "因为第一项是对的"), (view.Cards[0].Choice, view.Cards[0].Correct, view.Cards[0].Right, view.Cards[0].Why));
+        Assert.Equal(
+            (0, true, 0, "因为第一项是对的"),
+            (view.Cards[0].Choice, view.Cards[0].Correct, view.Cards[0].Right, view.Cards[0].Why)
+        );
         Assert.All(view.Cards[1..], static card => Assert.Null(card.Right));
 
         // Another device goes on from there, and its answer to the same question changes nothing.
@@ -49,7 +56,10 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     [InlineData(4, 1)]
     [InlineData(3, 1)]
     [InlineData(2, 0)]
-    public async Task Two_points_if_all_answers_are_right_one_if_60_percent_are_and_only_for_the_first_round_of_the_day(int right, int points)
+    public async Task Two_points_if_all_answers_are_right_one_if_60_percent_are_and_only_for_the_first_round_of_the_day(
+        int right,
+        int points
+    )
     {
         await PublishAsync(10);
         Assert.Equal(points, (await RoundAsync(await OpenAsync(), right)).Points);
@@ -88,9 +98,24 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         _reader = await _scene.MemberAsync(_scene.Branch);
         Assert.Equal(2, (await RoundAsync(await OpenAsync(), 1)).Points);
 
-        Assert.Equal((null, 2), await _scene.Study.Save(_scene.Writer(_scene.Branch), item, Text(1, right: 1) with { Revision = 1, Reason = "答案有误" }));
-        Assert.Null(await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null(await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2)));
+        Assert.Equal(
+            (null, 2),
+            await _scene.Study.Save(
+                _scene.Writer(_scene.Branch),
+                item,
+                Text(1, right: 1) with
+                {
+                    Revision = 1,
+                    Reason = "答案有误",
+                }
+            )
+        );
+        Assert.Null(
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+        );
+        Assert.Null(
+            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+        );
         await _quiz.Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
 
         Assert.Equal(2, await PointsAsync());
@@ -103,16 +128,44 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_question_needs_its_right_answer_and_an_explanation_and_goes_with_its_item()
     {
         var text = Text(1);
-        var lacking = await _scene.WriteAsync(_scene.Branch, text with { Questions = [text.Questions![0] with { Why = "" }] });
-        Assert.Equal(StudyRefusals.Question, await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyScene.Request(), 1)));
+        var lacking = await _scene.WriteAsync(
+            _scene.Branch,
+            text with
+            {
+                Questions = [text.Questions![0] with { Why = "" }],
+            }
+        );
+        Assert.Equal(
+            StudyRefusals.Question,
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyScene.Request(), 1))
+        );
 
         // JSON may hold null where the type does not.
-        Assert.Equal(StudyRefusals.Question, (await _scene.Study.Save(_scene.Writer(_scene.Branch), lacking, text with { Revision = 1, Questions = [null!] })).Refusal);
+        Assert.Equal(
+            StudyRefusals.Question,
+            (
+                await _scene.Study.Save(
+                    _scene.Writer(_scene.Branch),
+                    lacking,
+                    text with
+                    {
+                        Revision = 1,
+                        Questions = [null!],
+                    }
+                )
+            ).Refusal
+        );
 
         var item = await PublishAsync(2);
         var asked = await OpenAsync();
         Assert.Equal(2, asked.Cards.Length);
-        Assert.Null(await _scene.Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyScene.Request(), 1, "有误")));
+        Assert.Null(
+            await _scene.Study.Withdraw(
+                _scene.Editor(_scene.Branch),
+                item,
+                new StepWhy(StudyScene.Request(), 1, "有误")
+            )
+        );
         Assert.Empty((await OpenAsync()).Cards);
         Assert.Equal(Rulebook.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(asked.Day, 1, 0))).Refusal);
         Assert.Empty((await _quiz.Open(await _scene.MemberAsync(_scene.Village), new OpenQuiz(false))).View!.Cards);
@@ -120,12 +173,25 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task<string> PublishAsync(int questions) => _scene.PublishAsync(_scene.Branch, Text(questions));
 
-    private static SaveItem Text(int questions, int right = 0) => StudyScene.Text("有题的文章") with
-    {
-        Questions = [.. Enumerable.Range(1, questions).Select(n => new QuizQuestion($"question-number-{n}", $"第{n}题", ["一", "二", "三"], right, "因为第一项是对的"))],
-    };
+    private static SaveItem Text(int questions, int right = 0) =>
+        StudyScene.Text("有题的文章") with
+        {
+            Questions =
+            [
+                .. Enumerable
+                    .Range(1, questions)
+                    .Select(n => new QuizQuestion(
+                        $"question-number-{n}",
+                        $"第{n}题",
+                        ["一", "二", "三"],
+                        right,
+                        "因为第一项是对的"
+                    )),
+            ],
+        };
 
-    private async Task<QuizView> OpenAsync(bool again = false) => (await _quiz.Open(_reader, new OpenQuiz(again))).View!;
+    private async Task<QuizView> OpenAsync(bool again = false) =>
+        (await _quiz.Open(_reader, new OpenQuiz(again))).View!;
 
     private async Task<QuizView> AnswerAsync(QuizView view, int nth, bool right) =>
         (await _quiz.Answer(_reader, new AnswerQuiz(view.Day, nth, right ? 0 : 1))).View!;
@@ -141,5 +207,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private async Task<long> PointsAsync() =>
-        await hub.Database.First<long>($"select cast(coalesce(sum(points), 0) as bigint) from ledger where member = {_reader.Member} and rule = 'quiz'");
+        await hub.Database.First<long>(
+            $"select cast(coalesce(sum(points), 0) as bigint) from ledger where member = {_reader.Member} and rule = 'quiz'"
+        );
 }

@@ -10,7 +10,9 @@ namespace Grains.Tests.Study;
 
 public sealed class SqliteReadingGrainTests(SqliteGrains hub) : ReadingGrainSuite(hub), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresReadingGrainTests(PostgresGrains hub) : ReadingGrainSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresReadingGrainTests(PostgresGrains hub)
+    : ReadingGrainSuite(hub),
+        IClassFixture<PostgresGrains>;
 
 /// <summary>What becomes of reading time: sums that only the reader sees, and points with their caps.</summary>
 public abstract class ReadingGrainSuite(GrainsOverStorage hub)
@@ -25,12 +27,25 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         for (var minute = 0; minute < 9; minute++)
         {
             var from = start.AddMinutes(minute);
-            await reader.Add([new ReadingStretch(minute < 8 ? "s-one" : "s-two", start, from, from.AddMinutes(1), IsHeard: false)]);
+            await reader.Add([
+                new ReadingStretch(minute < 8 ? "s-one" : "s-two", start, from, from.AddMinutes(1), IsHeard: false),
+            ]);
         }
 
-        await reader.Add([new ReadingStretch("s-three", start, start.AddMinutes(9), start.AddMinutes(9).AddSeconds(59), IsHeard: false)]);
+        await reader.Add([
+            new ReadingStretch(
+                "s-three",
+                start,
+                start.AddMinutes(9),
+                start.AddMinutes(9).AddSeconds(59),
+                IsHeard: false
+            ),
+        ]);
 
-        Assert.Equal([PointRules.Read, PointRules.Read, PointRules.Reading, PointRules.Reading], await RulesAsync(member));
+        Assert.Equal(
+            [PointRules.Read, PointRules.Read, PointRules.Reading, PointRules.Reading],
+            await RulesAsync(member)
+        );
         var view = await Own.Of(member);
         Assert.Equal(599, view.Week);
         Assert.Equal(["s-three", "s-two", "s-one"], view.Lines.Select(static line => line.Item));
@@ -44,7 +59,9 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         await reader.Add([new ReadingStretch("s-one", start, start, start.AddMinutes(5), IsHeard: true)]);
         // Loads everything from the database again, as a restart would.
         Assert.Null(await reader.Clear());
-        await reader.Add([new ReadingStretch("s-one", start.AddMinutes(5), start.AddMinutes(5), start.AddMinutes(10), IsHeard: true)]);
+        await reader.Add([
+            new ReadingStretch("s-one", start.AddMinutes(5), start.AddMinutes(5), start.AddMinutes(10), IsHeard: true),
+        ]);
 
         Assert.Equal([PointRules.Listening, PointRules.Listening], await RulesAsync(member));
         var view = await Own.Of(member);
@@ -60,9 +77,14 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         hub.Commits.BreakBefore();
         await reader.Add([new ReadingStretch("s-one", start, start, start.AddMinutes(1), IsHeard: false)]);
         await hub.UpAsync();
-        await reader.Add([new ReadingStretch("s-two", start.AddMinutes(1), start.AddMinutes(1), start.AddMinutes(2), IsHeard: false)]);
+        await reader.Add([
+            new ReadingStretch("s-two", start.AddMinutes(1), start.AddMinutes(1), start.AddMinutes(2), IsHeard: false),
+        ]);
 
-        Assert.Equal([("s-two", 60L), ("s-one", 60L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
+        Assert.Equal(
+            [("s-two", 60L), ("s-one", 60L)],
+            (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read))
+        );
     }
 
     [Fact]
@@ -72,19 +94,35 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         var reader = hub.Grains.GetGrain<IReadingGrain>(member);
         await reader.Add([new ReadingStretch("s-phone", start, start, start.AddSeconds(60), IsHeard: false)]);
         await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
-        await reader.Add([new ReadingStretch("s-desk", start.AddSeconds(20), start.AddSeconds(20), start.AddSeconds(60), IsHeard: false)]);
+        await reader.Add([
+            new ReadingStretch(
+                "s-desk",
+                start.AddSeconds(20),
+                start.AddSeconds(20),
+                start.AddSeconds(60),
+                IsHeard: false
+            ),
+        ]);
 
-        Assert.Equal([("s-desk", 40L), ("s-phone", 20L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
+        Assert.Equal(
+            [("s-desk", 40L), ("s-phone", 20L)],
+            (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read))
+        );
     }
 
     [Fact]
     public async Task Totals_become_facts_once_the_reader_pauses_even_after_an_outage_of_days()
     {
         var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
-        var (reader, database) = (hub.Grains.GetGrain<IReadingGrain>(member), hub.Services.GetRequiredService<HubDatabase>());
+        var (reader, database) = (
+            hub.Grains.GetGrain<IReadingGrain>(member),
+            hub.Services.GetRequiredService<HubDatabase>()
+        );
         await reader.Add([new ReadingStretch("s-one", start, start, start.AddSeconds(30), IsHeard: false)]);
         Assert.Null(await reader.Finish());
-        await reader.Add([new ReadingStretch("s-two", start, start.AddSeconds(30), start.AddSeconds(90), IsHeard: false)]);
+        await reader.Add([
+            new ReadingStretch("s-two", start, start.AddSeconds(30), start.AddSeconds(90), IsHeard: false),
+        ]);
         Assert.Equal([30_000], await FactsAsync());
 
         await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
@@ -113,5 +151,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
     }
 
     private async Task<IEnumerable<string>> RulesAsync(string member) =>
-        (await hub.Grains.GetGrain<IMemberGrain>(member).Replay(0)).Select(static push => push.Entry.Rule).Order(StringComparer.Ordinal);
+        (await hub.Grains.GetGrain<IMemberGrain>(member).Replay(0))
+            .Select(static push => push.Entry.Rule)
+            .Order(StringComparer.Ordinal);
 }

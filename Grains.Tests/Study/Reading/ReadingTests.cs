@@ -3,7 +3,9 @@ using Grains.Study;
 
 namespace Grains.Tests.Study;
 
-/// <summary>Reading time by the examples: the clock is the hub's, and devices report through web nodes of their own.</summary>
+/// <summary>
+/// Reading time by the examples: the clock is the hub's, and devices report through web nodes of their own.
+/// </summary>
 public sealed class ReadingTests
 {
     private static readonly HubCalendar Calendar = new();
@@ -51,7 +53,12 @@ public sealed class ReadingTests
 
         Beat(beats, "phone", "a", At(13, 0));
 
-        Assert.Equal(90, Assert.Single(Assert.Single(beats.Take(At(13, 0))).Stretches) is var one ? (one.To - one.From).TotalSeconds : 0);
+        Assert.Equal(
+            90,
+            Assert.Single(Assert.Single(beats.Take(At(13, 0))).Stretches) is var one
+                ? (one.To - one.From).TotalSeconds
+                : 0
+        );
     }
 
     [Fact]
@@ -80,7 +87,10 @@ public sealed class ReadingTests
         Assert.Empty(beats.Take(At(12, 3)));
     }
 
-    /// <summary>Whatever is open where, and whichever node reports first: the items add up to the time in which any of them was open.</summary>
+    /// <summary>
+    /// Whatever is open where, and whichever node reports first: the items add up to the time in which any of them was
+    /// open.
+    /// </summary>
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -90,21 +100,39 @@ public sealed class ReadingTests
         var random = new Random(seed);
         for (var round = 0; round < 200; round++)
         {
-            var stretches = Enumerable.Range(0, 6).Select(_ =>
-            {
-                var from = random.Next(0, 200);
-                return new ReadingStretch($"{random.Next(4)}", At(12, 0, random.Next(-50, 0)), At(12, 0, from), At(12, 0, from + random.Next(1, 60)), random.Next(2) == 0);
-            }).ToArray();
+            var stretches = Enumerable
+                .Range(0, 6)
+                .Select(_ =>
+                {
+                    var from = random.Next(0, 200);
+                    return new ReadingStretch(
+                        $"{random.Next(4)}",
+                        At(12, 0, random.Next(-50, 0)),
+                        At(12, 0, from),
+                        At(12, 0, from + random.Next(1, 60)),
+                        random.Next(2) == 0
+                    );
+                })
+                .ToArray();
             var book = new ReadingBook(Calendar);
             foreach (var one in stretches)
             {
                 book.Add(one);
             }
 
-            var seconds = Enumerable.Range(0, 300).Select(second => At(12, 0, second)).Where(at => stretches.Any(it => it.From <= at && at < it.To)).ToList();
+            var seconds = Enumerable
+                .Range(0, 300)
+                .Select(second => At(12, 0, second))
+                .Where(at => stretches.Any(it => it.From <= at && at < it.To))
+                .ToList();
             Assert.Equal(seconds.Count, book.Times.Values.Sum(static it => it.All.TotalSeconds));
             // Where two were opened in the same second, either may have it.
-            foreach (var item in seconds.Select(Latest).Where(static items => items.Length == 1).GroupBy(static items => items[0]))
+            foreach (
+                var item in seconds
+                    .Select(Latest)
+                    .Where(static items => items.Length == 1)
+                    .GroupBy(static items => items[0])
+            )
             {
                 Assert.True(item.Count() <= book.Times[(Day, item.Key)].All.TotalSeconds);
             }
@@ -112,7 +140,12 @@ public sealed class ReadingTests
             string[] Latest(DateTimeOffset at)
             {
                 var open = stretches.Where(it => it.From <= at && at < it.To).ToList();
-                return [.. open.Where(it => it.OpenedAt == open.Max(static one => one.OpenedAt)).Select(static it => it.Item).Distinct()];
+                return
+                [
+                    .. open.Where(it => it.OpenedAt == open.Max(static one => one.OpenedAt))
+                        .Select(static it => it.Item)
+                        .Distinct(),
+                ];
             }
         }
     }
@@ -135,5 +168,6 @@ public sealed class ReadingTests
 
     private static double Minutes(ReadingBook book, string item) => book.Times[(Day, item)].Read.TotalMinutes;
 
-    private static DateTimeOffset At(int hour, int minute, int second = 0) => Calendar.At(Day, TimeOnly.MinValue).AddHours(hour).AddMinutes(minute).AddSeconds(second);
+    private static DateTimeOffset At(int hour, int minute, int second = 0) =>
+        Calendar.At(Day, TimeOnly.MinValue).AddHours(hour).AddMinutes(minute).AddSeconds(second);
 }

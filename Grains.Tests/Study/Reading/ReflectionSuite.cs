@@ -13,13 +13,19 @@ public sealed class SqliteReflectionTests(SqliteGrains hub) : ReflectionSuite(hu
 
 public sealed class PostgresReflectionTests(PostgresGrains hub) : ReflectionSuite(hub), IClassFixture<PostgresGrains>;
 
-/// <summary>What members write below an item: what earns a point, who reads it, and how it goes away and comes back.</summary>
+/// <summary>
+/// What members write below an item: what earns a point, who reads it, and how it goes away and comes back.
+/// </summary>
 public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private const string Article = "党支部应当每月开展1次主题党日,贴近党员思想和工作实际,组织党员集中学习、过组织生活、进行民主议事和开展志愿服务等。";
-    private const string Own = "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
-    private const string Borrowed = "我们站点9个人三名党员，主题党日总排不开班；这个月改成交接班前二十分钟、一人讲一条、反而都来了！";
-    private const string Copied = "党支部每月开展主题党日,贴近党员思想和工作实际,组织党员集中学习,进行民主议事和开展志愿服务,深受教育!";
+    private const string Article =
+        "党支部应当每月开展1次主题党日,贴近党员思想和工作实际,组织党员集中学习、过组织生活、进行民主议事和开展志愿服务等。";
+    private const string Own =
+        "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
+    private const string Borrowed =
+        "我们站点9个人三名党员，主题党日总排不开班；这个月改成交接班前二十分钟、一人讲一条、反而都来了！";
+    private const string Copied =
+        "党支部每月开展主题党日,贴近党员思想和工作实际,组织党员集中学习,进行民主议事和开展志愿服务,深受教育!";
     private const string Empty = "认真学习,深刻领会,坚决贯彻落实,学习学习再学习!";
     private static readonly string[] Others =
     [
@@ -65,8 +71,14 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var member = await _scene.MemberAsync(_scene.Branch);
         Assert.Equal(Worth.Silent, (await SpeakAsync(item, member, 14)).Worth);
         Assert.Equal(Worth.Point, (await SpeakAsync(item, member, 15)).Worth);
-        Assert.Equal(Worth.Point, (await SayAsync(item, await _scene.MemberAsync(_scene.Branch, Category.Activist), Others[0])).Worth);
-        Assert.Equal(Worth.Nothing, (await SayAsync(item, await _scene.MemberAsync(_scene.Branch, Category.Guest), Others[1])).Worth);
+        Assert.Equal(
+            Worth.Point,
+            (await SayAsync(item, await _scene.MemberAsync(_scene.Branch, Category.Activist), Others[0])).Worth
+        );
+        Assert.Equal(
+            Worth.Nothing,
+            (await SayAsync(item, await _scene.MemberAsync(_scene.Branch, Category.Guest), Others[1])).Worth
+        );
     }
 
     [Fact]
@@ -74,7 +86,9 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (item, member) = (await ItemAsync(), await _scene.MemberAsync(_scene.Branch));
         var at = hub.Clock.GetUtcNow();
-        await hub.Database.Execute($"insert into award_due (member, rule, source, reverses, gathering, at) values ({member.Member}, {PointRules.Reflection}, {item + "/1"}, 0, {item}, {at})");
+        await hub.Database.Execute(
+            $"insert into award_due (member, rule, source, reverses, gathering, at) values ({member.Member}, {PointRules.Reflection}, {item + "/1"}, 0, {item}, {at})"
+        );
         await hub.Services.GetRequiredService<ReflectionDues>().Wake(hub.Grains, at.AddMinutes(1), default);
         Assert.Equal([1], await PointsAsync(member, 1));
     }
@@ -98,7 +112,10 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await ItemAsync();
         var members = new[] { await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Branch) };
         var answers = await Task.WhenAll(members.Select(member => SayAsync(item, member, Own)));
-        Assert.Equal([Worth.Point, Worth.Alike], answers.OrderBy(static answer => answer.Seq).Select(static answer => answer.Worth!.Value));
+        Assert.Equal(
+            [Worth.Point, Worth.Alike],
+            answers.OrderBy(static answer => answer.Seq).Select(static answer => answer.Worth!.Value)
+        );
     }
 
     [Fact]
@@ -129,7 +146,10 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1, -1], await PointsAsync(member, 2));
         Assert.Empty((await Threads.Page(reader, item))!.Items);
         Assert.Empty(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer"));
-        Assert.Equal(ModerationRefusals.AppealTarget, (await TryAsync(item, new Appeal(member, seq, "我后悔了"))).Refusal);
+        Assert.Equal(
+            ModerationRefusals.AppealTarget,
+            (await TryAsync(item, new Appeal(member, seq, "我后悔了"))).Refusal
+        );
         Assert.Equal(Worth.Point, (await SayAsync(item, member, Own)).Worth);
     }
 
@@ -149,10 +169,22 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1, -1], await PointsAsync(member, 2));
         var hidden = Assert.Single((await Threads.Page(reader, item))!.Items);
         Assert.Equal((Gone.Hidden, null, "离题"), (hidden.Gone, hidden.Text, hidden.Why));
-        Assert.Equal(item, Assert.Single(await hub.Services.GetRequiredService<ModerationNoticeSource>().Hidden(member.Member, DateTimeOffset.UnixEpoch, default)).Gathering);
+        Assert.Equal(
+            item,
+            Assert
+                .Single(
+                    await hub
+                        .Services.GetRequiredService<ModerationNoticeSource>()
+                        .Hidden(member.Member, DateTimeOffset.UnixEpoch, default)
+                )
+                .Gathering
+        );
 
         await SubmitAsync(item, new Appeal(member, seq, "说的是我们站点的事"));
-        Assert.Equal(ModerationRefusals.AppealSameOfficer, (await TryAsync(item, new DecideAppeal(one, seq, true, ""))).Refusal);
+        Assert.Equal(
+            ModerationRefusals.AppealSameOfficer,
+            (await TryAsync(item, new DecideAppeal(one, seq, true, ""))).Refusal
+        );
         Assert.Contains(await WaitsAsync(other), it => it.Id == item);
         Assert.DoesNotContain(await WaitsAsync(one), it => it.Id == item);
         await SubmitAsync(item, new DecideAppeal(other, seq, true, ""));
@@ -170,8 +202,16 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (member, reader) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
         var seq = (await SayAsync(item, member, Own)).Seq;
         await SubmitAsync(item, new Flag(reader, seq, "离题"));
-        Assert.Equal(0, await hub.Database.First<long>($"select (select count(*) from audit where actor = {reader.Member}) + (select count(*) from command where actor = {reader.Member})"));
-        Assert.Equal(["离题"], Assert.Single(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer")).Reasons);
+        Assert.Equal(
+            0,
+            await hub.Database.First<long>(
+                $"select (select count(*) from audit where actor = {reader.Member}) + (select count(*) from command where actor = {reader.Member})"
+            )
+        );
+        Assert.Equal(
+            ["离题"],
+            Assert.Single(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer")).Reasons
+        );
     }
 
     [Fact]
@@ -181,9 +221,18 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (member, stranger) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         await SayAsync(item, member, Own);
         Assert.Null(await Threads.Page(stranger, item));
-        Assert.Equal(Rulebook.NotFound, (await TryAsync(item, new Post(stranger, "c-1", Others[0], null, null))).Refusal);
+        Assert.Equal(
+            Rulebook.NotFound,
+            (await TryAsync(item, new Post(stranger, "c-1", Others[0], null, null))).Refusal
+        );
 
-        Assert.Null(await _scene.Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyScene.Request(), 1, "有误")));
+        Assert.Null(
+            await _scene.Study.Withdraw(
+                _scene.Editor(_scene.Branch),
+                item,
+                new StepWhy(StudyScene.Request(), 1, "有误")
+            )
+        );
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await Threads.Page(member, item));
         Assert.Null(await Threads.Page(_scene.Editor(_scene.Branch), item));
@@ -202,7 +251,10 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             last = (await SayAsync(item, other, $"第{depth}层", last)).Seq;
         }
 
-        Assert.Equal(PostRefusals.Depth, (await TryAsync(item, new Post(other, "c-deep", "第5层", last, null))).Refusal);
+        Assert.Equal(
+            PostRefusals.Depth,
+            (await TryAsync(item, new Post(other, "c-deep", "第5层", last, null))).Refusal
+        );
         await SayAsync(item, other, Others[0]);
         var page = (await Threads.Page(member, item))!;
         Assert.Equal([Others[0], Own, "第1层", "第2层", "第3层", "第4层"], page.Items.Select(static it => it.Text));
@@ -245,7 +297,10 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await ItemAsync();
         var post = new Post(await _scene.MemberAsync(_scene.Branch), "c-once", Own, null, null);
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain, (await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", [post]))[0].Refusal);
+        Assert.Equal(
+            Rulebook.Uncertain,
+            (await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", [post]))[0].Refusal
+        );
         await hub.UpAsync();
         var again = await TryAsync(item, post);
         Assert.Equal((null, 1, Worth.Point), (again.Refusal, again.Seq, again.Worth));
@@ -267,7 +322,21 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             foreach (var some in Enumerable.Range(n, Batch).Chunk(50))
             {
                 hub.Clock.Advance(TimeSpan.FromSeconds(2));
-                await SubmitAsync(item, [.. some.Select(nth => new Post(crowd with { Member = $"m-crowd-{nth}" }, $"c-{nth}", Text(), null, null))]);
+                await SubmitAsync(
+                    item,
+                    [
+                        .. some.Select(nth => new Post(
+                            crowd with
+                            {
+                                Member = $"m-crowd-{nth}",
+                            },
+                            $"c-{nth}",
+                            Text(),
+                            null,
+                            null
+                        )),
+                    ]
+                );
             }
         }
 
@@ -283,13 +352,28 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             fastest = took < fastest ? took : fastest;
         }
 
-        Assert.True(fastest < TimeSpan.FromMilliseconds(100), string.Create(CultureInfo.InvariantCulture, $"It took {fastest.TotalMilliseconds:F0} ms."));
+        Assert.True(
+            fastest < TimeSpan.FromMilliseconds(100),
+            string.Create(CultureInfo.InvariantCulture, $"It took {fastest.TotalMilliseconds:F0} ms.")
+        );
 
         // As often as people use them: a few hundred characters make most of a text.
-        string Text() => string.Concat(Enumerable.Range(0, 200).Select(_ => (char)('一' + (int)(500 * random.NextDouble() * random.NextDouble()))));
+        string Text() =>
+            string.Concat(
+                Enumerable
+                    .Range(0, 200)
+                    .Select(_ => (char)('一' + (int)(500 * random.NextDouble() * random.NextDouble())))
+            );
     }
 
-    private Task<string> ItemAsync() => _scene.PublishAsync(_scene.Branch, StudyScene.Text("主题党日", Enum.GetValues<StudyColumn>()[_requests % 5]) with { Body = Article });
+    private Task<string> ItemAsync() =>
+        _scene.PublishAsync(
+            _scene.Branch,
+            StudyScene.Text("主题党日", Enum.GetValues<StudyColumn>()[_requests % 5]) with
+            {
+                Body = Article,
+            }
+        );
 
     private async Task<RoomAnswer> SayAsync(string item, Actor by, string text, long? to = null)
     {
@@ -301,13 +385,25 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task<RoomAnswer> SpeakAsync(string item, Actor by, int seconds)
     {
-        var answer = await TryAsync(item, new Post(by, $"c-{Interlocked.Increment(ref _requests)}", "", null, null, new ClipRef("p-1", ClipKind.Voice, seconds, 9_000)));
+        var answer = await TryAsync(
+            item,
+            new Post(
+                by,
+                $"c-{Interlocked.Increment(ref _requests)}",
+                "",
+                null,
+                null,
+                new ClipRef("p-1", ClipKind.Voice, seconds, 9_000)
+            )
+        );
         Assert.Null(answer.Refusal);
         return answer;
     }
 
     private async Task SubmitAsync(string item, params RoomCommand[] commands) =>
-        Assert.All(await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", commands), static answer => Assert.Null(answer.Refusal));
+        Assert.All(await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", commands), static answer =>
+            Assert.Null(answer.Refusal)
+        );
 
     /// <summary>As a web node hands it on: what was overtaken is sent again.</summary>
     private async Task<RoomAnswer> TryAsync(string item, RoomCommand command)

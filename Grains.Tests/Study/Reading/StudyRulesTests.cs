@@ -5,11 +5,22 @@ namespace Grains.Tests.Study;
 
 public sealed class StudyRulesTests
 {
-    private static readonly WorkingText Text = new(StudyColumn.Basics, "预备期从哪一天算起", "从支部大会通过之日算起。", "", "", "", Reprint: false);
+    private static readonly WorkingText Text = new(
+        StudyColumn.Basics,
+        "预备期从哪一天算起",
+        "从支部大会通过之日算起。",
+        "",
+        "",
+        "",
+        Reprint: false
+    );
 
     [Fact]
     public void An_issue_has_seven_columns_in_a_fixed_order_and_news_belong_to_none() =>
-        Assert.Equal(["Affairs", "Theory", "Society", "Basics", "History", "Debate", "Links", "News"], Enum.GetNames<StudyColumn>());
+        Assert.Equal(
+            ["Affairs", "Theory", "Society", "Basics", "History", "Debate", "Links", "News"],
+            Enum.GetNames<StudyColumn>()
+        );
 
     [Theory]
     [InlineData("2026-12-13T23:59:59", "2026-12-07", 49)]
@@ -19,7 +30,10 @@ public sealed class StudyRulesTests
     public void A_week_runs_from_Monday_0_00_to_Sunday_24_00(string local, string monday, int number)
     {
         var calendar = new HubCalendar();
-        var at = new DateTimeOffset(DateTime.Parse(local, System.Globalization.CultureInfo.InvariantCulture), calendar.Offset);
+        var at = new DateTimeOffset(
+            DateTime.Parse(local, System.Globalization.CultureInfo.InvariantCulture),
+            calendar.Offset
+        );
         var first = StudyRules.MondayOf(calendar.DateOf(at));
         Assert.Equal((monday, number), ($"{first:yyyy-MM-dd}", StudyRules.NumberOf(first)));
         var (from, to) = StudyRules.Span(StudyColumn.Basics, at, calendar);
@@ -32,12 +46,22 @@ public sealed class StudyRulesTests
         Assert.Null(StudyRules.AskReady(Text, null));
         Assert.Equal(StudyRefusals.Title, StudyRules.AskReady(Text with { Title = "" }, null));
         Assert.Equal(StudyRefusals.Text, StudyRules.AskReady(Text with { Body = "" }, null));
-        Assert.Null(StudyRules.AskReady(Text with { Column = StudyColumn.News, Title = "", Body = new string('字', 300) }, null));
-        Assert.Equal(StudyRefusals.News, StudyRules.AskReady(Text with { Column = StudyColumn.News, Body = new string('字', 301) }, null));
+        Assert.Null(
+            StudyRules.AskReady(Text with { Column = StudyColumn.News, Title = "", Body = new string('字', 300) }, null)
+        );
+        Assert.Equal(
+            StudyRefusals.News,
+            StudyRules.AskReady(Text with { Column = StudyColumn.News, Body = new string('字', 301) }, null)
+        );
         Assert.Equal(StudyRefusals.Link, StudyRules.AskReady(Text with { Column = StudyColumn.Links }, null));
         Assert.Equal(StudyRefusals.Link, StudyRules.AskReady(Text with { Link = "http://example.cn/a" }, null));
-        Assert.Equal(StudyRefusals.Link, StudyRules.AskReady(Text with { Body = "见[原文](javascript:alert(1))" }, null));
-        Assert.Null(StudyRules.AskReady(Text with { Column = StudyColumn.Links, Link = "https://flk.npc.gov.cn" }, null));
+        Assert.Equal(
+            StudyRefusals.Link,
+            StudyRules.AskReady(Text with { Body = "见[原文](javascript:alert(1))" }, null)
+        );
+        Assert.Null(
+            StudyRules.AskReady(Text with { Column = StudyColumn.Links, Link = "https://flk.npc.gov.cn" }, null)
+        );
     }
 
     [Fact]
@@ -55,12 +79,14 @@ public sealed class StudyRulesTests
     [InlineData(NodeKind.JointBranch, true)]
     [InlineData(NodeKind.Committee, false)]
     [InlineData(NodeKind.GeneralBranch, false)]
-    public void Only_a_branch_may_go_without_a_reviewer(NodeKind kind, bool may) => Assert.Equal(may, StudyRules.MayGoWithout(kind));
+    public void Only_a_branch_may_go_without_a_reviewer(NodeKind kind, bool may) =>
+        Assert.Equal(may, StudyRules.MayGoWithout(kind));
 
     [Fact]
     public void A_text_is_measured_by_its_words_alone()
     {
-        const string Body = "# 一、怎么算\n党费按**月**交，见[规定](https://www.12371.cn)。\n\n| 基数 | 比例 |\n|---|---|\n| 3000 元以下 | 0.5% |\n- 第一条\n> 引文";
+        const string Body =
+            "# 一、怎么算\n党费按**月**交，见[规定](https://www.12371.cn)。\n\n| 基数 | 比例 |\n|---|---|\n| 3000 元以下 | 0.5% |\n- 第一条\n> 引文";
         var plain = Prose.Plain(Body);
         Assert.Contains("党费按月交，见规定。", plain, StringComparison.Ordinal);
         Assert.Equal(-1, plain.IndexOfAny(['#', '*', '|', '[', '>']));

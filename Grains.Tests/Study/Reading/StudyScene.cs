@@ -23,6 +23,7 @@ internal sealed class StudyScene(GrainsOverStorage hub)
     public RosterNode Henan { get; private set; } = null!;
     public RosterNode Company { get; private set; } = null!;
     public RosterNode Branch { get; private set; } = null!;
+
     /// <summary>Where the courier's relation is.</summary>
     public RosterNode Village { get; private set; } = null!;
 
@@ -41,14 +42,31 @@ internal sealed class StudyScene(GrainsOverStorage hub)
 
     public Actor Editor(RosterNode node) => _officers[node.Id].Editor;
 
-    public async Task<Actor> MemberAsync(RosterNode node, Category category = Category.Full) => await ActorAsync((await Scene.MemberAsync(node, category: category)).Id);
+    public async Task<Actor> MemberAsync(RosterNode node, Category category = Category.Full) =>
+        await ActorAsync((await Scene.MemberAsync(node, category: category)).Id);
 
-    public async Task<Actor> ActorAsync(string member) => (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
+    public async Task<Actor> ActorAsync(string member) =>
+        (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, default))!;
 
     public static string Request() => $"r-study-{Interlocked.Increment(ref _requests)}";
 
     public static SaveItem Text(string title, StudyColumn column = StudyColumn.Basics, long revision = 0) =>
-        new(revision, null, column, title, $"{title}，从支部大会通过之日算起。", null, null, null, false, false, null, null, null, null);
+        new(
+            revision,
+            null,
+            column,
+            title,
+            $"{title}，从支部大会通过之日算起。",
+            null,
+            null,
+            null,
+            false,
+            false,
+            null,
+            null,
+            null,
+            null
+        );
 
     /// <summary>The working text is stored; answers the item's id.</summary>
     public async Task<string> WriteAsync(RosterNode node, SaveItem text)
@@ -75,7 +93,8 @@ internal sealed class StudyScene(GrainsOverStorage hub)
 
     public Task<string> PublishAsync(RosterNode node, string title) => PublishAsync(node, Text(title));
 
-    public async Task<string[]> TitlesAsync(Actor reader) => [.. (await Readers.Week(reader, null)).Items.Select(static it => it.Title)];
+    public async Task<string[]> TitlesAsync(Actor reader) =>
+        [.. (await Readers.Week(reader, null)).Items.Select(static it => it.Title)];
 
     private async Task<RosterNode> NodeAsync(RosterNode? parent, string name, NodeKind kind, string? sector = null)
     {

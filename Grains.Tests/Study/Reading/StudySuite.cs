@@ -35,16 +35,38 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_courier_in_Beijing_with_his_relation_in_Henan_reads_Henans_items_only_if_he_follows_Henan()
     {
         var home = await _scene.MemberAsync(_scene.Village);
-        await hub.Database.Execute($"insert into membership (member, node, since, kind) values ({home.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')");
+        await hub.Database.Execute(
+            $"insert into membership (member, node, since, kind) values ({home.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')"
+        );
         var courier = await _scene.ActorAsync(home.Member);
-        foreach (var node in new[] { _scene.Centre, _scene.Beijing, _scene.Company, _scene.Branch, _scene.Henan, _scene.Village })
+        foreach (
+            var node in new[]
+            {
+                _scene.Centre,
+                _scene.Beijing,
+                _scene.Company,
+                _scene.Branch,
+                _scene.Henan,
+                _scene.Village,
+            }
+        )
         {
             await _scene.PublishAsync(node, node.Name);
         }
 
-        Assert.Equal(["中央", "北京", "公司", "配送党支部"], (await _scene.TitlesAsync(courier)).OrderBy(static title => Array.IndexOf(["中央", "北京", "公司", "配送党支部"], title)));
+        Assert.Equal(
+            ["中央", "北京", "公司", "配送党支部"],
+            (await _scene.TitlesAsync(courier)).OrderBy(static title =>
+                Array.IndexOf(["中央", "北京", "公司", "配送党支部"], title)
+            )
+        );
 
-        Assert.Equal([_scene.Henan.Id, _scene.Village.Id], (await Readers.Choices(courier)).Nodes.Where(it => it.Id == _scene.Henan.Id || it.Id == _scene.Village.Id).Select(static it => it.Id));
+        Assert.Equal(
+            [_scene.Henan.Id, _scene.Village.Id],
+            (await Readers.Choices(courier))
+                .Nodes.Where(it => it.Id == _scene.Henan.Id || it.Id == _scene.Village.Id)
+                .Select(static it => it.Id)
+        );
         Assert.Null(await Readers.Choose(courier, new ChooseStudy([], [_scene.Henan.Id])));
         var titles = await _scene.TitlesAsync(courier);
         Assert.Contains("河南", titles);
@@ -60,7 +82,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         await _scene.PublishAsync(_scene.Branch, "今天支部");
         await _scene.PublishAsync(_scene.Beijing, "今天北京");
         var taken = await _scene.PublishAsync(_scene.Centre, "今天中央");
-        Assert.Null(await Study.Take(_scene.Writer(_scene.Branch), _scene.Branch.Id, new TakeItem(StudyScene.Request(), taken)));
+        Assert.Null(
+            await Study.Take(_scene.Writer(_scene.Branch), _scene.Branch.Id, new TakeItem(StudyScene.Request(), taken))
+        );
 
         Assert.Equal(["今天中央", "今天北京", "今天支部", "昨天中央"], await _scene.TitlesAsync(reader));
         Assert.NotNull(await Readers.Item(reader, early));
@@ -72,10 +96,17 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var there = await _scene.MemberAsync(_scene.Village);
         var item = await _scene.PublishAsync(_scene.Branch, _scene.Branch.Name);
         Assert.DoesNotContain(_scene.Branch.Name, await _scene.TitlesAsync(there));
-        Assert.Null(await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), item)));
-        Assert.Equal((item, _scene.Branch.Name), Assert.Single((await Readers.Week(there, null)).Items.Select(static it => (it.Id, it.NodeName))));
+        Assert.Null(
+            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), item))
+        );
+        Assert.Equal(
+            (item, _scene.Branch.Name),
+            Assert.Single((await Readers.Week(there, null)).Items.Select(static it => (it.Id, it.NodeName)))
+        );
 
-        Assert.Null(await Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyScene.Request(), 1, "有误")));
+        Assert.Null(
+            await Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyScene.Request(), 1, "有误"))
+        );
         Assert.Empty(await _scene.TitlesAsync(there));
     }
 
@@ -83,30 +114,53 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_item_is_taken_over_in_its_released_column_and_shows_on_the_desk()
     {
         var id = await _scene.PublishAsync(_scene.Branch, "已发布");
-        Assert.Null((await Study.Save(_scene.Writer(_scene.Branch), id, StudyScene.Text("未审核", StudyColumn.News, revision: 1))).Refusal);
-        Assert.Null(await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), id)));
+        Assert.Null(
+            (
+                await Study.Save(
+                    _scene.Writer(_scene.Branch),
+                    id,
+                    StudyScene.Text("未审核", StudyColumn.News, revision: 1)
+                )
+            ).Refusal
+        );
+        Assert.Null(
+            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), id))
+        );
 
-        var taken = Assert.Single(await Study.Taken(_scene.Village.Id, StudyRules.MondayOf(new HubCalendar().DateOf(hub.Clock.Now()))));
+        var taken = Assert.Single(
+            await Study.Taken(_scene.Village.Id, StudyRules.MondayOf(new HubCalendar().DateOf(hub.Clock.Now())))
+        );
         Assert.Equal(("已发布", StudyColumn.Basics), (taken.Title, taken.Column));
     }
 
     [Fact]
     public async Task Picking_or_taking_over_an_emergency_raises_no_second_alarm()
     {
-        var (feed, writer, other) = (new StudyFeed(hub.Database), _scene.Writer(_scene.Branch), _scene.Writer(_scene.Village));
+        var (feed, writer, other) = (
+            new StudyFeed(hub.Database),
+            _scene.Writer(_scene.Branch),
+            _scene.Writer(_scene.Village)
+        );
         var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("台风"));
         await feed.Next(hub.Clock.Now());
         Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
         hub.Clock.Advance(TimeSpan.FromMinutes(2));
         Assert.True(await AlarmsAsync());
 
-        Assert.Null(await Study.Pick(writer, _scene.Branch.Id, new PickItem(StudyScene.Request(), id, new HubCalendar().DateOf(hub.Clock.Now()))));
+        Assert.Null(
+            await Study.Pick(
+                writer,
+                _scene.Branch.Id,
+                new PickItem(StudyScene.Request(), id, new HubCalendar().DateOf(hub.Clock.Now()))
+            )
+        );
         Assert.False(await AlarmsAsync());
         Assert.Null(await Study.Take(other, _scene.Village.Id, new TakeItem(StudyScene.Request(), id)));
         Assert.False(await AlarmsAsync());
         Assert.Empty((await Readers.Week(other, null)).Urgent);
 
-        async Task<bool> AlarmsAsync() => Assert.Single(await feed.Next(hub.Clock.Now()), it => it.Item.Id == id).IsUrgent;
+        async Task<bool> AlarmsAsync() =>
+            Assert.Single(await feed.Next(hub.Clock.Now()), it => it.Item.Id == id).IsUrgent;
     }
 
     [Fact]
@@ -126,7 +180,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_review_that_runs_out_of_officers_goes_one_level_up_or_ends_under_a_lower_policy()
     {
-        var (editor, node) = (_scene.Editor(_scene.Branch), (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_scene.Branch.Id, default))!);
+        var (editor, node) = (
+            _scene.Editor(_scene.Branch),
+            (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_scene.Branch.Id, default))!
+        );
         Assert.Null(await Study.Policy(editor, node, new SetReviewers(StudyScene.Request(), 2)));
         var id = await _scene.PublishAsync(_scene.Branch, "两人审核");
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
@@ -157,11 +214,26 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.PublishAsync(_scene.Branch, $"第{n}篇");
         }
 
-        Assert.Equal(StudyRefusals.Full, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("第6篇"))).Refusal);
+        Assert.Equal(
+            StudyRefusals.Full,
+            (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("第6篇"))).Refusal
+        );
         await _scene.PublishAsync(_scene.Branch, StudyScene.Text("另一栏", StudyColumn.Theory));
         var urgent = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("紧急"));
-        Assert.Null(await Study.Urgent(_scene.Writer(_scene.Branch), urgent, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")));
-        await _scene.PublishAsync(_scene.Branch, StudyScene.Text("下周", StudyColumn.Basics) with { PlanAt = hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds() });
+        Assert.Null(
+            await Study.Urgent(
+                _scene.Writer(_scene.Branch),
+                urgent,
+                new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+            )
+        );
+        await _scene.PublishAsync(
+            _scene.Branch,
+            StudyScene.Text("下周", StudyColumn.Basics) with
+            {
+                PlanAt = hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds(),
+            }
+        );
     }
 
     [Fact]
@@ -172,7 +244,18 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.PublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = $"动态{n}" });
         }
 
-        Assert.Equal(StudyRefusals.NewsFull, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = "动态4" })).Refusal);
+        Assert.Equal(
+            StudyRefusals.NewsFull,
+            (
+                await _scene.TryPublishAsync(
+                    _scene.Branch,
+                    StudyScene.Text("", StudyColumn.News) with
+                    {
+                        Body = "动态4",
+                    }
+                )
+            ).Refusal
+        );
         var week = await Readers.Week(await _scene.MemberAsync(_scene.Branch), null);
         Assert.Equal(3, week.Items.Count(static it => it.Column == StudyColumn.News));
     }
@@ -188,7 +271,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         // Who is interested in couriers finds it before the others.
         Assert.Null(await Readers.Choose(leader, new ChooseStudy([StudyTopic.Couriers], [])));
         var search = new FindSearch("", "", leader.Path, null, 5) { Topics = await Readers.Interests(leader) };
-        Assert.Equal(0, (await new FindQueries(hub.Database).Founded(NodeKind.Virtual, search)).Single(it => it.Id == id).Far);
+        Assert.Equal(
+            0,
+            (await new FindQueries(hub.Database).Founded(NodeKind.Virtual, search)).Single(it => it.Id == id).Far
+        );
         var item = Scene.Id("s-");
         Assert.Null((await Study.Save(leader, item, StudyScene.Text("跑单间隙读什么") with { Node = id })).Refusal);
         Assert.Null(await Study.Release(leader, item, new StepItem(StudyScene.Request(), 1)));
@@ -206,23 +292,48 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var story = await _scene.PublishAsync(_scene.Centre, StudyScene.Text("半条被子", StudyColumn.History));
         Assert.Equal(story, (await Readers.Week(reader, null)).Pick?.Id);
 
-        var dues = await _scene.PublishAsync(_scene.Centre, StudyScene.Text("党费怎么算") with { Topics = [StudyTopic.Dues] });
+        var dues = await _scene.PublishAsync(
+            _scene.Centre,
+            StudyScene.Text("党费怎么算") with
+            {
+                Topics = [StudyTopic.Dues],
+            }
+        );
         Assert.Null(await Readers.Choose(reader, new ChooseStudy([.. all[..9], StudyTopic.Dues], [])));
         Assert.Equal(dues, (await Readers.Week(reader, null)).Pick?.Id);
         Assert.Equal([dues], (await Readers.Week(reader, null)).OnTopic);
 
         var today = new HubCalendar().DateOf(hub.Clock.GetUtcNow());
-        var (far, near) = (await _scene.PublishAsync(_scene.Centre, "中央选的"), await _scene.PublishAsync(_scene.Branch, "支部选的"));
-        Assert.Null(await Study.Pick(_scene.Writer(_scene.Centre), _scene.Centre.Id, new PickItem(StudyScene.Request(), far, today)));
+        var (far, near) = (
+            await _scene.PublishAsync(_scene.Centre, "中央选的"),
+            await _scene.PublishAsync(_scene.Branch, "支部选的")
+        );
+        Assert.Null(
+            await Study.Pick(
+                _scene.Writer(_scene.Centre),
+                _scene.Centre.Id,
+                new PickItem(StudyScene.Request(), far, today)
+            )
+        );
         Assert.Equal(far, (await Readers.Week(reader, null)).Pick?.Id);
-        Assert.Null(await Study.Pick(_scene.Writer(_scene.Branch), _scene.Branch.Id, new PickItem(StudyScene.Request(), near, today)));
+        Assert.Null(
+            await Study.Pick(
+                _scene.Writer(_scene.Branch),
+                _scene.Branch.Id,
+                new PickItem(StudyScene.Request(), near, today)
+            )
+        );
         Assert.Equal(near, (await Readers.Week(reader, null)).Pick?.Id);
     }
 
     [Fact]
     public async Task One_writes_another_one_releases_and_what_is_changed_afterwards_needs_a_new_release()
     {
-        var (writer, editor, reader) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
+        var (writer, editor, reader) = (
+            _scene.Writer(_scene.Branch),
+            _scene.Editor(_scene.Branch),
+            await _scene.MemberAsync(_scene.Branch)
+        );
         var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("初稿"));
         Assert.Equal(StudyRefusals.Stage, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 1)));
@@ -235,7 +346,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(["初稿"], await _scene.TitlesAsync(reader));
 
-        Assert.Null((await Study.Save(writer, id, StudyScene.Text("改过", revision: 1) with { Reason = "标题写错" })).Refusal);
+        Assert.Null(
+            (await Study.Save(writer, id, StudyScene.Text("改过", revision: 1) with { Reason = "标题写错" })).Refusal
+        );
         Assert.Equal(["初稿"], await _scene.TitlesAsync(reader));
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
         Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
@@ -247,8 +360,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var secretary = _scene.Editor(_scene.Branch);
         var (branch, company) = (Row(_scene.Branch), Row(_scene.Company));
-        Assert.Equal(StudyRefusals.Policy, await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 4)));
-        Assert.Equal(StudyRefusals.Policy, await Study.Policy(_scene.Editor(_scene.Company), company, new SetReviewers(StudyScene.Request(), 0)));
+        Assert.Equal(
+            StudyRefusals.Policy,
+            await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 4))
+        );
+        Assert.Equal(
+            StudyRefusals.Policy,
+            await Study.Policy(_scene.Editor(_scene.Company), company, new SetReviewers(StudyScene.Request(), 0))
+        );
         Assert.Null(await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 2)));
         var (id, refusal) = await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("要两个人"));
         Assert.Null(refusal);
@@ -272,8 +391,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((null, 2), await Study.Save(one, id, first));
         // Its answer was lost, and the device sends it again.
         Assert.Equal((null, 2), await Study.Save(one, id, first));
-        Assert.Equal(StudyRefusals.Overtaken, (await Study.Save(other, id, StudyScene.Text("乙改的", revision: 1))).Refusal);
-        Assert.Equal(("甲改的", one.Name), (await Study.Open(other, id)) is { } now ? (now.Title, now.EditedName) : default);
+        Assert.Equal(
+            StudyRefusals.Overtaken,
+            (await Study.Save(other, id, StudyScene.Text("乙改的", revision: 1))).Refusal
+        );
+        Assert.Equal(
+            ("甲改的", one.Name),
+            (await Study.Open(other, id)) is { } now ? (now.Title, now.EditedName) : default
+        );
         Assert.Equal((null, 3), await Study.Save(other, id, StudyScene.Text("合在一起", revision: 2)));
     }
 
@@ -284,29 +409,63 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (good, poor) = (Scene.Id("s-"), Scene.Id("s-"));
         foreach (var id in new[] { good, poor })
         {
-            Assert.Null(await Readers.Send(member, new SendArticle(StudyScene.Request(), id, _scene.Branch.Id, StudyColumn.Society, "我跑了一年夜班", "夜里的城市是另一个样子。")));
+            Assert.Null(
+                await Readers.Send(
+                    member,
+                    new SendArticle(
+                        StudyScene.Request(),
+                        id,
+                        _scene.Branch.Id,
+                        StudyColumn.Society,
+                        "我跑了一年夜班",
+                        "夜里的城市是另一个样子。"
+                    )
+                )
+            );
         }
 
         var days = new WorkingDays(new HubCalendar(), [], []);
-        Assert.All(await Readers.Articles(member.Member), it => Assert.Equal(days.EndOf(hub.Clock.GetUtcNow(), 10), it.DueAt));
+        Assert.All(await Readers.Articles(member.Member), it =>
+            Assert.Equal(days.EndOf(hub.Clock.GetUtcNow(), 10), it.DueAt)
+        );
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Branch)), it => it.Id == good && it.Due is not null);
 
         Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), good, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(member.Name, (await Readers.Item(member, good))!.Text!.Author);
-        Assert.Equal(StudyRefusals.Reason, await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "")));
-        Assert.Null(await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "和上一篇重复")));
-        Assert.Equal((StudyStage.Refused, "和上一篇重复"), (await Readers.Articles(member.Member)).Where(it => it.Id == poor).Select(static it => (it.Stage, it.Answer)).Single());
+        Assert.Equal(
+            StudyRefusals.Reason,
+            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, ""))
+        );
+        Assert.Null(
+            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "和上一篇重复"))
+        );
+        Assert.Equal(
+            (StudyStage.Refused, "和上一篇重复"),
+            (await Readers.Articles(member.Member))
+                .Where(it => it.Id == poor)
+                .Select(static it => (it.Stage, it.Answer))
+                .Single()
+        );
     }
 
     [Fact]
     public async Task A_studio_is_an_author_with_a_page_of_its_own()
     {
         var studio = Scene.Id("s-");
-        Assert.Null(await Study.Found(_scene.Writer(_scene.Branch), _scene.Branch.Id, new FoundStudio(StudyScene.Request(), studio, "夜班工作室", "写给上夜班的人")));
+        Assert.Null(
+            await Study.Found(
+                _scene.Writer(_scene.Branch),
+                _scene.Branch.Id,
+                new FoundStudio(StudyScene.Request(), studio, "夜班工作室", "写给上夜班的人")
+            )
+        );
         var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("夜班吃什么") with { Studio = studio });
         var (reader, stranger) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         Assert.Equal("夜班工作室", (await Readers.Item(reader, item))!.StudioName);
-        Assert.Equal([item], (await Readers.Studio(reader, await Study.Studio(studio)))!.Items.Select(static it => it.Id));
+        Assert.Equal(
+            [item],
+            (await Readers.Studio(reader, await Study.Studio(studio)))!.Items.Select(static it => it.Id)
+        );
         Assert.Null(await Readers.Studio(stranger, await Study.Studio(studio)));
     }
 
@@ -317,7 +476,13 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var feed = new StudyFeed(hub.Database);
         var at = hub.Clock.GetUtcNow().AddMinutes(10);
         Assert.Empty(await feed.Next(hub.Clock.Now()));
-        var id = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("准点") with { PlanAt = at.ToUnixTimeMilliseconds() });
+        var id = await _scene.PublishAsync(
+            _scene.Branch,
+            StudyScene.Text("准点") with
+            {
+                PlanAt = at.ToUnixTimeMilliseconds(),
+            }
+        );
         Assert.Empty(await _scene.TitlesAsync(reader));
         Assert.DoesNotContain(await feed.Next(hub.Clock.Now()), it => it.Item.Id == id);
         Assert.Null(await Readers.Item(reader, id));
@@ -325,7 +490,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal(id, Assert.Single(await feed.Next(hub.Clock.Now()), it => it.Item.Id == id).Item.Id);
         // A web node that has just started reads the same.
-        var restarted = ActivatorUtilities.CreateInstance<Readership>(hub.Services, ActivatorUtilities.CreateInstance<Shelves>(hub.Services));
+        var restarted = ActivatorUtilities.CreateInstance<Readership>(
+            hub.Services,
+            ActivatorUtilities.CreateInstance<Shelves>(hub.Services)
+        );
         Assert.Equal(["准点"], (await restarted.Week(reader, null)).Items.Select(static it => it.Title));
     }
 
@@ -336,13 +504,32 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await _scene.PublishAsync(_scene.Branch, "党费比例");
         Assert.Null(await Readers.Read(reader, id, new ReadItem(1, 1_000)));
         var writer = _scene.Writer(_scene.Branch);
-        Assert.Null((await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })).Refusal);
+        Assert.Null(
+            (
+                await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })
+            ).Refusal
+        );
         Assert.Equal(StudyRefusals.Reason, await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null((await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 2) with { Body = "改正后的比例。", Reason = "比例写错" })).Refusal);
+        Assert.Null(
+            (
+                await Study.Save(
+                    writer,
+                    id,
+                    StudyScene.Text("党费比例", revision: 2) with
+                    {
+                        Body = "改正后的比例。",
+                        Reason = "比例写错",
+                    }
+                )
+            ).Refusal
+        );
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 3)));
         Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyScene.Request(), 3)));
 
-        Assert.Equal((2, "比例写错"), (await Readers.Item(other, id))!.Text is { } text ? (text.Version, text.Reason) : default);
+        Assert.Equal(
+            (2, "比例写错"),
+            (await Readers.Item(other, id))!.Text is { } text ? (text.Version, text.Reason) : default
+        );
         Assert.Equal([id], (await Readers.Week(reader, null)).Corrected.Select(static it => it.Id));
         Assert.Empty((await Readers.Week(other, null)).Corrected);
         Assert.Null(await Readers.Read(reader, id, new ReadItem(2, 0)));
@@ -354,12 +541,17 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var reader = await _scene.MemberAsync(_scene.Branch);
         var id = await _scene.PublishAsync(_scene.Branch, "有误的一篇");
-        var elsewhere = ActivatorUtilities.CreateInstance<Readership>(hub.Services, ActivatorUtilities.CreateInstance<Shelves>(hub.Services));
+        var elsewhere = ActivatorUtilities.CreateInstance<Readership>(
+            hub.Services,
+            ActivatorUtilities.CreateInstance<Shelves>(hub.Services)
+        );
         Assert.NotNull((await elsewhere.Item(reader, id))!.Text);
         Assert.Single((await elsewhere.Week(reader, null)).Items);
 
         // By the level above. The other node hears nothing of it.
-        Assert.Null(await Study.Withdraw(_scene.Editor(_scene.Beijing), id, new StepWhy(StudyScene.Request(), 1, "数字有误")));
+        Assert.Null(
+            await Study.Withdraw(_scene.Editor(_scene.Beijing), id, new StepWhy(StudyScene.Request(), 1, "数字有误"))
+        );
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         foreach (var node in new[] { Readers, elsewhere })
         {
@@ -370,7 +562,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         Assert.Equal("有误的一篇", (await Study.Open(_scene.Writer(_scene.Branch), id))!.Title);
-        Assert.Equal(Rulebook.NotFound, await Study.Withdraw(_scene.Editor(_scene.Henan), id, new StepWhy(StudyScene.Request(), 1, "不归我管")));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Study.Withdraw(_scene.Editor(_scene.Henan), id, new StepWhy(StudyScene.Request(), 1, "不归我管"))
+        );
     }
 
     [Fact]
@@ -381,23 +576,42 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await _scene.WriteAsync(_scene.Beijing, StudyScene.Text("台风今晚登陆"));
         // Two officers there, two in the branch, and the reader.
         Assert.Equal(5, await Study.Audience(_scene.Beijing.Id, _scene.Beijing.Path));
-        Assert.Equal(StudyRefusals.UrgentReason, await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚就要来了")));
+        Assert.Equal(
+            StudyRefusals.UrgentReason,
+            await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚就要来了"))
+        );
         Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
-        Assert.Equal(5, await _scene.Scene.ScalarAsync<long>("select count(*) from inbox where place = @id and next_at is not null", new { id }));
+        Assert.Equal(
+            5,
+            await _scene.Scene.ScalarAsync<long>(
+                "select count(*) from inbox where place = @id and next_at is not null",
+                new { id }
+            )
+        );
         Assert.Equal([id], (await Readers.Week(reader, null)).Urgent.Select(static it => it.Id));
         Assert.Empty((await Readers.Week(away, null)).Urgent);
 
         // On top until it is opened.
         Assert.Null(await Readers.Read(reader, id, new ReadItem(1, 0)));
         Assert.Empty((await Readers.Week(reader, null)).Urgent);
-        Assert.Equal(4, await _scene.Scene.ScalarAsync<long>("select count(*) from inbox where place = @id and next_at is not null", new { id }));
+        Assert.Equal(
+            4,
+            await _scene.Scene.ScalarAsync<long>(
+                "select count(*) from inbox where place = @id and next_at is not null",
+                new { id }
+            )
+        );
 
         Assert.Equal(StudyRefusals.Own, await Study.Sign(writer, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
         Assert.DoesNotContain(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
         var above = await Node.UpAsync(hub.Grains, _scene.Editor(_scene.Centre).Member);
         hub.Clock.Advance(TimeSpan.FromHours(24));
-        await hub.Services.GetServices<IDueSource>().OfType<UnsignedEmergencies>().Single().Wake(hub.Grains, hub.Clock.Now(), default);
+        await hub
+            .Services.GetServices<IDueSource>()
+            .OfType<UnsignedEmergencies>()
+            .Single()
+            .Wake(hub.Grains, hub.Clock.Now(), default);
         Assert.Equal(new Notice("study", id), (await above.NextAsync()).Notice);
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
         Assert.Null(await Study.Sign(_scene.Editor(_scene.Centre), id, new StepItem(StudyScene.Request(), 1)));
@@ -420,8 +634,17 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
 
         hub.Clock.Advance(TimeSpan.FromHours(24));
-        await hub.Services.GetServices<IDueSource>().OfType<UnsignedEmergencies>().Single().Wake(hub.Grains, hub.Clock.Now(), default);
-        Assert.Equal(1, await hub.Database.First<long>($"select count(*) from inbox where member = {superior.Member} and event = {"sign/" + id}"));
+        await hub
+            .Services.GetServices<IDueSource>()
+            .OfType<UnsignedEmergencies>()
+            .Single()
+            .Wake(hub.Grains, hub.Clock.Now(), default);
+        Assert.Equal(
+            1,
+            await hub.Database.First<long>(
+                $"select count(*) from inbox where member = {superior.Member} and event = {"sign/" + id}"
+            )
+        );
         Assert.Contains(await WaitsAsync(superior), it => it.Id == id);
         Assert.Null(await Study.Sign(superior, id, new StepItem(StudyScene.Request(), 1)));
         Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
@@ -431,7 +654,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_edit_recalls_the_scheduled_release()
     {
         var (writer, reader) = (_scene.Writer(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
-        var text = StudyScene.Text("错稿") with { PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds() };
+        var text = StudyScene.Text("错稿") with
+        {
+            PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds(),
+        };
         var id = await _scene.PublishAsync(_scene.Branch, text);
         Assert.Empty(await _scene.TitlesAsync(reader));
         Assert.Null((await Study.Save(writer, id, text with { Revision = 1, Title = "定稿" })).Refusal);
@@ -449,7 +675,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_edit_before_a_scheduled_item_appears_is_not_a_correction()
     {
         var (writer, editor) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));
-        var text = StudyScene.Text("初稿") with { PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds() };
+        var text = StudyScene.Text("初稿") with
+        {
+            PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds(),
+        };
         var id = await _scene.PublishAsync(_scene.Branch, text);
         Assert.Equal("初稿", (await Readers.Item(editor, id))!.Text!.Title);
         Assert.Null((await Study.Save(writer, id, text with { Revision = 1, Title = "定稿" })).Refusal);
@@ -468,7 +697,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (world, together) = (new VirtualWorld(hub), hub.Services.GetRequiredService<StudyTogether>());
         var group = await world.FoundAsync((await _scene.MemberAsync(_scene.Branch)).Member, open: true, prefix);
-        var (member, item) = ((await _scene.MemberAsync(_scene.Branch)).Member, await _scene.PublishAsync(_scene.Branch, "一起读"));
+        var (member, item) = (
+            (await _scene.MemberAsync(_scene.Branch)).Member,
+            await _scene.PublishAsync(_scene.Branch, "一起读")
+        );
         Assert.Null((await world.JoinAsync(group, member)).Refusal);
         Assert.Equal(group, Assert.Single(await together.Groups(await _scene.ActorAsync(member))).Id);
         Assert.Null(await StartAsync());
@@ -476,7 +708,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         await hub.Database.Execute($"update virtual_branch set state = {VirtualState.Suspended} where node = {group}");
         Assert.Equal(RightRefusals.VirtualSuspended, await StartAsync());
 
-        async Task<Refusal?> StartAsync() => (await together.Start(await _scene.ActorAsync(member), item, new StartTogether(StudyScene.Request(), group))).Refusal;
+        async Task<Refusal?> StartAsync() =>
+            (
+                await together.Start(
+                    await _scene.ActorAsync(member),
+                    item,
+                    new StartTogether(StudyScene.Request(), group)
+                )
+            ).Refusal;
     }
 
     [Fact]
@@ -486,7 +725,13 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         for (var n = 0; n < 3; n++)
         {
             var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}"));
-            outcomes.Add(await Study.Urgent(_scene.Writer(_scene.Branch), id, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")));
+            outcomes.Add(
+                await Study.Urgent(
+                    _scene.Writer(_scene.Branch),
+                    id,
+                    new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+                )
+            );
         }
 
         Assert.Equal([null, null, StudyRefusals.UrgentFull], outcomes);
@@ -495,18 +740,41 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Of_five_emergencies_at_once_two_are_published()
     {
-        var ids = await Task.WhenAll(Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}"))));
-        var outcomes = await Task.WhenAll(ids.Select(id => Study.Urgent(_scene.Writer(_scene.Branch), id, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站"))));
-        Assert.Equal((2, 3), (outcomes.Count(static it => it is null), outcomes.Count(static it => it == StudyRefusals.UrgentFull)));
+        var ids = await Task.WhenAll(
+            Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}")))
+        );
+        var outcomes = await Task.WhenAll(
+            ids.Select(id =>
+                Study.Urgent(
+                    _scene.Writer(_scene.Branch),
+                    id,
+                    new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+                )
+            )
+        );
+        Assert.Equal(
+            (2, 3),
+            (outcomes.Count(static it => it is null), outcomes.Count(static it => it == StudyRefusals.UrgentFull))
+        );
     }
 
     [Fact]
     public async Task Two_reviewers_who_approve_at_once_release_the_item()
     {
-        Assert.Null(await Study.Policy(_scene.Editor(_scene.Branch), Row(_scene.Branch), new SetReviewers(StudyScene.Request(), 2)));
+        Assert.Null(
+            await Study.Policy(
+                _scene.Editor(_scene.Branch),
+                Row(_scene.Branch),
+                new SetReviewers(StudyScene.Request(), 2)
+            )
+        );
         var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("两人审核"));
         Assert.Null(await Study.Submit(_scene.Writer(_scene.Branch), id, new StepItem(StudyScene.Request(), 1)));
-        await Task.WhenAll(new[] { _scene.Branch, _scene.Beijing }.Select(node => Study.Release(_scene.Editor(node), id, new StepItem(StudyScene.Request(), 1))));
+        await Task.WhenAll(
+            new[] { _scene.Branch, _scene.Beijing }.Select(node =>
+                Study.Release(_scene.Editor(node), id, new StepItem(StudyScene.Request(), 1))
+            )
+        );
         Assert.Equal(["两人审核"], await _scene.TitlesAsync(await _scene.MemberAsync(_scene.Branch)));
     }
 
@@ -522,14 +790,26 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task The_level_above_sees_sums_per_branch_and_none_below_5()
     {
-        var (id, figures) = (await _scene.PublishAsync(_scene.Centre, "一篇"), hub.Services.GetRequiredService<StudyFigures>());
+        var (id, figures) = (
+            await _scene.PublishAsync(_scene.Centre, "一篇"),
+            hub.Services.GetRequiredService<StudyFigures>()
+        );
         for (var n = 0; n < 9; n++)
         {
-            Assert.Null(await Readers.Read(await _scene.MemberAsync(n < 5 ? _scene.Branch : _scene.Village), id, new ReadItem(1, n < 6 ? 1_000 : 300)));
+            Assert.Null(
+                await Readers.Read(
+                    await _scene.MemberAsync(n < 5 ? _scene.Branch : _scene.Village),
+                    id,
+                    new ReadItem(1, n < 6 ? 1_000 : 300)
+                )
+            );
         }
 
         Assert.Equal(new ItemFigures(id, Opened: 9, Read: 6), (await figures.OfItems([id]))[id]);
-        Assert.Equal([("公司", null), ("北京", 5), ("河南", null)], (await figures.Below(_scene.Centre.Id, [id])).Select(static it => (it.Name, it.Readers)));
+        Assert.Equal(
+            [("公司", null), ("北京", 5), ("河南", null)],
+            (await figures.Below(_scene.Centre.Id, [id])).Select(static it => (it.Name, it.Readers))
+        );
     }
 
     [Fact]
@@ -537,10 +817,16 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var reader = await _scene.MemberAsync(_scene.Branch);
         Assert.True(await Readers.IsCounted(reader, await _scene.PublishAsync(_scene.Branch, "一篇")));
-        Assert.False(await Readers.IsCounted(reader, await _scene.PublishAsync(_scene.Branch, StudyScene.Text("动态", StudyColumn.News))));
+        Assert.False(
+            await Readers.IsCounted(
+                reader,
+                await _scene.PublishAsync(_scene.Branch, StudyScene.Text("动态", StudyColumn.News))
+            )
+        );
     }
 
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
-    private async Task<Matter[]> WaitsAsync(Actor officer) => [.. await ((IDesk)Study).Waits(officer, hub.Clock.Now(), default)];
+    private async Task<Matter[]> WaitsAsync(Actor officer) =>
+        [.. await ((IDesk)Study).Waits(officer, hub.Clock.Now(), default)];
 }

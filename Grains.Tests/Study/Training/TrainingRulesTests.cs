@@ -13,12 +13,15 @@ public sealed class TrainingRulesTests
     [InlineData(59, 0.5)]
     [InlineData(59.95, 1)]
     [InlineData(239, 3.5)]
-    public void Hours_are_rounded_down_to_the_half(double minutes, double hours) => Assert.Equal([(hours, null)], Credit((0, minutes)));
+    public void Hours_are_rounded_down_to_the_half(double minutes, double hours) =>
+        Assert.Equal([(hours, null)], Credit((0, minutes)));
 
     [Fact]
-    public void A_session_gives_at_most_4_hours_and_a_day_at_most_8() => Assert.Equal(
-        [(4, HourLimit.SessionCap), (3, null), (1, HourLimit.DayCap), (0, HourLimit.DayCap), (1, null)],
-        Credit((0, 300), (300, 480), (480, 600), (600, 660), (1_080, 1_140)));
+    public void A_session_gives_at_most_4_hours_and_a_day_at_most_8() =>
+        Assert.Equal(
+            [(4, HourLimit.SessionCap), (3, null), (1, HourLimit.DayCap), (0, HourLimit.DayCap), (1, null)],
+            Credit((0, 300), (300, 480), (480, 600), (600, 660), (1_080, 1_140))
+        );
 
     [Fact]
     public void Overlapping_time_counts_once()
@@ -37,14 +40,23 @@ public sealed class TrainingRulesTests
     {
         var (secret, later) = (new string('A', 64), Morning.AddSeconds(seconds));
         var code = RollingCode.Code(secret, Morning);
-        Assert.Equal((shown, works), (RollingCode.Code(secret, later) == code, RollingCode.IsCode(secret, code, later)));
+        Assert.Equal(
+            (shown, works),
+            (RollingCode.Code(secret, later) == code, RollingCode.IsCode(secret, code, later))
+        );
     }
 
     [Fact]
     public void The_hall_code_can_be_typed_with_spaces_and_full_width_digits()
     {
         var (secret, now) = (new string('A', 64), DateTimeOffset.UnixEpoch.AddYears(56));
-        Assert.True(RollingCode.IsCode(secret, string.Join(' ', RollingCode.Code(secret, now).Select(static it => (char)(it - '0' + '０'))), now));
+        Assert.True(
+            RollingCode.IsCode(
+                secret,
+                string.Join(' ', RollingCode.Code(secret, now).Select(static it => (char)(it - '0' + '０'))),
+                now
+            )
+        );
     }
 
     [Fact]
@@ -53,7 +65,12 @@ public sealed class TrainingRulesTests
         var (end, first) = (new DateOnly(2028, 1, 1), new DateOnly(2026, 7, 2));
         Assert.True(HourRules.HasOfficerTarget(2026, [(first, end)]));
         Assert.False(HourRules.HasOfficerTarget(2026, [(first.AddDays(1), end), (first.AddDays(1), end)]));
-        Assert.True(HourRules.HasOfficerTarget(2026, [(first.AddDays(1), end), (new DateOnly(2024, 1, 1), new DateOnly(2026, 1, 1))]));
+        Assert.True(
+            HourRules.HasOfficerTarget(
+                2026,
+                [(first.AddDays(1), end), (new DateOnly(2024, 1, 1), new DateOnly(2026, 1, 1))]
+            )
+        );
     }
 
     [Theory]
@@ -65,9 +82,19 @@ public sealed class TrainingRulesTests
     public void A_certificate_masks_the_name(string name, string shown) => Assert.Equal(shown, ClassRules.Mask(name));
 
     private static (double Hours, HourLimit? Limit)[] Credit(params (double From, double To)[] minutes) =>
-    [
-        .. HourRules.Credit(
-            minutes.Select(static it => new AttendedSession(HourKind.Lesson, "", "", Morning.AddMinutes(it.From), Morning.AddMinutes(it.To), TimeSpan.FromMinutes(it.To - it.From))),
-            new HubCalendar()).Select(static it => (it.Hours, it.Limit)),
-    ];
+        [
+            .. HourRules
+                .Credit(
+                    minutes.Select(static it => new AttendedSession(
+                        HourKind.Lesson,
+                        "",
+                        "",
+                        Morning.AddMinutes(it.From),
+                        Morning.AddMinutes(it.To),
+                        TimeSpan.FromMinutes(it.To - it.From)
+                    )),
+                    new HubCalendar()
+                )
+                .Select(static it => (it.Hours, it.Limit)),
+        ];
 }

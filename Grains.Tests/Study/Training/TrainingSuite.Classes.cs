@@ -14,7 +14,28 @@ public abstract partial class TrainingSuite
     {
         var (classes, plan) = (Get<Classes>(), Plan());
         ClassPlan[] incomplete =
-            [plan with { Curriculum = " " }, plan with { Teachers = "" }, plan with { Funding = null! }, plan with { Delivery = "" }, plan with { Certification = "\n" }];
+        [
+            plan with
+            {
+                Curriculum = " ",
+            },
+            plan with
+            {
+                Teachers = "",
+            },
+            plan with
+            {
+                Funding = null!,
+            },
+            plan with
+            {
+                Delivery = "",
+            },
+            plan with
+            {
+                Certification = "\n",
+            },
+        ];
         foreach (var draft in incomplete)
         {
             var id = (await classes.Create(Organiser, _scene.Beijing.Id, new SaveClass(NewId, 0, draft, null))).Result;
@@ -23,7 +44,10 @@ public abstract partial class TrainingSuite
             Assert.Null(await classes.Cancel(Organiser, id, new CancelClass(NewId, null)));
         }
 
-        Assert.Equal(TrainingRefusals.FiveFields, await classes.Save(Organiser, await OpenAsync(plan), new SaveClass(NewId, 2, incomplete[0], Questions)));
+        Assert.Equal(
+            TrainingRefusals.FiveFields,
+            await classes.Save(Organiser, await OpenAsync(plan), new SaveClass(NewId, 2, incomplete[0], Questions))
+        );
     }
 
     [Fact]
@@ -34,7 +58,14 @@ public abstract partial class TrainingSuite
         Assert.Equal(TrainingRefusals.Text, await Save(plan with { Title = null! }));
         Assert.Equal(TrainingRefusals.Places, await Save(plan with { Places = -1 }));
         Assert.Equal(Rulebook.NotFound, await Save(plan with { Base = "tb-none" }));
-        HalfDay[][] wrong = [null!, [null!], [new(Now.Ms(), long.MaxValue)], [new(Now.Ms(), 0)], [.. plan.HalfDays, .. plan.HalfDays]];
+        HalfDay[][] wrong =
+        [
+            null!,
+            [null!],
+            [new(Now.Ms(), long.MaxValue)],
+            [new(Now.Ms(), 0)],
+            [.. plan.HalfDays, .. plan.HalfDays],
+        ];
         foreach (var halfDays in wrong)
         {
             Assert.Equal(TrainingRefusals.HalfDays, await Save(plan with { HalfDays = halfDays }));
@@ -51,19 +82,36 @@ public abstract partial class TrainingSuite
         Assert.Null(await Get<Classes>().Cancel(Organiser, id, new CancelClass(NewId, "台风")));
         Assert.Contains(TrainingNoticeKind.Cancelled, await NoticesAsync(_member));
 
-        Task<Refusal?> Save(ClassPlan? changed) => Get<Classes>().Save(Organiser, id, new SaveClass(NewId, 2, changed, Questions));
+        Task<Refusal?> Save(ClassPlan? changed) =>
+            Get<Classes>().Save(Organiser, id, new SaveClass(NewId, 2, changed, Questions));
     }
 
     [Fact]
     public async Task Thirty_people_at_once_fill_ten_places_and_the_waiting_list_moves_up_in_order()
     {
-        var (enrolments, id, people) = (Get<Enrolments>(), await OpenAsync(Plan()), (await MembersAsync(30)).ToDictionary(static it => it.Member));
-        Assert.All(await Task.WhenAll(people.Values.Concat(people.Values).Select(it => Task.Run(() => enrolments.Enrol(it, id, Request)))), Assert.Null);
+        var (enrolments, id, people) = (
+            Get<Enrolments>(),
+            await OpenAsync(Plan()),
+            (await MembersAsync(30)).ToDictionary(static it => it.Member)
+        );
+        Assert.All(
+            await Task.WhenAll(
+                people.Values.Concat(people.Values).Select(it => Task.Run(() => enrolments.Enrol(it, id, Request)))
+            ),
+            Assert.Null
+        );
         var before = (await Get<ClassQueries>().Desk(Organiser, id))!;
         Assert.Equal((10, 20), (before.Participants.Length, before.Waiting.Length));
 
-        Assert.All(await Task.WhenAll(before.Participants[..7].Select(it => Task.Run(() => enrolments.Leave(people[it.Member], id, Request)))), Assert.Null);
-        Assert.Null(await enrolments.Remove(Organiser, id, new RemoveParticipant(NewId, before.Participants[7].Member)));
+        Assert.All(
+            await Task.WhenAll(
+                before.Participants[..7].Select(it => Task.Run(() => enrolments.Leave(people[it.Member], id, Request)))
+            ),
+            Assert.Null
+        );
+        Assert.Null(
+            await enrolments.Remove(Organiser, id, new RemoveParticipant(NewId, before.Participants[7].Member))
+        );
         Assert.Equal(TrainingRefusals.Places, await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 9)));
         Assert.Null(await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 12)));
 
@@ -71,7 +119,15 @@ public abstract partial class TrainingSuite
         var (movedUp, next) = (people[before.Waiting[9].Member], people[before.Waiting[10].Member]);
         Assert.Equal(before.Waiting[10..].Select(static it => it.Member), after.Waiting.Select(static it => it.Member));
         Assert.Equal([TrainingNoticeKind.Placed], await NoticesAsync(movedUp));
-        Assert.Equal((12, 1, 0, 1), (after.Participants.Length, await InboxAsync(movedUp), await InboxAsync(next), (await ViewAsync(id, next)).Position));
+        Assert.Equal(
+            (12, 1, 0, 1),
+            (
+                after.Participants.Length,
+                await InboxAsync(movedUp),
+                await InboxAsync(next),
+                (await ViewAsync(id, next)).Position
+            )
+        );
         Assert.Equal(TrainingRefusals.NoPlace, await TickAsync(id, next));
 
         var removed = people[before.Participants[7].Member];
@@ -84,7 +140,10 @@ public abstract partial class TrainingSuite
     {
         var (queries, head) = (Get<ClassQueries>(), await _scene.MemberAsync(_scene.Branch, Category.SeatHolder));
         var (inner, open) = (await OpenAsync(Plan()), await OpenAsync(Plan() with { OpenToHeads = true }, head));
-        var sector = (await Get<Classes>().Create(_scene.Editor(_scene.Company), _scene.Company.Id, new SaveClass(NewId, 0, Plan(), null))).Result;
+        var sector = (
+            await Get<Classes>()
+                .Create(_scene.Editor(_scene.Company), _scene.Company.Id, new SaveClass(NewId, 0, Plan(), null))
+        ).Result;
         Assert.Null(await Get<Classes>().Open(_scene.Editor(_scene.Company), sector, Request));
 
         Assert.Equal(3, (await queries.Catalogue(_member)).Count);
@@ -100,7 +159,11 @@ public abstract partial class TrainingSuite
     [Fact]
     public async Task The_halls_code_changes_every_30_seconds_and_cannot_be_guessed()
     {
-        var (checkIns, late, guesser) = (Get<CheckIns>(), await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
+        var (checkIns, late, guesser) = (
+            Get<CheckIns>(),
+            await _scene.MemberAsync(_scene.Branch),
+            await _scene.MemberAsync(_scene.Branch)
+        );
         var id = await OpenAsync(Plan(halfDays: 2), _member, late, guesser);
         var first = await Code();
         Assert.Null(await Enter(_member, first));
@@ -126,7 +189,15 @@ public abstract partial class TrainingSuite
     [Fact]
     public async Task An_organiser_can_see_the_key_or_sit_the_exam_but_not_both()
     {
-        var (classes, plan, colleague) = (Get<Classes>(), Plan() with { Online = true, Hours = 1 }, _scene.Writer(_scene.Beijing));
+        var (classes, plan, colleague) = (
+            Get<Classes>(),
+            Plan() with
+            {
+                Online = true,
+                Hours = 1,
+            },
+            _scene.Writer(_scene.Beijing)
+        );
         var (sat, read) = (await OpenAsync(plan), await OpenAsync(plan));
         Assert.Null(await classes.Save(colleague, sat, new SaveClass(NewId, 2, plan with { Title = "改名" }, null)));
         Assert.True(await Get<ClassQueries>().Desk(colleague, sat) is { Editable: true, Questions: null });
@@ -192,9 +263,19 @@ public abstract partial class TrainingSuite
         var id = await OpenAsync(Plan(halfDays: 5), people);
         Assert.Equal(TrainingRefusals.ExamTime, await Get<Exams>().Start(people[0], id, Request));
         Advance(TimeSpan.FromDays(4));
-        foreach (var (person, halfDays, right, certified) in new[] { (people[0], 4, 3, true), (people[1], 3, 5, false), (people[2], 5, 2, false) })
+        foreach (
+            var (person, halfDays, right, certified) in new[]
+            {
+                (people[0], 4, 3, true),
+                (people[1], 3, 5, false),
+                (people[2], 5, 2, false),
+            }
+        )
         {
-            Assert.All(await Task.WhenAll(Enumerable.Range(0, halfDays).Select(nth => TickAsync(id, person, nth))), Assert.Null);
+            Assert.All(
+                await Task.WhenAll(Enumerable.Range(0, halfDays).Select(nth => TickAsync(id, person, nth))),
+                Assert.Null
+            );
             await SitAsync(id, person, right);
             Assert.Equal(certified, (await ViewAsync(id, person)).Certificate is not null);
         }
@@ -220,9 +301,21 @@ public abstract partial class TrainingSuite
 
         Advance(TimeSpan.FromDays(1));
         Assert.Equal(valid with { State = CertificateState.Expired }, await certificates.Verify(certificate.Id));
-        Assert.Null(await certificates.Revoke(Organiser, certificate.Class, new RevokeCertificate(NewId, _member.Member, "替考")));
+        Assert.Null(
+            await certificates.Revoke(
+                Organiser,
+                certificate.Class,
+                new RevokeCertificate(NewId, _member.Member, "替考")
+            )
+        );
         Assert.Null(await TickAsync(certificate.Class, _member));
-        Assert.Equal(valid with { State = CertificateState.Revoked }, await certificates.Verify(Assert.Single(await certificates.OfMember(_member.Member)).Id));
+        Assert.Equal(
+            valid with
+            {
+                State = CertificateState.Revoked,
+            },
+            await certificates.Verify(Assert.Single(await certificates.OfMember(_member.Member)).Id)
+        );
         Assert.Equal([TrainingNoticeKind.Revoked, TrainingNoticeKind.Expiring], await NoticesAsync(_member));
 
         Assert.Equal([DecisionKind.Certificate], await Annulments.AnnulAllAsync(hub, _member));
@@ -237,9 +330,14 @@ public abstract partial class TrainingSuite
         Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(Organiser, change));
         Assert.Null(await policies.Set(root, change));
         // Not in force today. It also restores the defaults for the other tests.
-        Assert.Null(await policies.Set(root, new SetTrainingPolicy(NewId, 1, 56, 3, "恢复", "党委会", today.AddYears(1))));
+        Assert.Null(
+            await policies.Set(root, new SetTrainingPolicy(NewId, 1, 56, 3, "恢复", "党委会", today.AddYears(1)))
+        );
 
-        Assert.Equal((56, today.AddYears(5)), ((await HoursAsync(Secretary)).Target, Calendar.DateOf((await CertifyAsync()).ExpiresAt)));
+        Assert.Equal(
+            (56, today.AddYears(5)),
+            ((await HoursAsync(Secretary)).Target, Calendar.DateOf((await CertifyAsync()).ExpiresAt))
+        );
         Advance(TimeSpan.FromDays(365));
         Assert.Equal(60, (await HoursAsync(Secretary)).Target);
     }
@@ -248,12 +346,23 @@ public abstract partial class TrainingSuite
     public async Task A_visit_to_a_base_is_never_overbooked()
     {
         var (bases, people) = (Get<TrainingBases>(), await MembersAsync(6));
-        var id = (await bases.Create(Organiser, _scene.Beijing.Id, new SaveBase(NewId, "党群服务中心", "3 号楼", null, ["周岚"]))).Result;
+        var id = (
+            await bases.Create(
+                Organiser,
+                _scene.Beijing.Id,
+                new SaveBase(NewId, "党群服务中心", "3 号楼", null, ["周岚"])
+            )
+        ).Result;
         Assert.Equal("党群服务中心", (await ViewAsync(await OpenAsync(Plan() with { Base = id }))).BaseName);
-        Assert.Equal(TrainingRefusals.Visit, (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "别人", 10))).Refusal);
+        Assert.Equal(
+            TrainingRefusals.Visit,
+            (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "别人", 10))).Refusal
+        );
         var visit = (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "周岚", 10))).Result;
 
-        var answers = await Task.WhenAll(people.Select(it => Task.Run(() => bases.Book(it, visit, new BookVisit(NewId, 3)))));
+        var answers = await Task.WhenAll(
+            people.Select(it => Task.Run(() => bases.Book(it, visit, new BookVisit(NewId, 3))))
+        );
         Assert.Equal(3, answers.Count(static it => it == TrainingRefusals.VisitFull));
         Assert.Null(await bases.Book(people[Array.IndexOf(answers, null)], visit, new BookVisit(NewId, 0)));
         Assert.Null(await bases.Book(_member, visit, new BookVisit(NewId, 4)));
@@ -272,18 +381,29 @@ public abstract partial class TrainingSuite
         await OpenAsync(Plan() with { Online = true, Hours = 1 });
         Advance(TimeSpan.FromDays(1));
         Assert.Null(await TickAsync(id, _member, 0) ?? await TickAsync(id, _member, 1));
-        await Get<HubDatabase>().Execute($"""
-            with recursive n (i) as (select 0 union all select i + 1 from n where i < 506)
-            insert into training_class (id, node, online, state, version, secret, created_at, starts_at, ends_at)
-            select 'tc-' || i, {_scene.Village.Id}, 0, 'Open', 1, '', 0, {Now.AddYears(-1)}, {Now.AddYears(-1)} from n
-            """);
-        await Get<HubDatabase>().Execute($"""
-            with recursive n (i) as (select 1 union all select i + 1 from n where i < 43474)
-            insert into training_check_in (class, member, nth, at) select 'tc-' || (i % 507), 'm-' || (i / 507), 0, 0 from n
-            """);
+        await Get<HubDatabase>()
+            .Execute(
+                $"""
+                with recursive n (i) as (select 0 union all select i + 1 from n where i < 506)
+                insert into training_class (id, node, online, state, version, secret, created_at, starts_at, ends_at)
+                select 'tc-' || i, {_scene.Village.Id}, 0, 'Open', 1, '', 0, {Now.AddYears(-1)}, {Now.AddYears(
+                    -1
+                )} from n
+                """
+            );
+        await Get<HubDatabase>()
+            .Execute(
+                $"""
+                with recursive n (i) as (select 1 union all select i + 1 from n where i < 43474)
+                insert into training_check_in (class, member, nth, at) select 'tc-' || (i % 507), 'm-' || (i / 507), 0, 0 from n
+                """
+            );
 
         var lastPage = (await Get<ClassQueries>().List(_scene.Editor(_scene.Centre), _scene.Centre.Id, offset: 500))!;
-        Assert.Equal((new ClassTotals(508, 43_475, 0), new ClassTotals(1, 1, 0), 9, null), (lastPage.Total, lastPage.ThisYear, lastPage.Classes.Length, lastPage.Next));
+        Assert.Equal(
+            (new ClassTotals(508, 43_475, 0), new ClassTotals(1, 1, 0), 9, null),
+            (lastPage.Total, lastPage.ThisYear, lastPage.Classes.Length, lastPage.Next)
+        );
         Assert.Equal(new ClassTotals(1, 1, 0), (await Get<ClassQueries>().List(Organiser, _scene.Beijing.Id))!.Total);
     }
 

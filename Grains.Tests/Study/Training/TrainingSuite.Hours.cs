@@ -28,8 +28,12 @@ public abstract partial class TrainingSuite
             await Get<HubDatabase>().Execute($"update gathering set type = {type} where id = {held}");
         }
 
-        var (branch, group) = (await GatherAsync(GatheringType.Flash, 30, (_member, 30)), await GatherAsync(GatheringType.Flash, 30, (_member, 30)));
-        await Get<HubDatabase>().Execute($"insert into study_gathering (gathering, item) values ({branch}, 's-1'), ({group}, 's-1')");
+        var (branch, group) = (
+            await GatherAsync(GatheringType.Flash, 30, (_member, 30)),
+            await GatherAsync(GatheringType.Flash, 30, (_member, 30))
+        );
+        await Get<HubDatabase>()
+            .Execute($"insert into study_gathering (gathering, item) values ({branch}, 's-1'), ({group}, 's-1')");
         await Get<HubDatabase>().Execute($"update gathering set node = 'l-runners' where id = {group}");
 
         Assert.Equal([1, 1, 0.5, 0, 0], (await HoursAsync()).Figures.Select(static it => it.Hours));
@@ -38,7 +42,9 @@ public abstract partial class TrainingSuite
     [Fact]
     public async Task A_lesson_in_a_life_group_or_virtual_branch_gives_no_hours()
     {
-        foreach (var (type, node) in new[] { (GatheringType.Lesson, "l-runners"), (GatheringType.ThemeDay, "v-couriers") })
+        foreach (
+            var (type, node) in new[] { (GatheringType.Lesson, "l-runners"), (GatheringType.ThemeDay, "v-couriers") }
+        )
         {
             var id = await GatherAsync(type, 60, (_member, 60));
             await Get<HubDatabase>().Execute($"update gathering set node = {node} where id = {id}");
@@ -52,7 +58,12 @@ public abstract partial class TrainingSuite
     {
         await GatherAsync(GatheringType.Lesson, 90, (_member, 90));
         Advance(TimeSpan.FromDays(365));
-        Assert.Equal([(Year - 1, 1.5), (Year, 0)], (await Get<Hours>().History(_member.Member).ToListAsync()).TakeLast(2).Select(static it => (it.Year, it.Hours)));
+        Assert.Equal(
+            [(Year - 1, 1.5), (Year, 0)],
+            (await Get<Hours>().History(_member.Member).ToListAsync())
+                .TakeLast(2)
+                .Select(static it => (it.Year, it.Hours))
+        );
     }
 
     [Fact]
@@ -65,32 +76,56 @@ public abstract partial class TrainingSuite
             await SitAsync(id, _member, right);
         }
 
-        Assert.Equal((0, TrainingRefusals.Attempts), ((await HoursAsync()).Hours, await Get<Exams>().Start(_member, id, Request)));
+        Assert.Equal(
+            (0, TrainingRefusals.Attempts),
+            ((await HoursAsync()).Hours, await Get<Exams>().Start(_member, id, Request))
+        );
         Assert.Empty((await ViewAsync(id)).Exam!.Questions);
 
         Advance(TimeSpan.FromDays(1));
         await SitAsync(id, _member, 3);
         Assert.Equal(TrainingRefusals.Passed, await Get<Exams>().Start(_member, id, Request));
         Assert.Null(await Get<Classes>().Cancel(Organiser, id, new CancelClass(NewId, "内容过时")));
-        Assert.Equal((2.5, "见条例", null), ((await HoursAsync()).Hours, (await ViewAsync(id)).Exam!.Questions[0].Why, (await ViewAsync(id)).Certificate));
+        Assert.Equal(
+            (2.5, "见条例", null),
+            (
+                (await HoursAsync()).Hours,
+                (await ViewAsync(id)).Exam!.Questions[0].Why,
+                (await ViewAsync(id)).Certificate
+            )
+        );
     }
 
     [Fact]
     public async Task Targets_are_32_for_members_56_for_the_committee_and_none_for_the_exempt()
     {
         var activist = await _scene.MemberAsync(_scene.Branch, Category.Activist);
-        Assert.Equal((32, 56, null), ((await HoursAsync()).Target, (await HoursAsync(Secretary)).Target, (await HoursAsync(activist)).Target));
+        Assert.Equal(
+            (32, 56, null),
+            ((await HoursAsync()).Target, (await HoursAsync(Secretary)).Target, (await HoursAsync(activist)).Target)
+        );
         Assert.Equal(TrainingRefusals.Own, await Exempt(Secretary, ExemptionGround.Age));
         Assert.Equal(Rulebook.NotFound, await Exempt(Organiser, ExemptionGround.Age));
 
         Assert.Null(await Exempt(_member, ExemptionGround.Illness));
         Advance(TimeSpan.FromDays(365));
         Assert.Null((await HoursAsync()).Target);
-        Assert.Equal(_member.Name, Assert.Single((await Get<BranchHours>().Of(Secretary, _scene.Branch.Id, Month.Of(Calendar.DateOf(Now))))!.Exempt).Name);
+        Assert.Equal(
+            _member.Name,
+            Assert
+                .Single(
+                    (await Get<BranchHours>().Of(Secretary, _scene.Branch.Id, Month.Of(Calendar.DateOf(Now))))!.Exempt
+                )
+                .Name
+        );
         Assert.Null(await Exempt(_member, null));
-        Assert.Equal((32, null), ((await HoursAsync()).Target, (await Get<Hours>().Of(_member.Member, Year - 1)).Target));
+        Assert.Equal(
+            (32, null),
+            ((await HoursAsync()).Target, (await Get<Hours>().Of(_member.Member, Year - 1)).Target)
+        );
 
-        Task<Refusal?> Exempt(Actor person, ExemptionGround? ground) => Get<BranchHours>().Exempt(Secretary, _scene.Branch.Id, new ExemptMember(NewId, person.Member, ground));
+        Task<Refusal?> Exempt(Actor person, ExemptionGround? ground) =>
+            Get<BranchHours>().Exempt(Secretary, _scene.Branch.Id, new ExemptMember(NewId, person.Member, ground));
     }
 
     [Fact]
@@ -103,16 +138,28 @@ public abstract partial class TrainingSuite
         await GatherAsync(GatheringType.ThemeDay, 60, (publicity, 60));
         var id = await OpenAsync(Plan());
 
-        Assert.Equal(TrainingRefusals.Members, await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member, Organiser.Member])));
+        Assert.Equal(
+            TrainingRefusals.Members,
+            await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member, Organiser.Member]))
+        );
         Assert.Null(await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member])));
         Advance(TimeSpan.FromMinutes(1));
         Assert.Null(await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member])));
 
         var view = (await branch.Of(Secretary, node, month))!;
-        Assert.Equal([(_member.Name, 0d, 1), (publicity.Name, 1d, 0), (Secretary.Name, 0d, 0)], view.BelowTarget.Select(static it => (it.Name, it.Hours, it.Offered.Length)));
-        Assert.Equal([(false, 4, 0), (true, 4, 1)], view.Sessions.Select(static it => (it.GivesHours, it.Expected, it.Attended)));
+        Assert.Equal(
+            [(_member.Name, 0d, 1), (publicity.Name, 1d, 0), (Secretary.Name, 0d, 0)],
+            view.BelowTarget.Select(static it => (it.Name, it.Hours, it.Offered.Length))
+        );
+        Assert.Equal(
+            [(false, 4, 0), (true, 4, 1)],
+            view.Sessions.Select(static it => (it.GivesHours, it.Expected, it.Attended))
+        );
         Assert.Equal((ClassStanding.Offered, 1), ((await ViewAsync(id)).Brief.Standing, await InboxAsync(_member)));
-        Assert.Equal([ClassStanding.None, ClassStanding.Passed], (await Get<ClassQueries>().Catalogue(done)).Select(static it => it.Standing));
+        Assert.Equal(
+            [ClassStanding.None, ClassStanding.Passed],
+            (await Get<ClassQueries>().Catalogue(done)).Select(static it => it.Standing)
+        );
         Assert.Null(await branch.Of(Organiser, node, month));
     }
 
@@ -121,14 +168,24 @@ public abstract partial class TrainingSuite
     {
         var (id, corrections) = (await OpenAsync(Plan(halfDays: 2), _member), Get<CorrectionService>());
         Advance(TimeSpan.FromHours(3));
-        var dispute = (await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"))).Result;
+        var dispute = (
+            await corrections.File(
+                _member.Member,
+                new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class")
+            )
+        ).Result;
         Assert.Null(await TickAsync(id, _member));
         var before = await InboxAsync(_member);
 
-        Assert.Null((await corrections.Decide(Secretary, dispute, new DecideCorrection(NewId, true, "已补签", 3))).Refusal);
+        Assert.Null(
+            (await corrections.Decide(Secretary, dispute, new DecideCorrection(NewId, true, "已补签", 3))).Refusal
+        );
 
         Assert.Equal((3, before + 1), ((await HoursAsync()).Hours, await InboxAsync(_member)));
-        Assert.Equal("已补签", Assert.Single(await corrections.AnsweredDisputes(_member.Member, Now.AddDays(-1), default)).Answer);
+        Assert.Equal(
+            "已补签",
+            Assert.Single(await corrections.AnsweredDisputes(_member.Member, Now.AddDays(-1), default)).Answer
+        );
     }
 
     [Fact]
@@ -140,7 +197,10 @@ public abstract partial class TrainingSuite
 
         var first = (await Dispute()).Result;
         Assert.Equal(CorrectionRefusals.Running, (await Dispute()).Refusal);
-        Assert.DoesNotContain((await Get<MonthLines>().Of(_member.Member, Month.Of(Calendar.DateOf(Now)))).Figures, static it => it.Count is null);
+        Assert.DoesNotContain(
+            (await Get<MonthLines>().Of(_member.Member, Month.Of(Calendar.DateOf(Now)))).Figures,
+            static it => it.Count is null
+        );
         Assert.Equal(CorrectionRefusals.Entered, await Decide(Organiser, first, 3.5));
         Assert.Equal(CorrectionRefusals.Figure, await Decide(Secretary, first, 3.3));
         Assert.Equal(CorrectionRefusals.Figure, await Decide(Secretary, first, 9_000));
@@ -156,9 +216,14 @@ public abstract partial class TrainingSuite
         Assert.Equal(7, (await HoursAsync()).Hours);
         Assert.Null(await Decide(Secretary, (await Dispute()).Result, 8));
 
-        Task<CommandOutcome> Dispute() => Get<CorrectionService>().File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"));
+        Task<CommandOutcome> Dispute() =>
+            Get<CorrectionService>()
+                .File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"));
 
         async Task<Refusal?> Decide(Actor by, string dispute, double hours) =>
-            (await Get<CorrectionService>().Decide(by, dispute, new DecideCorrection(NewId, true, "已核对签到表", hours))).Refusal;
+            (
+                await Get<CorrectionService>()
+                    .Decide(by, dispute, new DecideCorrection(NewId, true, "已核对签到表", hours))
+            ).Refusal;
     }
 }

@@ -17,7 +17,12 @@ public sealed class PostgresTrainingTests(PostgresGrains hub) : TrainingSuite(hu
 public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private static readonly HubCalendar Calendar = new();
-    private static readonly QuizQuestion[] Questions = [.. Enumerable.Range(0, 5).Select(static nth => new QuizQuestion($"q{nth}", $"第 {nth} 题", ["对", "错"], 0, "见条例"))];
+    private static readonly QuizQuestion[] Questions =
+    [
+        .. Enumerable
+            .Range(0, 5)
+            .Select(static nth => new QuizQuestion($"q{nth}", $"第 {nth} 题", ["对", "错"], 0, "见条例")),
+    ];
     private readonly StudyScene _scene = new(hub);
     private Actor _member = null!;
 
@@ -38,18 +43,36 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    private T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     private void Advance(TimeSpan time) => hub.Clock.Advance(time);
 
     /// <summary>Three hours each morning, starting now.</summary>
-    private ClassPlan Plan(int halfDays = 1, int places = 10) => new(
-        false, "党务培训班", "课程", "师资", "经费", "实施", "认证", places, false,
-        [.. Enumerable.Range(0, halfDays).Select(day => new HalfDay(Now.AddDays(day).Ms(), Now.AddDays(day).AddHours(3).Ms()))], 0, 30);
+    private ClassPlan Plan(int halfDays = 1, int places = 10) =>
+        new(
+            false,
+            "党务培训班",
+            "课程",
+            "师资",
+            "经费",
+            "实施",
+            "认证",
+            places,
+            false,
+            [
+                .. Enumerable
+                    .Range(0, halfDays)
+                    .Select(day => new HalfDay(Now.AddDays(day).Ms(), Now.AddDays(day).AddHours(3).Ms())),
+            ],
+            0,
+            30
+        );
 
     private async Task<string> OpenAsync(ClassPlan plan, params Actor[] enrolled)
     {
-        var (refusal, id) = await Get<Classes>().Create(Organiser, _scene.Beijing.Id, new SaveClass(NewId, 0, plan, Questions));
+        var (refusal, id) = await Get<Classes>()
+            .Create(Organiser, _scene.Beijing.Id, new SaveClass(NewId, 0, plan, Questions));
         Assert.Null(refusal ?? await Get<Classes>().Open(Organiser, id, Request));
         foreach (var person in enrolled)
         {
@@ -66,14 +89,17 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
         return [.. (await Get<IOrganisationStore>().Actors([.. people.Select(static it => it.Id)], default)).Values];
     }
 
-    private async Task<ClassView> ViewAsync(string id, Actor? person = null) => (await Get<ClassQueries>().View(person ?? _member, id))!;
+    private async Task<ClassView> ViewAsync(string id, Actor? person = null) =>
+        (await Get<ClassQueries>().View(person ?? _member, id))!;
 
     private Task<YearHours> HoursAsync(Actor? person = null) => Get<Hours>().Of((person ?? _member).Member, Year);
 
     private async Task<TrainingNoticeKind[]> NoticesAsync(Actor person) =>
         [.. (await Get<TrainingNotices>().Of(person.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.Kind)];
 
-    private Task<long> InboxAsync(Actor person) => Get<HubDatabase>().First<long>($"select count(*) from inbox where member = {person.Member} and urgency = 'Soon'");
+    private Task<long> InboxAsync(Actor person) =>
+        Get<HubDatabase>()
+            .First<long>($"select count(*) from inbox where member = {person.Member} and urgency = 'Soon'");
 
     private Task<Refusal?> TickAsync(string id, Actor person, int halfDay = 0, bool present = true) =>
         Get<CheckIns>().ByName(Organiser, id, new CheckInByName(NewId, person.Member, halfDay, present));
@@ -81,19 +107,36 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
     private async Task SitAsync(string id, Actor person, int right, bool handIn = true)
     {
         Assert.Null(await Get<Exams>().Start(person, id, Request));
-        Assert.All(await Task.WhenAll(Enumerable.Range(0, right).Select(nth => Get<Exams>().Answer(person, id, new AnswerExam(NewId, nth, 0)))), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(
+                Enumerable.Range(0, right).Select(nth => Get<Exams>().Answer(person, id, new AnswerExam(NewId, nth, 0)))
+            ),
+            Assert.Null
+        );
         if (handIn)
         {
             Assert.Null(await Get<Exams>().HandIn(person, id, Request));
         }
     }
 
-    /// <summary>Holds a gathering of the branch under the room's own rules. People arrive in the order given and stay to the end.</summary>
-    private async Task<string> GatherAsync(GatheringType type, int minutes, params (Actor Person, int Minutes)[] present)
+    /// <summary>
+    /// Holds a gathering of the branch under the room's own rules. People arrive in the order given and stay to the
+    /// end.
+    /// </summary>
+    private async Task<string> GatherAsync(
+        GatheringType type,
+        int minutes,
+        params (Actor Person, int Minutes)[] present
+    )
     {
         var charter = Scene.Charter(_scene.Branch, opens: Now) with { Type = type };
         var end = charter.OpensAt.AddMinutes(minutes);
-        var room = await ToldGathering.PlanAsync(_scene.Scene.Gatherings, Get<IJournal>(), charter, TimeSpan.FromHours(4));
+        var room = await ToldGathering.PlanAsync(
+            _scene.Scene.Gatherings,
+            Get<IJournal>(),
+            charter,
+            TimeSpan.FromHours(4)
+        );
         await room.OpenAsync(_scene.Scene.Gatherings);
         foreach (var (person, stay) in present)
         {

@@ -14,19 +14,33 @@ public abstract partial class AssessmentSuite
         var wednesday = Today.AddDays(5);
         Assert.Equal(AssessmentRefusals.AuditorInside, await AnnounceAsync(_secretary, wednesday));
         Assert.Equal(AssessmentRefusals.AuditDay, await AnnounceAsync(_neighbour, wednesday.AddDays(-1)));
-        await hub.Database.Execute($"insert into membership (member, node, since, until, kind) values ({_neighbour.Member}, {_branch.Id}, 0, {Now.AddMonths(-12).AddHours(1)}, 'Card')");
+        await hub.Database.Execute(
+            $"insert into membership (member, node, since, until, kind) values ({_neighbour.Member}, {_branch.Id}, 0, {Now.AddMonths(-12).AddHours(1)}, 'Card')"
+        );
         Assert.Equal(AssessmentRefusals.AuditorInside, await AnnounceAsync(_neighbour, wednesday));
-        Assert.Equal([_above.Member], (await Get<BranchAuditQueries>().Auditors(_above, (await Get<Oversight>().Node(_branch.Id))!, "", default)).Auditors.Select(static it => it.Member));
+        Assert.Equal(
+            [_above.Member],
+            (
+                await Get<BranchAuditQueries>()
+                    .Auditors(_above, (await Get<Oversight>().Node(_branch.Id))!, "", default)
+            ).Auditors.Select(static it => it.Member)
+        );
 
         hub.Clock.Advance(TimeSpan.FromHours(2));
         Assert.Null(await AnnounceAsync(_neighbour, wednesday));
         Assert.Equal(AssessmentRefusals.AuditRunning, await AnnounceAsync(_neighbour, wednesday));
         var audit = Assert.Single(await Get<BranchAuditQueries>().AnnouncedTo(_secretary, Now.AddDays(-1), default));
         Assert.Equal(audit.Id, Assert.Single(await DeskAsync(_neighbour, MatterKind.BranchAudit)).Id);
-        Assert.Equal(AssessmentRefusals.AuditEarly, await Get<BranchAuditService>().Raise(_neighbour, audit.Id, new RaiseFinding(NewId, true, "太早")));
+        Assert.Equal(
+            AssessmentRefusals.AuditEarly,
+            await Get<BranchAuditService>().Raise(_neighbour, audit.Id, new RaiseFinding(NewId, true, "太早"))
+        );
 
         async Task<Refusal?> AnnounceAsync(Actor auditor, DateOnly day) =>
-            (await Get<BranchAuditService>().Announce(_above, _branch.Id, new AnnounceAudit(NewId, auditor.Member, day))).Refusal;
+            (
+                await Get<BranchAuditService>()
+                    .Announce(_above, _branch.Id, new AnnounceAudit(NewId, auditor.Member, day))
+            ).Refusal;
     }
 
     [Fact]
@@ -44,7 +58,10 @@ public abstract partial class AssessmentSuite
         Reach(agreed.AddDays(1));
         Assert.Empty(await DeskAsync(_secretary, MatterKind.Finding));
         Assert.Equal(EndOf(agreed.AddDays(28)), Assert.Single(await DeskAsync(_neighbour, MatterKind.Finding)).Due);
-        Assert.Equal((AssessmentRefusals.FindingOwn, AssessmentRefusals.FindingParty), (await StepAsync(finding, _secretary, Pass), await StepAsync(finding, _above, Pass)));
+        Assert.Equal(
+            (AssessmentRefusals.FindingOwn, AssessmentRefusals.FindingParty),
+            (await StepAsync(finding, _secretary, Pass), await StepAsync(finding, _above, Pass))
+        );
         await TakeAsync(finding, (_neighbour, Pass));
         Assert.Equal(FindingState.Closed, (await ReadAsync(finding)).State);
         Assert.Empty(await DeskAsync(_neighbour, MatterKind.Finding));
@@ -56,10 +73,15 @@ public abstract partial class AssessmentSuite
         var member = await _scene.MemberAsync(_branch);
         await _scene.OfficeAsync(member, _committee, Role.Deputy);
         var (officer, finding) = (await ActorAsync(member.Id), await FindingAsync(major: false));
-        var view = Assert.Single((await Get<BranchAuditQueries>().Read(officer, (await ReadAsync(finding)).Audit))!.Findings);
+        var view = Assert.Single(
+            (await Get<BranchAuditQueries>().Read(officer, (await ReadAsync(finding)).Audit))!.Findings
+        );
         Assert.Equal((false, 0), (view.IsMine, view.Steps.Length));
         Assert.Empty(await DeskAsync(officer, MatterKind.Finding));
-        Assert.Equal((AssessmentRefusals.FindingParty, AssessmentRefusals.FindingOwn), (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw)));
+        Assert.Equal(
+            (AssessmentRefusals.FindingParty, AssessmentRefusals.FindingOwn),
+            (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw))
+        );
 
         await hub.Database.Execute($"update office set ended_at = {Now} where node = {_branch.Id}");
         Assert.Single(await DeskAsync(officer, MatterKind.Finding));
@@ -81,18 +103,30 @@ public abstract partial class AssessmentSuite
 
         var other = await FindingAsync(major: true);
         Reach(Today.AddDays(8));
-        Assert.Equal((AssessmentRefusals.FindingDispute, AssessmentRefusals.FindingDispute), (await StepAsync(finding, _secretary, Dispute), await StepAsync(other, _secretary, Dispute)));
+        Assert.Equal(
+            (AssessmentRefusals.FindingDispute, AssessmentRefusals.FindingDispute),
+            (await StepAsync(finding, _secretary, Dispute), await StepAsync(other, _secretary, Dispute))
+        );
     }
 
     [Fact]
     public async Task A_star_is_taken_only_after_a_major_finding_failed_two_re_audits_and_once_a_half_year()
     {
         await GiveStarsAsync(5);
-        (Actor, FindingStep)[] round = [(_secretary, Plan), (_neighbour, Agree), (_secretary, AskReaudit), (_neighbour, Fail)];
+        (Actor, FindingStep)[] round =
+        [
+            (_secretary, Plan),
+            (_neighbour, Agree),
+            (_secretary, AskReaudit),
+            (_neighbour, Fail),
+        ];
         var (minor, major) = (await FindingAsync(major: false), await FindingAsync(major: true));
         await TakeAsync(minor, [.. round, .. round]);
         await TakeAsync(major, round);
-        Assert.Equal((AssessmentRefusals.StarLoss, AssessmentRefusals.FindingStage), (await StepAsync(minor, _above, TakeStar), await StepAsync(major, _above, TakeStar)));
+        Assert.Equal(
+            (AssessmentRefusals.StarLoss, AssessmentRefusals.FindingStage),
+            (await StepAsync(minor, _above, TakeStar), await StepAsync(major, _above, TakeStar))
+        );
 
         await TakeAsync(major, [.. round, (_above, TakeStar), .. round]);
         Assert.Equal((4, AssessmentRefusals.StarLoss), (await StarsAsync(), await StepAsync(major, _above, TakeStar)));
@@ -118,16 +152,37 @@ public abstract partial class AssessmentSuite
     private async Task<string> FindingAsync(bool major)
     {
         var audits = Get<BranchAuditService>();
-        var (refusal, audit) = await audits.Announce(_above, _branch.Id, new AnnounceAudit(NewId, _neighbour.Member, Today.AddDays(7)));
+        var (refusal, audit) = await audits.Announce(
+            _above,
+            _branch.Id,
+            new AnnounceAudit(NewId, _neighbour.Member, Today.AddDays(7))
+        );
         Reach(Today.AddDays(7));
-        Assert.Null(refusal ?? await audits.Raise(_neighbour, audit, new RaiseFinding(NewId, major, "二季度没有党课")) ?? await audits.Report(_neighbour, audit, new EndAudit(NewId, "台账齐全")));
+        Assert.Null(
+            refusal
+                ?? await audits.Raise(_neighbour, audit, new RaiseFinding(NewId, major, "二季度没有党课"))
+                ?? await audits.Report(_neighbour, audit, new EndAudit(NewId, "台账齐全"))
+        );
         return Assert.Single((await Get<BranchAuditQueries>().Read(_above, audit))!.Findings).Finding.Id;
     }
 
-    private async Task<Finding> ReadAsync(string finding) => (await Get<BranchAuditQueries>().Findings($"id = {finding}", Now))[0];
+    private async Task<Finding> ReadAsync(string finding) =>
+        (await Get<BranchAuditQueries>().Findings($"id = {finding}", Now))[0];
 
     private async Task<Refusal?> StepAsync(string finding, Actor by, FindingStep step) =>
-        await Get<BranchAuditService>().Step(by, finding, new StepFinding(NewId, (await ReadAsync(finding)).Version, step, "排进年度计划", "无人负责", Today.AddDays(14)));
+        await Get<BranchAuditService>()
+            .Step(
+                by,
+                finding,
+                new StepFinding(
+                    NewId,
+                    (await ReadAsync(finding)).Version,
+                    step,
+                    "排进年度计划",
+                    "无人负责",
+                    Today.AddDays(14)
+                )
+            );
 
     private async Task TakeAsync(string finding, params (Actor By, FindingStep Step)[] steps)
     {

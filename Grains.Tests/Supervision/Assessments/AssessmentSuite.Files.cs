@@ -16,10 +16,21 @@ public abstract partial class AssessmentSuite
         await FindingAsync(major: false);
 
         var (old, current) = ((await FileAsync(_secretary, _secretary))!, (await FileAsync(_above, next))!);
-        Assert.Equal((1, 3, 4, 0, 56), (old.Gatherings.Length, old.Duties.Numerator, old.Duties.Denominator, old.Audits.Length, old.HoursTarget));
+        Assert.Equal(
+            (1, 3, 4, 0, 56),
+            (old.Gatherings.Length, old.Duties.Numerator, old.Duties.Denominator, old.Audits.Length, old.HoursTarget)
+        );
         Assert.Equal((1, 0, 1), (current.Gatherings.Length, current.Duties.Denominator, current.Audits.Length));
         Assert.NotNull(await FileAsync(_top, _secretary));
-        Assert.All(await Task.WhenAll(FileAsync(next, _secretary), FileAsync(_neighbour, next), FileAsync(await HolderAsync(_branch, Role.Deputy), next), FileAsync(next, _above)), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(
+                FileAsync(next, _secretary),
+                FileAsync(_neighbour, next),
+                FileAsync(await HolderAsync(_branch, Role.Deputy), next),
+                FileAsync(next, _above)
+            ),
+            Assert.Null
+        );
         Assert.Equal(4, (await Get<FileTerms>().List(_above, "", 0, default)).Length);
     }
 
@@ -29,9 +40,15 @@ public abstract partial class AssessmentSuite
     public async Task Ratings_are_shown_only_with_at_least_5_ballots(string counts, int shown)
     {
         var id = NewId;
-        await hub.Database.Execute($"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {_branch.Id}, {Today.Year}, 0, 'Announced', {Now})");
-        await hub.Database.Execute($"insert into evaluation_grade (member, year, evaluation, place) values ({_secretary.Member}, {Today.Year}, {id}, 0)");
-        await hub.Database.Execute($"insert into secret_box (id, questions, options, voters, ballots, result) values ({id}, 1, 4, 9, 5, {counts})");
+        await hub.Database.Execute(
+            $"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {_branch.Id}, {Today.Year}, 0, 'Announced', {Now})"
+        );
+        await hub.Database.Execute(
+            $"insert into evaluation_grade (member, year, evaluation, place) values ({_secretary.Member}, {Today.Year}, {id}, 0)"
+        );
+        await hub.Database.Execute(
+            $"insert into secret_box (id, questions, options, voters, ballots, result) values ({id}, 1, 4, 9, 5, {counts})"
+        );
         Assert.Equal(shown, (await FileAsync(_above, _secretary))!.Ratings.Length);
     }
 
@@ -41,13 +58,22 @@ public abstract partial class AssessmentSuite
         var words = new WriteDebrief(NewId, Today.Year, DebriefPart.Problems, "夜班党员到会少");
         Reach(new DateOnly(Today.Year, 11, 30));
         Assert.Null((await FileAsync(_secretary, _secretary))!.Debrief);
-        Assert.Equal(SecretaryFileRefusals.DebriefEarly, await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words));
+        Assert.Equal(
+            SecretaryFileRefusals.DebriefEarly,
+            await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words)
+        );
 
         Reach(Today.AddDays(1));
         Assert.Equal("debrief", Assert.Single(await DeskAsync(_secretary, MatterKind.SecretaryFile)).Variant);
-        Assert.Equal(SecretaryFileRefusals.FileOwnOnly, await Get<SecretaryFileService>().Write(_above, _secretary.Member, words));
+        Assert.Equal(
+            SecretaryFileRefusals.FileOwnOnly,
+            await Get<SecretaryFileService>().Write(_above, _secretary.Member, words)
+        );
         Assert.Null(await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words));
-        Assert.Equal(["", words.Text!, ""], (await FileAsync(_above, _secretary))!.Debrief!.Select(static it => it.Text));
+        Assert.Equal(
+            ["", words.Text!, ""],
+            (await FileAsync(_above, _secretary))!.Debrief!.Select(static it => it.Text)
+        );
         Assert.Empty(await DeskAsync(_secretary, MatterKind.SecretaryFile));
     }
 
@@ -56,11 +82,18 @@ public abstract partial class AssessmentSuite
     [InlineData(Role.Instructor)]
     public async Task Up_to_5_goals_are_agreed_in_January_and_marked_in_December_with_a_reason_and_a_reply(Role role)
     {
-        var (goals, holder, year) = (Get<Goals>(), role == Role.Secretary ? _secretary : await HolderAsync(_branch, role), Today.Year + 1);
+        var (goals, holder, year) = (
+            Get<Goals>(),
+            role == Role.Secretary ? _secretary : await HolderAsync(_branch, role),
+            Today.Year + 1
+        );
         Assert.Equal(SecretaryFileRefusals.GoalTime, await ProposeAsync(Today.Year));
         Reach(new DateOnly(year, 1, 31));
         Assert.Equal("propose", Assert.Single(await DeskAsync(holder, MatterKind.SecretaryFile)).Variant);
-        Assert.Equal([SecretaryFileRefusals.GoalsMost], (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>());
+        Assert.Equal(
+            [SecretaryFileRefusals.GoalsMost],
+            (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>()
+        );
         Assert.Contains(await DeskAsync(_above, MatterKind.SecretaryFile), static it => it.Variant == "agree");
         Assert.Equal(SecretaryFileRefusals.GoalParty, await StepAsync(holder, GoalStep.Agree));
         Assert.Null(await StepAsync(_above, GoalStep.Agree));
@@ -69,25 +102,47 @@ public abstract partial class AssessmentSuite
         Reach(new DateOnly(year, 11, 30));
         Assert.Equal(SecretaryFileRefusals.GoalTime, await StepAsync(_above, GoalStep.Mark));
         Reach(Today.AddDays(1));
-        Assert.Equal((SecretaryFileRefusals.GoalParty, AssessmentRefusals.Text), (await StepAsync(holder, GoalStep.Mark), await StepAsync(_above, GoalStep.Mark, "")));
+        Assert.Equal(
+            (SecretaryFileRefusals.GoalParty, AssessmentRefusals.Text),
+            (await StepAsync(holder, GoalStep.Mark), await StepAsync(_above, GoalStep.Mark, ""))
+        );
         Assert.Null(await StepAsync(_above, GoalStep.Mark) ?? await StepAsync(holder, GoalStep.Reply, "明年补上"));
         var goal = (await FileAsync(holder, holder))!.Goals[0];
-        Assert.Equal((GoalMark.Partly, "只讲了一次", "明年补上", 1), (goal.Mark, goal.Reason, goal.Reply, goal.Evidence.Count));
+        Assert.Equal(
+            (GoalMark.Partly, "只讲了一次", "明年补上", 1),
+            (goal.Mark, goal.Reason, goal.Reply, goal.Evidence.Count)
+        );
 
-        Task<Refusal?> ProposeAsync(int asked) => goals.Propose(holder, holder.Member, new ProposeGoal(NewId, _branch.Id, asked, "讲两次党课", new(ProofKind.Gatherings, "lesson", 2)));
+        Task<Refusal?> ProposeAsync(int asked) =>
+            goals.Propose(
+                holder,
+                holder.Member,
+                new ProposeGoal(NewId, _branch.Id, asked, "讲两次党课", new(ProofKind.Gatherings, "lesson", 2))
+            );
 
-        async Task<Refusal?> StepAsync(Actor by, GoalStep step, string text = "只讲了一次") => (await FileAsync(by, holder))!.Goals[0] is var first
-            ? await goals.Step(by, first.Id, new StepGoal(NewId, first.Version, step, text, GoalMark.Partly)) : null;
+        async Task<Refusal?> StepAsync(Actor by, GoalStep step, string text = "只讲了一次") =>
+            (await FileAsync(by, holder))!.Goals[0] is var first
+                ? await goals.Step(by, first.Id, new StepGoal(NewId, first.Version, step, text, GoalMark.Partly))
+                : null;
     }
 
     [Fact]
     public async Task An_objection_to_a_figure_is_answered_from_above_within_5_working_days()
     {
         var files = Get<SecretaryFileService>();
-        Assert.Null(await files.Object(_secretary, _secretary.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
+        Assert.Null(
+            await files.Object(
+                _secretary,
+                _secretary.Member,
+                new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")
+            )
+        );
         Assert.Equal(EndOf(Today.AddDays(7)), Assert.Single(await DeskAsync(_above, MatterKind.SecretaryFile)).Due);
         var id = Assert.Single((await FileAsync(_above, _secretary))!.Objections).Id;
-        Assert.Equal(RightRefusals.SuperiorOnly, await files.Answer(_secretary, id, new AnswerObjection(NewId, "无误")));
+        Assert.Equal(
+            RightRefusals.SuperiorOnly,
+            await files.Answer(_secretary, id, new AnswerObjection(NewId, "无误"))
+        );
         Assert.Null(await files.Answer(_above, id, new AnswerObjection(NewId, "已补记")));
         Assert.Equal("已补记", Assert.Single((await FileAsync(_secretary, _secretary))!.Objections).Answer);
         Assert.Empty(await DeskAsync(_above, MatterKind.SecretaryFile));
@@ -96,7 +151,11 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task The_roots_secretary_cannot_object_because_nobody_above_could_answer()
     {
-        Assert.Equal(SecretaryFileRefusals.ObjectionAtRoot, await Get<SecretaryFileService>().Object(_top, _top.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
+        Assert.Equal(
+            SecretaryFileRefusals.ObjectionAtRoot,
+            await Get<SecretaryFileService>()
+                .Object(_top, _top.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次"))
+        );
         Assert.Empty((await FileAsync(_top, _top))!.Objections);
     }
 

@@ -14,7 +14,10 @@ public abstract partial class AssessmentSuite
         await DutiesAsync(_branch, done: 1, owed: 2);
         await DutiesAsync(_beside, done: 2, owed: 2);
         Assert.Null(await JudgeAsync("产业有特色", 70) ?? await JudgeAsync("群众有口碑", 77));
-        Assert.Equal(Last.Ends(Calendar).AddDays(45), Assert.Single(await DeskAsync(_above, MatterKind.Assessment)).Due);
+        Assert.Equal(
+            Last.Ends(Calendar).AddDays(45),
+            Assert.Single(await DeskAsync(_above, MatterKind.Assessment)).Due
+        );
         var before = await ScoresAsync(_committee, _above);
         Assert.Equal((2, 1), (before.Waiting, before.Rising));
 
@@ -28,7 +31,10 @@ public abstract partial class AssessmentSuite
 
         await hub.Database.Execute($"update duty set state = 'Done' where node = {_branch.Id}");
         Assert.Equal(710, (await ScoresAsync(_branch, _secretary)).Own!.Score.Tenths);
-        Assert.Equal((AssessmentRefusals.Confirmed, AssessmentRefusals.Confirmed), (await ConfirmAsync(), await JudgeAsync("产业有特色", 90, version: 1)));
+        Assert.Equal(
+            (AssessmentRefusals.Confirmed, AssessmentRefusals.Confirmed),
+            (await ConfirmAsync(), await JudgeAsync("产业有特色", 90, version: 1))
+        );
         Assert.Null(await Get<AssessmentService>().Decline(_above, _branch.Id, new DeclineAudit(NewId)));
         Assert.Empty(await DeskAsync(_above, MatterKind.AuditProposal));
     }
@@ -39,7 +45,9 @@ public abstract partial class AssessmentSuite
         await DutiesAsync(_branch, done: 9, owed: 10);
         await DutiesAsync(_beside, done: 1, owed: 90);
         await DutiesAsync(_committee, done: 1, owed: 1);
-        var duties = Assert.Single((await ScoresAsync(_county, _top)).Below).Score.Criteria.Single(static it => it.Name == "运转有机制");
+        var duties = Assert
+            .Single((await ScoresAsync(_county, _top)).Below)
+            .Score.Criteria.Single(static it => it.Name == "运转有机制");
         Assert.Equal((new Counted("duties", 10, 100), 100), (Assert.Single(duties.Figures), duties.Tenths));
     }
 
@@ -55,7 +63,10 @@ public abstract partial class AssessmentSuite
 
         var both = await Task.WhenAll(JudgeAsync("产业有特色", 90), JudgeAsync("产业有特色", 50, by: _top));
         Assert.Equal([AssessmentRefusals.Second], both.OfType<Refusal>());
-        Assert.Equal(both[0] is null ? 900 : 500, (await ScoresAsync(_branch, _secretary)).Own!.Score.Criteria[0].Tenths);
+        Assert.Equal(
+            both[0] is null ? 900 : 500,
+            (await ScoresAsync(_branch, _secretary)).Own!.Score.Criteria[0].Tenths
+        );
     }
 
     [Fact]
@@ -63,14 +74,43 @@ public abstract partial class AssessmentSuite
     {
         var (schemes, running) = (Get<Schemes>(), Last.Next);
         var version = (await schemes.Read(_top, Schemes.Territorial))!.Versions[0].Version;
-        var climate = new SetScheme(NewId, version, [new("网络风气", 100, ["flagsInTime"])], [50, 60, 70, 80], null, "县委 3 号文");
+        var climate = new SetScheme(
+            NewId,
+            version,
+            [new("网络风气", 100, ["flagsInTime"])],
+            [50, 60, 70, 80],
+            null,
+            "县委 3 号文"
+        );
         Assert.Equal(RightRefusals.PolicyOnly, await schemes.Set(_above, Schemes.Territorial, climate));
-        Assert.Equal(AssessmentRefusals.SchemeWeights, await schemes.Set(_top, Schemes.Territorial, climate with { Criteria = [new("网络风气", 99, ["flagsInTime"])] }));
+        Assert.Equal(
+            AssessmentRefusals.SchemeWeights,
+            await schemes.Set(
+                _top,
+                Schemes.Territorial,
+                climate with
+                {
+                    Criteria = [new("网络风气", 99, ["flagsInTime"])],
+                }
+            )
+        );
         Assert.Null(await schemes.Set(_top, Schemes.Territorial, climate));
-        Assert.Equal((6, 1), ((await schemes.Of(Schemes.Territorial, running))!.Criteria.Length, (await schemes.Of(Schemes.Territorial, running.Next))!.Criteria.Length));
+        Assert.Equal(
+            (6, 1),
+            (
+                (await schemes.Of(Schemes.Territorial, running))!.Criteria.Length,
+                (await schemes.Of(Schemes.Territorial, running.Next))!.Criteria.Length
+            )
+        );
 
         // The other tests assess later years by the defaults.
-        Assert.Null(await schemes.Set(_top, Schemes.Territorial, new SetScheme(NewId, version + 1, Scheme.Default.Criteria, Scheme.Default.Stars, null, "恢复六有")));
+        Assert.Null(
+            await schemes.Set(
+                _top,
+                Schemes.Territorial,
+                new SetScheme(NewId, version + 1, Scheme.Default.Criteria, Scheme.Default.Stars, null, "恢复六有")
+            )
+        );
     }
 
     [Fact]
@@ -80,12 +120,22 @@ public abstract partial class AssessmentSuite
         var friday = Now.AddDays(4);
         IRoomFact[] facts =
         [
-            new FlagRaised(1, friday), new FlagRaised(1, friday), new FlagsDecided(1, friday.AddDays(3)),
-            new FlagRaised(2, friday), new FlagsDecided(2, friday.AddDays(4)), new FlagRaised(3, friday), new FlagRaised(4, friday.AddDays(4)),
+            new FlagRaised(1, friday),
+            new FlagRaised(1, friday),
+            new FlagsDecided(1, friday.AddDays(3)),
+            new FlagRaised(2, friday),
+            new FlagsDecided(2, friday.AddDays(4)),
+            new FlagRaised(3, friday),
+            new FlagRaised(4, friday.AddDays(4)),
         ];
-        Assert.Null(await Get<CommandRunner>().Run(new Changes().Write(facts.Select(it => new StatementWrite(it.Row(gathering))))));
+        Assert.Null(
+            await Get<CommandRunner>()
+                .Run(new Changes().Write(facts.Select(it => new StatementWrite(it.Row(gathering)))))
+        );
         Reach(Today.AddDays(8));
-        var share = Assert.Single(await Get<AssessmentFigures>().Shares(AssessmentFigures.FlagsInTime, _committee.Path, Last.Next, default));
+        var share = Assert.Single(
+            await Get<AssessmentFigures>().Shares(AssessmentFigures.FlagsInTime, _committee.Path, Last.Next, default)
+        );
         Assert.Equal((_branch.Id, 2, 4), (share.Node, share.Numerator, share.Denominator));
     }
 
@@ -95,15 +145,34 @@ public abstract partial class AssessmentSuite
         var industry = await _scene.NodeAsync(_county, "行业党委", NodeKind.Committee);
         var officer = await HolderAsync(industry);
         await hub.Database.Execute($"update node set sector_parent = {industry.Id} where id = {_branch.Id}");
-        var criteria = new SetScheme(NewId, 0, [new("班子", 60, ["postsFilled"]), new("行风", 40, [])], null, [_branch.Id, _beside.Id], "行业 1 号文");
+        var criteria = new SetScheme(
+            NewId,
+            0,
+            [new("班子", 60, ["postsFilled"]), new("行风", 40, [])],
+            null,
+            [_branch.Id, _beside.Id],
+            "行业 1 号文"
+        );
         Assert.Equal(AssessmentRefusals.SchemeNamed, await Get<Schemes>().Set(officer, industry.Id, criteria));
         Assert.Null(await Get<Schemes>().Set(officer, industry.Id, criteria with { Nodes = [_branch.Id] }));
-        Assert.Null(await Get<AssessmentService>().Judge(officer, _branch.Id, new JudgeCriterion(NewId, Last.Next.Id, "行风", 0, 50, "投诉两起", industry.Id)));
+        Assert.Null(
+            await Get<AssessmentService>()
+                .Judge(
+                    officer,
+                    _branch.Id,
+                    new JudgeCriterion(NewId, Last.Next.Id, "行风", 0, 50, "投诉两起", industry.Id)
+                )
+        );
 
-        var score = Assert.Single((await Get<AssessmentQueries>().ReadSector(officer, industry.Id, null, 0))!.Scores).Score;
+        var score = Assert
+            .Single((await Get<AssessmentQueries>().ReadSector(officer, industry.Id, null, 0))!.Scores)
+            .Score;
         Assert.Equal((800, null), (score.Tenths, score.Criteria[1].Judgement!.ByName));
         var view = (await Get<AssessmentQueries>().Read(_secretary, _branch.Id, Last.Next, 0))!;
-        Assert.Equal((800, 1_000, 0), (Assert.Single(view.Sectors).Score.Tenths, view.Own!.Score.Tenths, view.Own.Stars));
+        Assert.Equal(
+            (800, 1_000, 0),
+            (Assert.Single(view.Sectors).Score.Tenths, view.Own!.Score.Tenths, view.Own.Stars)
+        );
         Assert.Null(await Get<AssessmentQueries>().Read(officer, _branch.Id, null, 0));
     }
 
@@ -118,20 +187,36 @@ public abstract partial class AssessmentSuite
         Assert.Equal(CoverageRefusals.DemonstrationFinding, await AwardAsync("浙示 3 号"));
         await TakeAsync(finding, (_secretary, FindingStep.Dispute), (_above, FindingStep.Withdraw));
 
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at) values ({NewId}, '远山', '', '', 1, 'Active', {_committee.Id}, 'Own', 0)
-            """);
+            """
+        );
         Assert.Equal(CoverageRefusals.DemonstrationProgramme, await AwardAsync(null, _top));
         Assert.Null(await AwardAsync(null));
 
         Task<Refusal?> AwardAsync(string? programme, Actor? by = null) =>
-            Get<CoverageService>().Award(by ?? _above, _branch.Id, new AwardUnit(NewId, NewId, "示范支部", "评选", Today.AddYears(1), programme));
+            Get<CoverageService>()
+                .Award(
+                    by ?? _above,
+                    _branch.Id,
+                    new AwardUnit(NewId, NewId, "示范支部", "评选", Today.AddYears(1), programme)
+                );
     }
 
-    private async Task<AssessmentView> ScoresAsync(RosterNode node, Actor by) => (await Get<AssessmentQueries>().Read(by, node.Id, Last, 0))!;
+    private async Task<AssessmentView> ScoresAsync(RosterNode node, Actor by) =>
+        (await Get<AssessmentQueries>().Read(by, node.Id, Last, 0))!;
 
-    private Task<Refusal?> ConfirmAsync() => Get<AssessmentService>().Confirm(_above, _committee.Id, new ConfirmAssessments(NewId, Last.Id));
+    private Task<Refusal?> ConfirmAsync() =>
+        Get<AssessmentService>().Confirm(_above, _committee.Id, new ConfirmAssessments(NewId, Last.Id));
 
-    private Task<Refusal?> JudgeAsync(string criterion, int score, long version = 0, Actor? by = null, string fact = "建成骑手驿站") =>
-        Get<AssessmentService>().Judge(by ?? _above, _branch.Id, new JudgeCriterion(NewId, Last.Id, criterion, version, score, fact));
+    private Task<Refusal?> JudgeAsync(
+        string criterion,
+        int score,
+        long version = 0,
+        Actor? by = null,
+        string fact = "建成骑手驿站"
+    ) =>
+        Get<AssessmentService>()
+            .Judge(by ?? _above, _branch.Id, new JudgeCriterion(NewId, Last.Id, criterion, version, score, fact));
 }

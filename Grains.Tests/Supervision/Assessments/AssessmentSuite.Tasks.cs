@@ -14,11 +14,22 @@ public abstract partial class AssessmentSuite
     public async Task Of_30_measures_18_done_2_dropped_and_one_half_way_give_18_5_of_28_or_66_1_percent()
     {
         RosterNode[] nodes = [_branch, _beside, await _scene.NodeAsync(_committee, "丙支部"), _committee];
-        TaskPost[] posts = [.. nodes.SelectMany(static node => TaskSheet.Posts.Select(post => new TaskPost(node.Id, post.Role)))];
-        var book = await BookAsync([.. Enumerable.Range(0, 30).Select(nth => Measure($"{nth}", nth <= 18 ? new(ProofKind.Gatherings, "lesson", nth < 18 ? 1 : 2) : Account) with
-        {
-            Area = $"领域 {nth % 4}", Task = $"任务 {nth % 12}", Lead = posts[nth <= 18 ? nth % 13 : nth - 3],
-        })]);
+        TaskPost[] posts =
+        [
+            .. nodes.SelectMany(static node => TaskSheet.Posts.Select(post => new TaskPost(node.Id, post.Role))),
+        ];
+        var book = await BookAsync([
+            .. Enumerable
+                .Range(0, 30)
+                .Select(nth =>
+                    Measure($"{nth}", nth <= 18 ? new(ProofKind.Gatherings, "lesson", nth < 18 ? 1 : 2) : Account) with
+                    {
+                        Area = $"领域 {nth % 4}",
+                        Task = $"任务 {nth % 12}",
+                        Lead = posts[nth <= 18 ? nth % 13 : nth - 3],
+                    }
+                ),
+        ]);
         Assert.Equal(new TaskProgress(0, 30, 0, 0), (await Get<TaskQueries>().Read(_above, book))!.Progress);
 
         await ThemeDayAsync();
@@ -29,7 +40,10 @@ public abstract partial class AssessmentSuite
         }
 
         var view = (await Get<TaskQueries>().Read(_above, book))!;
-        Assert.Equal((4, 12, 24, new TaskProgress(18.5, 28, 2, 661)), (view.Areas.Length, view.Areas.Sum(static it => it.Tasks.Length), view.Owners, view.Progress));
+        Assert.Equal(
+            (4, 12, 24, new TaskProgress(18.5, 28, 2, 661)),
+            (view.Areas.Length, view.Areas.Sum(static it => it.Tasks.Length), view.Owners, view.Progress)
+        );
         Assert.Equal(14, (await MeasuresAsync(book, _secretary)).Length);
     }
 
@@ -58,7 +72,11 @@ public abstract partial class AssessmentSuite
             Reach(day);
             await Get<TaskReminders>().SendDue(Now);
             await Get<TaskReminders>().SendDue(Now);
-            var told = await Task.WhenAll(new[] { _secretary, _above, _top }.Select(it => Get<TaskReminders>().Of(it.Member, DateTimeOffset.UnixEpoch)));
+            var told = await Task.WhenAll(
+                new[] { _secretary, _above, _top }.Select(it =>
+                    Get<TaskReminders>().Of(it.Member, DateTimeOffset.UnixEpoch)
+                )
+            );
             return string.Join('|', told.Select(static all => string.Join(' ', all.Select(static it => it.Kind))));
         }
     }
@@ -69,7 +87,13 @@ public abstract partial class AssessmentSuite
         var book = await BookAsync(Measure("建活动室"));
         var it = Assert.Single(await MeasuresAsync(book, _secretary));
         var later = Today.AddDays(40);
-        Assert.Equal((TaskRefusals.IssuerOnly, TaskRefusals.IssuerOnly), (await StepAsync(it, _secretary, MeasureStep.Move, later), await StepAsync(it, _top, MeasureStep.Move, later)));
+        Assert.Equal(
+            (TaskRefusals.IssuerOnly, TaskRefusals.IssuerOnly),
+            (
+                await StepAsync(it, _secretary, MeasureStep.Move, later),
+                await StepAsync(it, _top, MeasureStep.Move, later)
+            )
+        );
         Assert.Equal(TaskRefusals.DeadlinePast, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(-1)));
         Assert.Null(await StepAsync(it, _above, MeasureStep.Move, later));
         var moved = Assert.Single(await MeasuresAsync(book, _secretary));
@@ -109,7 +133,10 @@ public abstract partial class AssessmentSuite
         var attendance = Measure("到会率", new(ProofKind.Ratio, "attendance", 1_000));
         var early = await BookAsync(attendance);
         await ThemeDayAsync();
-        var (first, second) = (Assert.Single(await MeasuresAsync(early, _above)), Assert.Single(await MeasuresAsync(await BookAsync(attendance), _above)));
+        var (first, second) = (
+            Assert.Single(await MeasuresAsync(early, _above)),
+            Assert.Single(await MeasuresAsync(await BookAsync(attendance), _above))
+        );
         Assert.Equal((null, 800), (first.Evidence.Proof.From, first.Share));
         Assert.Equal((800, 0), (second.Evidence.Proof.From, second.Share));
     }
@@ -121,19 +148,37 @@ public abstract partial class AssessmentSuite
         var day = $"{Today.AddDays(30):yyyy-MM-dd}";
         string[][] good =
         [
-            ["年度任务书"], TaskSheet.Columns, ["组织", "生活", "讲党课", "甲支部", "书记", "宣传委员、乙支部/书记", day, "党课", "2"], ["", "", "配齐班子", "", "书记", "", day, "班子配备率", "0.9"],
+            ["年度任务书"],
+            TaskSheet.Columns,
+            ["组织", "生活", "讲党课", "甲支部", "书记", "宣传委员、乙支部/书记", day, "党课", "2"],
+            ["", "", "配齐班子", "", "书记", "", day, "班子配备率", "0.9"],
         ];
-        var refused = await ImportAsync([.. good, ["", "", "无处", "丁支部", "书记", "", day], ["", "", "过期", "", "书记", "", "2020-01-01"]]);
+        var refused = await ImportAsync([
+            .. good,
+            ["", "", "无处", "丁支部", "书记", "", day],
+            ["", "", "过期", "", "书记", "", "2020-01-01"],
+        ]);
         Assert.Equal([5, 6], refused.Problems.Select(static it => it.Line));
         Assert.Empty(await MeasuresAsync(book.Id, _above));
 
         Assert.Equal((2, 2), ((await ImportAsync(good)).Added, (await ImportAsync(good)).Known));
         var measures = await MeasuresAsync(book.Id, _above);
-        Assert.Equal(("生活", 900, MeasureState.Done), (measures[1].Task, measures[1].Evidence.Proof.Target, measures[1].State));
+        Assert.Equal(
+            ("生活", 900, MeasureState.Done),
+            (measures[1].Task, measures[1].Evidence.Proof.Target, measures[1].State)
+        );
         Assert.Equal(["讲党课"], (await MeasuresAsync(book.Id, _neighbour)).Select(static it => it.Title));
 
         async Task<TaskImport> ImportAsync(string[][] rows) =>
-            (await Get<TaskSheet>().Import(_above, book, NewId, TableFile.Of(string.Join('\n', rows.Select(static it => string.Join(',', it)))))).Result!;
+            (
+                await Get<TaskSheet>()
+                    .Import(
+                        _above,
+                        book,
+                        NewId,
+                        TableFile.Of(string.Join('\n', rows.Select(static it => string.Join(',', it))))
+                    )
+            ).Result!;
     }
 
     [Fact]
@@ -142,31 +187,55 @@ public abstract partial class AssessmentSuite
         var book = (await Get<TaskQueries>().Book(await BookAsync()))!;
         await Get<HubDatabase>().Execute($"update node set name = '总部机关党委' where id = {_branch.Id}");
         var sheet = Get<TaskSheet>();
-        Assert.Equal(1, (await sheet.Import(_above, book, null, OfficeFiles.Open("21"), write: false)).Result!.Preview.Sheets[0].Records);
+        Assert.Equal(
+            1,
+            (await sheet.Import(_above, book, null, OfficeFiles.Open("21"), write: false))
+                .Result!
+                .Preview
+                .Sheets[0]
+                .Records
+        );
         Assert.Empty(await MeasuresAsync(book.Id, _above));
 
         // The suite's clock has long passed the year that the file names.
         var nextYear = new TableChoices { Cells = [new("Sheet1", 2, 5, $"{Today.Year + 1}年12月")] };
         Assert.Empty((await sheet.Import(_above, book, NewId, OfficeFiles.Open("21"), nextYear)).Result!.Problems);
         var measure = Assert.Single(await MeasuresAsync(book.Id, _above));
-        Assert.Equal(("每季度研讨一次，形成纪要（附名单）；按时报送", _branch.Id, new DateOnly(Today.Year + 1, 12, 31)), (measure.Title, measure.Lead.Node, measure.Deadline));
+        Assert.Equal(
+            ("每季度研讨一次，形成纪要（附名单）；按时报送", _branch.Id, new DateOnly(Today.Year + 1, 12, 31)),
+            (measure.Title, measure.Lead.Node, measure.Deadline)
+        );
 
-        var other = TableFile.Of("工作领域,重点任务,具体措施,承办支部,责任人,完成时限\n组织,生活,讲党课,乙党支部,王芳,2027年底\n");
+        var other = TableFile.Of(
+            "工作领域,重点任务,具体措施,承办支部,责任人,完成时限\n组织,生活,讲党课,乙党支部,王芳,2027年底\n"
+        );
         Assert.Equal("post", Assert.Single((await sheet.Import(_above, book, NewId, other)).Result!.Problems).Field);
     }
 
     /// <summary>Led by the branch's secretary, and due in two weeks.</summary>
-    private MeasurePlan Measure(string title, ProofPlan? proof = null) => new("组织", "阵地", title, new TaskPost(_branch.Id, Role.Secretary), [], Today.AddDays(14), proof ?? Account);
+    private MeasurePlan Measure(string title, ProofPlan? proof = null) =>
+        new("组织", "阵地", title, new TaskPost(_branch.Id, Role.Secretary), [], Today.AddDays(14), proof ?? Account);
 
     private async Task<string> BookAsync(params MeasurePlan[] measures)
     {
         var (refusal, id) = await Get<TaskService>().Open(_above, _committee.Id, new OpenTaskBook(NewId, "年度任务书"));
-        Assert.Null(refusal ?? (measures.Length == 0 ? null : (await Get<TaskService>().Add(_above, id, new AddMeasures(NewId, measures))).Refusal));
+        Assert.Null(
+            refusal
+                ?? (
+                    measures.Length == 0
+                        ? null
+                        : (await Get<TaskService>().Add(_above, id, new AddMeasures(NewId, measures))).Refusal
+                )
+        );
         return id;
     }
 
     private async Task<MeasureView[]> MeasuresAsync(string book, Actor by) =>
-        [.. (await Get<TaskQueries>().Read(await ActorAsync(by.Member), book))!.Areas.SelectMany(static it => it.Tasks).SelectMany(static it => it.Measures)];
+        [
+            .. (await Get<TaskQueries>().Read(await ActorAsync(by.Member), book))!
+                .Areas.SelectMany(static it => it.Tasks)
+                .SelectMany(static it => it.Measures),
+        ];
 
     private Task<Refusal?> StepAsync(MeasureView it, Actor by, MeasureStep step, DateOnly? day = null) =>
         Get<TaskService>().Step(by, it.Id, new StepMeasure(NewId, it.Version, step, "场地已落实", day));

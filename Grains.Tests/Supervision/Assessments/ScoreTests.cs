@@ -21,7 +21,12 @@ public sealed class ScoreTests
     [InlineData(5_994, 1)]
     [InlineData(0, 1)]
     public void Stars_follow_the_value_that_is_shown(int done, int stars) =>
-        Assert.Equal(stars, Scheme.Default.StarsFor(new Score([new CriterionScore("运转", 100, [new Counted("duties", done, 10_000)], null)]).Tenths!.Value));
+        Assert.Equal(
+            stars,
+            Scheme.Default.StarsFor(
+                new Score([new CriterionScore("运转", 100, [new Counted("duties", done, 10_000)], null)]).Tenths!.Value
+            )
+        );
 
     [Theory]
     [InlineData(60, 40, null)]
@@ -29,11 +34,29 @@ public sealed class ScoreTests
     [InlineData(101, -1, "assessment.weights")]
     [InlineData(59, 41, "assessment.measured")]
     public void Weights_sum_to_100_of_which_60_are_measured(int measured, int judged, string? rule) =>
-        Assert.Equal(rule, SchemeRules.Ask([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.SectorMost, static _ => true)?.Rule);
+        Assert.Equal(
+            rule,
+            SchemeRules
+                .Ask([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.SectorMost, static _ =>
+                    true
+                )
+                ?.Rule
+        );
 
     [Fact]
-    public void The_sector_line_has_at_most_6_criteria() => Assert.Equal(
-        AssessmentRefusals.SchemeTooMany, SchemeRules.Ask([.. Enumerable.Range(0, 7).Select(static nth => new Criterion($"{nth}", nth == 0 ? 40 : 10, ["duties"]))], SchemeRules.SectorMost, static _ => true));
+    public void The_sector_line_has_at_most_6_criteria() =>
+        Assert.Equal(
+            AssessmentRefusals.SchemeTooMany,
+            SchemeRules.Ask(
+                [
+                    .. Enumerable
+                        .Range(0, 7)
+                        .Select(static nth => new Criterion($"{nth}", nth == 0 ? 40 : 10, ["duties"])),
+                ],
+                SchemeRules.SectorMost,
+                static _ => true
+            )
+        );
 
     [Theory]
     [InlineData(400, 0)]
@@ -41,5 +64,6 @@ public sealed class ScoreTests
     [InlineData(600, 500)]
     [InlineData(799, 997)]
     [InlineData(950, 1_000)]
-    public void A_ratio_counts_by_how_far_it_has_come_towards_its_target(int now, int share) => Assert.Equal(share, new Proof(ProofKind.Ratio, "covered", 400, 800).Share(now));
+    public void A_ratio_counts_by_how_far_it_has_come_towards_its_target(int now, int share) =>
+        Assert.Equal(share, new Proof(ProofKind.Ratio, "covered", 400, 800).Share(now));
 }

@@ -37,7 +37,10 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await SetAsync(set));
         Assert.Null(await SetAsync(set));
         var target = await TargetAsync();
-        Assert.Equal((900, Today, Today.AddDays(3), 2L, 4L), (target.Goal, target.Since, target.Until, target.Base.Numerator, target.Base.Denominator));
+        Assert.Equal(
+            (900, Today, Today.AddDays(3), 2L, 4L),
+            (target.Goal, target.Since, target.Until, target.Base.Numerator, target.Base.Denominator)
+        );
 
         await _people.PersonAsync();
         await TickAsync();
@@ -54,7 +57,16 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
         await TickAsync();
         Assert.Equal(target.Until, (await DaysAsync(set.Id!))[^1].Day);
         Assert.False((await TargetAsync()).Running);
-        Assert.Equal("coverage.over", (await Coverage.Drop(_people.Officer, _people.Branch.Id, new DropTarget(People.Request(), set.Id, "调整")))?.Rule);
+        Assert.Equal(
+            "coverage.over",
+            (
+                await Coverage.Drop(
+                    _people.Officer,
+                    _people.Branch.Id,
+                    new DropTarget(People.Request(), set.Id, "调整")
+                )
+            )?.Rule
+        );
     }
 
     [Fact]
@@ -73,11 +85,34 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Single(both, static refusal => refusal is null);
         Assert.Equal("coverage.running", (await SetAsync(Target(), _people.Above))?.Rule);
         var running = Assert.Single(await TargetsAsync(), static target => target.Running);
-        Assert.Equal("right.personnel-only", (await Coverage.Drop(_people.Member, _people.Branch.Id, new DropTarget(People.Request(), running.Id, "调整")))?.Rule);
-        Assert.Null(await Coverage.Drop(_people.Above, _people.Branch.Id, new DropTarget(People.Request(), running.Id, "调整")));
+        Assert.Equal(
+            "right.personnel-only",
+            (
+                await Coverage.Drop(
+                    _people.Member,
+                    _people.Branch.Id,
+                    new DropTarget(People.Request(), running.Id, "调整")
+                )
+            )?.Rule
+        );
+        Assert.Null(
+            await Coverage.Drop(_people.Above, _people.Branch.Id, new DropTarget(People.Request(), running.Id, "调整"))
+        );
         Assert.Null(await SetAsync(Target()));
-        Assert.Equal(2, await _people.Scene.ScalarAsync<long>("select count(*) from audit where action = 'coverage.target' and subject = @Id", new { _people.Branch.Id }));
-        Assert.Equal(1, await _people.Scene.ScalarAsync<long>("select count(*) from audit where action = 'coverage.drop' and subject = @Id", new { _people.Branch.Id }));
+        Assert.Equal(
+            2,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action = 'coverage.target' and subject = @Id",
+                new { _people.Branch.Id }
+            )
+        );
+        Assert.Equal(
+            1,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action = 'coverage.drop' and subject = @Id",
+                new { _people.Branch.Id }
+            )
+        );
     }
 
     [Theory]
@@ -113,20 +148,55 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([new DemonstrationCount(_people.Branch.Id, 1)], all.ByChild);
         Assert.Equal(1, all.Total);
 
-        Assert.Equal("right.superior-only", (await Coverage.Review(_people.Officer, _people.Branch.Id, new ReviewUnit(People.Request(), award.Id, "合格", Today.AddYears(2))))?.Rule);
-        Assert.Null(await Coverage.Review(_people.Above, _people.Branch.Id, new ReviewUnit(People.Request(), award.Id, "合格", Today.AddYears(2))));
+        Assert.Equal(
+            "right.superior-only",
+            (
+                await Coverage.Review(
+                    _people.Officer,
+                    _people.Branch.Id,
+                    new ReviewUnit(People.Request(), award.Id, "合格", Today.AddYears(2))
+                )
+            )?.Rule
+        );
+        Assert.Null(
+            await Coverage.Review(
+                _people.Above,
+                _people.Branch.Id,
+                new ReviewUnit(People.Request(), award.Id, "合格", Today.AddYears(2))
+            )
+        );
         hub.Clock.Advance(TimeSpan.FromDays(400));
         Assert.Equal("合格", Assert.Single((await UnitsAsync(_people.Branch)).Units).Review);
         hub.Clock.Advance(TimeSpan.FromDays(400));
         Assert.Empty((await UnitsAsync(_people.Root)).Units);
-        Assert.Equal("demonstration.over", (await Coverage.Revoke(_people.Above, _people.Branch.Id, new RevokeUnit(People.Request(), award.Id, "不再符合")))?.Rule);
+        Assert.Equal(
+            "demonstration.over",
+            (
+                await Coverage.Revoke(
+                    _people.Above,
+                    _people.Branch.Id,
+                    new RevokeUnit(People.Request(), award.Id, "不再符合")
+                )
+            )?.Rule
+        );
 
         var again = Award();
         Assert.Null(await AwardAsync(again));
-        Assert.Null(await Coverage.Revoke(_people.Above, _people.Branch.Id, new RevokeUnit(People.Request(), again.Id, "不再符合")));
+        Assert.Null(
+            await Coverage.Revoke(
+                _people.Above,
+                _people.Branch.Id,
+                new RevokeUnit(People.Request(), again.Id, "不再符合")
+            )
+        );
         Assert.Empty((await UnitsAsync(_people.Root)).ByChild);
-        Assert.Equal(4, await _people.Scene.ScalarAsync<long>(
-            "select count(*) from audit where action like 'demonstration.%' and subject = @Id", new { _people.Branch.Id }));
+        Assert.Equal(
+            4,
+            await _people.Scene.ScalarAsync<long>(
+                "select count(*) from audit where action like 'demonstration.%' and subject = @Id",
+                new { _people.Branch.Id }
+            )
+        );
     }
 
     [Theory]
@@ -136,10 +206,27 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
     [InlineData(5, 90, 100, CoverageState.Reached)]
     [InlineData(11, 89, 100, CoverageState.Missed)]
     [InlineData(11, 90, 100, CoverageState.Reached)]
-    public void A_target_is_on_track_while_it_keeps_up_with_a_straight_line_to_its_goal(int day, long numerator, long denominator, CoverageState state)
+    public void A_target_is_on_track_while_it_keeps_up_with_a_straight_line_to_its_goal(
+        int day,
+        long numerator,
+        long denominator,
+        CoverageState state
+    )
     {
         var since = new DateOnly(2026, 6, 1);
-        var target = new CoverageTarget("o-1", "b-1", "covered", 900, since, since.AddDays(10), "计划", "m-1", hub.Clock.GetUtcNow(), 40, 100);
+        var target = new CoverageTarget(
+            "o-1",
+            "b-1",
+            "covered",
+            900,
+            since,
+            since.AddDays(10),
+            "计划",
+            "m-1",
+            hub.Clock.GetUtcNow(),
+            40,
+            100
+        );
         Assert.Equal(state, CoverageMeasures.StateOf(target, numerator, denominator, since.AddDays(day)));
     }
 
@@ -155,19 +242,25 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
     private SetTarget Target(int goal = 900, int days = 30) =>
         new(People.Request(), Town.NewId("o-"), "registered", goal, Today.AddDays(days), "年度计划");
 
-    private AwardUnit Award() => new(People.Request(), Town.NewId("x-"), "党建示范配送站", "评选结果", Today.AddYears(1), "浙示 3 号");
+    private AwardUnit Award() =>
+        new(People.Request(), Town.NewId("x-"), "党建示范配送站", "评选结果", Today.AddYears(1), "浙示 3 号");
 
-    private Task<Refusal?> SetAsync(SetTarget target, Actor? by = null) => Coverage.Set(by ?? _people.Officer, _people.Branch.Id, target);
+    private Task<Refusal?> SetAsync(SetTarget target, Actor? by = null) =>
+        Coverage.Set(by ?? _people.Officer, _people.Branch.Id, target);
 
-    private Task<Refusal?> AwardAsync(AwardUnit award, Actor? by = null) => Coverage.Award(by ?? _people.Above, _people.Branch.Id, award);
+    private Task<Refusal?> AwardAsync(AwardUnit award, Actor? by = null) =>
+        Coverage.Award(by ?? _people.Above, _people.Branch.Id, award);
 
-    private async Task<TargetProgress[]> TargetsAsync() => (await Coverage.Targets(_people.Officer, await NodeAsync(_people.Branch), default))!.Targets;
+    private async Task<TargetProgress[]> TargetsAsync() =>
+        (await Coverage.Targets(_people.Officer, await NodeAsync(_people.Branch), default))!.Targets;
 
     private async Task<TargetProgress> TargetAsync() => Assert.Single(await TargetsAsync());
 
-    private async Task<DemonstrationList> UnitsAsync(RosterNode node) => await Coverage.Demonstrations(_people.Above, await NodeAsync(node));
+    private async Task<DemonstrationList> UnitsAsync(RosterNode node) =>
+        await Coverage.Demonstrations(_people.Above, await NodeAsync(node));
 
-    private async Task<NodeRow> NodeAsync(RosterNode node) => (await hub.Services.GetRequiredService<IOrganisationStore>().Node(node.Id, default))!;
+    private async Task<NodeRow> NodeAsync(RosterNode node) =>
+        (await hub.Services.GetRequiredService<IOrganisationStore>().Node(node.Id, default))!;
 
     private async Task TickAsync()
     {

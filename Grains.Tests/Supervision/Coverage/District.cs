@@ -28,7 +28,8 @@ internal sealed class District(GrainsOverStorage hub)
         return district;
     }
 
-    public T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     public async Task<Actor> ActorAsync(string member) => (await Get<IOrganisationStore>().Actor(member, default))!;
 
@@ -39,26 +40,66 @@ internal sealed class District(GrainsOverStorage hub)
         return await ActorAsync(member.Id);
     }
 
-    public async Task<string[]> EnterprisesAsync(RosterNode node, int count, UnitCover cover = UnitCover.Regional, UnitKind kind = UnitKind.Company, bool large = false)
+    public async Task<string[]> EnterprisesAsync(
+        RosterNode node,
+        int count,
+        UnitCover cover = UnitCover.Regional,
+        UnitKind kind = UnitKind.Company,
+        bool large = false
+    )
     {
-        RosterEnterprise[] all = [.. Enumerable.Range(0, count).Select(nth => new RosterEnterprise(Scene.Id("e-"), $"企业{nth}", "", "", 10, node.Id, cover, [], kind, large))];
+        RosterEnterprise[] all =
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(nth => new RosterEnterprise(
+                    Scene.Id("e-"),
+                    $"企业{nth}",
+                    "",
+                    "",
+                    10,
+                    node.Id,
+                    cover,
+                    [],
+                    kind,
+                    large
+                )),
+        ];
         await Scene.WriteAsync(RosterPlan.Empty with { Enterprises = all });
         return [.. all.Select(static it => it.Id)];
     }
 
-    public Task<CommandOutcome> TieAsync(string enterprise, Actor holder, Actor? by = null) => Get<TieService>().Tie(
-        by ?? Secretary, enterprise, new TieEnterprise(Request(), holder.Member, holder.Offices[0].Role == Role.Instructor ? TieKind.Instructor : TieKind.Committee, holder.Offices[0].Node));
+    public Task<CommandOutcome> TieAsync(string enterprise, Actor holder, Actor? by = null) =>
+        Get<TieService>()
+            .Tie(
+                by ?? Secretary,
+                enterprise,
+                new TieEnterprise(
+                    Request(),
+                    holder.Member,
+                    holder.Offices[0].Role == Role.Instructor ? TieKind.Instructor : TieKind.Committee,
+                    holder.Offices[0].Node
+                )
+            );
 
-    public Task<Refusal?> VisitAsync(string enterprise, Actor by, DateOnly? withdraw = null) => Get<TieService>().Visit(by, enterprise, new RecordVisit(Request(), withdraw));
+    public Task<Refusal?> VisitAsync(string enterprise, Actor by, DateOnly? withdraw = null) =>
+        Get<TieService>().Visit(by, enterprise, new RecordVisit(Request(), withdraw));
 
     /// <summary>Numerator and denominator, as a report adds them up.</summary>
     public async Task<(long, long)> FigureAsync(Definition figure, Period? period = null, RosterNode? node = null)
     {
-        var shares = await hub.Services.GetServices<IFigures>().Single(it => it.Defines.Any(defined => defined.Id == figure.Id))
+        var shares = await hub
+            .Services.GetServices<IFigures>()
+            .Single(it => it.Defines.Any(defined => defined.Id == figure.Id))
             .Shares(figure, (node ?? Root).Path, period ?? Period.Of(Cycle.Quarter, Today), default);
         return NodeShare.Sum(shares);
     }
 
-    /// <summary>Moves the clock on to noon of the first day of the next period, so that no test runs into the end of one.</summary>
-    public void Begin(Cycle cycle) => hub.Clock.Advance(Get<HubCalendar>().At(Period.Of(cycle, Today).Next.First, new TimeOnly(12, 0)) - hub.Clock.GetUtcNow());
+    /// <summary>
+    /// Moves the clock on to noon of the first day of the next period, so that no test runs into the end of one.
+    /// </summary>
+    public void Begin(Cycle cycle) =>
+        hub.Clock.Advance(
+            Get<HubCalendar>().At(Period.Of(cycle, Today).Next.First, new TimeOnly(12, 0)) - hub.Clock.GetUtcNow()
+        );
 }

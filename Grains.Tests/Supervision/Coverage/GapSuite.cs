@@ -47,8 +47,17 @@ public abstract class GapSuite(GrainsOverStorage hub)
         var (coverage, now) = (it.Get<EffectiveCoverage>(), hub.Clock.GetUtcNow());
         var cells = await coverage.Cells(it.Root.Path, now);
         var companies = cells.Single(static cell => cell.Kind == UnitKind.Company);
-        Assert.Equal((2_794, 124, 93, 108), (companies.Running, companies.Covered, companies.Effective, companies.WithDues));
-        Assert.Equal((44, 33), (new Ratio(Definitions.Covered, companies.Covered, companies.Running).Tenths, new Ratio(CoverageFigures.Effective, companies.Effective, companies.Running).Tenths));
+        Assert.Equal(
+            (2_794, 124, 93, 108),
+            (companies.Running, companies.Covered, companies.Effective, companies.WithDues)
+        );
+        Assert.Equal(
+            (44, 33),
+            (
+                new Ratio(Definitions.Covered, companies.Covered, companies.Running).Tenths,
+                new Ratio(CoverageFigures.Effective, companies.Effective, companies.Running).Tenths
+            )
+        );
         Assert.Equal(1, cells.Single(static cell => cell.Kind == UnitKind.Individual).Effective);
         Assert.True(await coverage.WasEffective(shop, now));
         Assert.Equal((94, 2_795), await it.FigureAsync(CoverageFigures.Effective, quarter));
@@ -56,13 +65,21 @@ public abstract class GapSuite(GrainsOverStorage hub)
         Assert.Equal((125, 2_795), await it.FigureAsync(CoverageFigures.Work));
 
         var lines = new List<UnitGap>();
-        for (var after = Start; await it.Get<GapLists>().Units(it.Root.Path, UnitList.Covered, UnitKind.Company, false, after) is [.., var last] page; after = new ListMark(last.Path, last.Id))
+        for (
+            var after = Start;
+            await it.Get<GapLists>().Units(it.Root.Path, UnitList.Covered, UnitKind.Company, false, after)
+                is [.., var last] page;
+            after = new ListMark(last.Path, last.Id)
+        )
         {
             Assert.InRange(page.Length, 1, 50);
             lines.AddRange(page);
         }
 
-        Assert.Equal([(null, 93), (NextStep.Gather, 16), (NextStep.SettleDues, 15)], lines.CountBy(static line => (line.Step, 0)).Select(static one => (one.Key.Step, one.Value)).Order());
+        Assert.Equal(
+            [(null, 93), (NextStep.Gather, 16), (NextStep.SettleDues, 15)],
+            lines.CountBy(static line => (line.Step, 0)).Select(static one => (one.Key.Step, one.Value)).Order()
+        );
     }
 
     [Fact]
@@ -70,29 +87,57 @@ public abstract class GapSuite(GrainsOverStorage hub)
     {
         var it = await District.BuildAsync(hub);
         it.Begin(Cycle.Quarter);
-        var (all, gaps, masses) = (await it.EnterprisesAsync(it.Root, 4), it.Get<GapLists>(), it.Get<MassOrganisations>());
+        var (all, gaps, masses) = (
+            await it.EnterprisesAsync(it.Root, 4),
+            it.Get<GapLists>(),
+            it.Get<MassOrganisations>()
+        );
         var (visited, seated, unionised, bare) = (all[0], all[1], all[2], all[3]);
-        var (instructor, head) = (await it.HolderAsync(it.Root, Role.Instructor), await it.Scene.MemberAsync(it.Root, "钱总", Category.SeatHolder));
-        Assert.Null((await it.Get<EnterpriseService>().Seat(it.Secretary, seated, new GrantSeat(District.Request(), head.Name, head.Number))).Refusal);
+        var (instructor, head) = (
+            await it.HolderAsync(it.Root, Role.Instructor),
+            await it.Scene.MemberAsync(it.Root, "钱总", Category.SeatHolder)
+        );
+        Assert.Null(
+            (
+                await it.Get<EnterpriseService>()
+                    .Seat(it.Secretary, seated, new GrantSeat(District.Request(), head.Name, head.Number))
+            ).Refusal
+        );
         await it.TieAsync(visited, instructor);
-        Assert.Equal((4, 4), ((await List(UnitList.B)).Count, (await it.Get<EffectiveCoverage>().Cells(it.Root.Path, hub.Clock.GetUtcNow())).Single().Gaps));
-        Assert.Equal((NextStep.Visit, NextStep.AssignInstructor), ((await List(UnitList.B))[visited].Step, (await List(UnitList.B))[bare].Step));
+        Assert.Equal(
+            (4, 4),
+            (
+                (await List(UnitList.B)).Count,
+                (await it.Get<EffectiveCoverage>().Cells(it.Root.Path, hub.Clock.GetUtcNow())).Single().Gaps
+            )
+        );
+        Assert.Equal(
+            (NextStep.Visit, NextStep.AssignInstructor),
+            ((await List(UnitList.B))[visited].Step, (await List(UnitList.B))[bare].Step)
+        );
         Assert.Equal(["区委书记"], (await List(UnitList.A))[bare].Owners);
 
         Assert.Null(await it.VisitAsync(visited, instructor));
         await PresentAsync(it, head.Id);
-        Assert.Equal(EnterpriseRefusals.MassFounded, await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today.AddDays(1))));
+        Assert.Equal(
+            EnterpriseRefusals.MassFounded,
+            await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today.AddDays(1)))
+        );
         Assert.Null(await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today)));
 
         Assert.Equal([bare], (await List(UnitList.B)).Keys);
-        Assert.Equal((NextStep.FoundMass, NextStep.AssignInstructor), ((await List(UnitList.A))[bare].Step, (await List(UnitList.A))[unionised].Step));
+        Assert.Equal(
+            (NextStep.FoundMass, NextStep.AssignInstructor),
+            ((await List(UnitList.A))[bare].Step, (await List(UnitList.A))[unionised].Step)
+        );
         var ends = it.Today.AddMonths(12);
         hub.Clock.Advance(TimeSpan.FromDays(ends.DayNumber - it.Today.DayNumber - 1));
         Assert.Equal(all.Except([unionised]).Order(StringComparer.Ordinal), (await List(UnitList.B)).Keys);
         hub.Clock.Advance(TimeSpan.FromDays(1));
         Assert.Equal(4, (await List(UnitList.B)).Count);
 
-        async Task<Dictionary<string, UnitGap>> List(UnitList list) => (await gaps.Units(it.Root.Path, list, null, false, Start)).ToDictionary(static line => line.Id);
+        async Task<Dictionary<string, UnitGap>> List(UnitList list) =>
+            (await gaps.Units(it.Root.Path, list, null, false, Start)).ToDictionary(static line => line.Id);
     }
 
     [Fact]
@@ -119,12 +164,20 @@ public abstract class GapSuite(GrainsOverStorage hub)
         var resigning = await it.HolderAsync(left, Role.Secretary, "辞职的");
         var group = await it.Scene.NodeAsync(led, "一组", NodeKind.Group);
         var pocket = Scene.Person(group.Id, "口袋", relation: Relation.Pocket) with { CredentialHash = "own" };
-        await it.Scene.WriteAsync(RosterPlan.Empty with { Members = [pocket, Scene.Person(group.Id, "还没加入", relation: Relation.Pocket)] });
+        await it.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Members = [pocket, Scene.Person(group.Id, "还没加入", relation: Relation.Pocket)],
+            }
+        );
         await it.Scene.MemberAsync(it.Root, "申请人", Category.Applicant);
         it.Begin(Cycle.Month);
         await PresentAsync(it, pocket.Id);
         var seen = it.Today;
-        Assert.Null(await it.Get<OfficeService>().End(resigning, left.Id, new EndOffice(District.Request(), resigning.Member, Role.Secretary)));
+        Assert.Null(
+            await it.Get<OfficeService>()
+                .End(resigning, left.Id, new EndOffice(District.Request(), resigning.Member, Role.Secretary))
+        );
 
         hub.Clock.Advance(TimeSpan.FromDays(29));
         Assert.Equal(["区委书记 NoBranch 区委书记"], await Lines());
@@ -139,20 +192,50 @@ public abstract class GapSuite(GrainsOverStorage hub)
         await PresentAsync(it, pocket.Id);
         Assert.Single(await Lines());
 
-        async Task<IEnumerable<string>> Lines() => (await it.Get<GapLists>().Members(it.Root.Path, Start)).Select(static line => $"{line.Name} {line.Why} {line.Owners.Single()}");
+        async Task<IEnumerable<string>> Lines() =>
+            (await it.Get<GapLists>().Members(it.Root.Path, Start)).Select(static line =>
+                $"{line.Name} {line.Why} {line.Owners.Single()}"
+            );
     }
 
     // What makes a gathering valid is tested with the duties.
-    private async Task GatherAsync(District it, RosterNode branch, bool valid = true) => Assert.Null(await it.Get<CommandRunner>().Run(new Changes().Must($"""
-        insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
-        values ({Scene.Id("g-")}, {branch.Id}, {branch.Id}, 'ThemeDay', {hub.Clock.GetUtcNow()}, {hub.Clock.GetUtcNow()}, 1, {valid}, '', 2, 1, 1)
-        """)));
+    private async Task GatherAsync(District it, RosterNode branch, bool valid = true) =>
+        Assert.Null(
+            await it.Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"""
+                        insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
+                        values ({Scene.Id(
+                            "g-"
+                        )}, {branch.Id}, {branch.Id}, 'ThemeDay', {hub.Clock.GetUtcNow()}, {hub.Clock.GetUtcNow()}, 1, {valid}, '', 2, 1, 1)
+                        """
+                    )
+                )
+        );
 
-    private static async Task BillAsync(District it, RosterNode branch, Period month, bool paid) => Assert.Null(await it.Get<CommandRunner>().Run(new Changes().Must($"""
-        insert into dues_month (member, month, node, fen, policy, due, paid, receipt)
-        values ({Scene.Id("m-")}, {month.First}, {branch.Id}, 100, 0, {month.Last}, {(paid ? 100 : 0)}, {(paid ? "r-1" : null)})
-        """)));
+    private static async Task BillAsync(District it, RosterNode branch, Period month, bool paid) =>
+        Assert.Null(
+            await it.Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"""
+                        insert into dues_month (member, month, node, fen, policy, due, paid, receipt)
+                        values ({Scene.Id("m-")}, {month.First}, {branch.Id}, 100, 0, {month.Last}, {(
+                            paid ? 100 : 0
+                        )}, {(paid ? "r-1" : null)})
+                        """
+                    )
+                )
+        );
 
-    private async Task PresentAsync(District it, string member) => Assert.Null(await it.Get<CommandRunner>().Run(new Changes().Must(
-        $"insert into attendance_mark (gathering, member, inside, at) values ({(await it.Scene.GatheringAsync(state: GatheringState.Closed)).Charter.Id}, {member}, 1, {hub.Clock.GetUtcNow()})")));
+    private async Task PresentAsync(District it, string member) =>
+        Assert.Null(
+            await it.Get<CommandRunner>()
+                .Run(
+                    new Changes().Must(
+                        $"insert into attendance_mark (gathering, member, inside, at) values ({(await it.Scene.GatheringAsync(state: GatheringState.Closed)).Charter.Id}, {member}, 1, {hub.Clock.GetUtcNow()})"
+                    )
+                )
+        );
 }

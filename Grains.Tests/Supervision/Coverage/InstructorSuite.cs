@@ -23,9 +23,17 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
     public async Task Clusters_with_2_and_0_workers_and_a_rest_with_3_of_3_are_1_short()
     {
         var it = await District.BuildAsync(hub);
-        var (staffed, bare) = (await it.Scene.NodeAsync(it.Root, "东园", NodeKind.Cluster), await it.Scene.NodeAsync(it.Root, "西园", NodeKind.Cluster));
+        var (staffed, bare) = (
+            await it.Scene.NodeAsync(it.Root, "东园", NodeKind.Cluster),
+            await it.Scene.NodeAsync(it.Root, "西园", NodeKind.Cluster)
+        );
         var attached = await it.Scene.NodeAsync(it.Root, "楼宇党支部");
-        Assert.Null((await it.Get<TreeService>().Sector(it.Secretary, attached.Id, new SetSector(District.Request(), bare.Id))).Refusal);
+        Assert.Null(
+            (
+                await it.Get<TreeService>()
+                    .Sector(it.Secretary, attached.Id, new SetSector(District.Request(), bare.Id))
+            ).Refusal
+        );
         await it.EnterprisesAsync(it.Root, 600);
         await it.EnterprisesAsync(staffed, 2);
         await it.EnterprisesAsync(attached, 1);
@@ -36,11 +44,17 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
             Assert.Null(await staffing.Set(it.Secretary, node.Id, new SetWorker(District.Request(), last)));
         }
 
-        Assert.Equal(InstructorRefusals.WorkerPlaced, await staffing.Set(it.Secretary, bare.Id, new SetWorker(District.Request(), last)));
+        Assert.Equal(
+            InstructorRefusals.WorkerPlaced,
+            await staffing.Set(it.Secretary, bare.Id, new SetWorker(District.Request(), last))
+        );
         var places = await staffing.Places(it.Root.Path, hub.Clock.GetUtcNow());
         Assert.Equal(
             [("东园", 2, 2, 1, 0), ("区委", 600, 3, 3, 0), ("西园", 1, 0, 1, 1)],
-            places.OrderBy(static place => place.Name, StringComparer.Ordinal).Select(static place => (place.Name, place.Enterprises, place.Workers, place.Needed, place.Shortfall)));
+            places
+                .OrderBy(static place => place.Name, StringComparer.Ordinal)
+                .Select(static place => (place.Name, place.Enterprises, place.Workers, place.Needed, place.Shortfall))
+        );
         Assert.Equal((4, 5), await it.FigureAsync(CoverageFigures.Workers));
         Assert.Equal((0, 0), await it.FigureAsync(CoverageFigures.Workers, node: attached));
 
@@ -66,12 +80,18 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         var asked = new SetCoveragePolicy(District.Request(), 0, 12, Cycle.Quarter, 1, 1, 12, "区委文件");
         Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(instructor, asked));
         Assert.Null(await policies.Set(it.Secretary, asked));
-        Assert.Equal(CoverageRefusals.PolicyChanged, await policies.Set(it.Secretary, asked with { RequestId = District.Request() }));
+        Assert.Equal(
+            CoverageRefusals.PolicyChanged,
+            await policies.Set(it.Secretary, asked with { RequestId = District.Request() })
+        );
         Assert.True(await IsOverloaded());
         it.Begin(Cycle.Quarter);
         Assert.False(await IsOverloaded());
 
-        async Task<bool> IsOverloaded() => (await it.Get<TieQueries>().Holders(it.Root.Path, false, ListMark.Parse(null))).Single(one => one.Member == instructor.Member).Overloaded;
+        async Task<bool> IsOverloaded() =>
+            (await it.Get<TieQueries>().Holders(it.Root.Path, false, ListMark.Parse(null)))
+                .Single(one => one.Member == instructor.Member)
+                .Overloaded;
     }
 
     [Fact]
@@ -79,7 +99,10 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
     {
         var it = await District.BuildAsync(hub);
         it.Begin(Cycle.Quarter);
-        var (instructor, other) = (await it.HolderAsync(it.Root, Role.Instructor), await it.HolderAsync(it.Root, Role.Instructor));
+        var (instructor, other) = (
+            await it.HolderAsync(it.Root, Role.Instructor),
+            await it.HolderAsync(it.Root, Role.Instructor)
+        );
         var (all, ties) = (await it.EnterprisesAsync(it.Root, 4), it.Get<TieQueries>());
         foreach (var enterprise in all[..3])
         {
@@ -90,15 +113,24 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Null(await it.VisitAsync(all[1], instructor));
         var first = it.Today;
         hub.Clock.Advance(TimeSpan.FromDays(1));
-        Assert.All(await Task.WhenAll(it.VisitAsync(all[0], instructor), it.VisitAsync(all[0], instructor)), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(it.VisitAsync(all[0], instructor), it.VisitAsync(all[0], instructor)),
+            Assert.Null
+        );
 
-        Assert.Equal([all[2], all[1], all[0]], (await ties.OfMember(instructor.Member)).Select(static tie => tie.Enterprise));
+        Assert.Equal(
+            [all[2], all[1], all[0]],
+            (await ties.OfMember(instructor.Member)).Select(static tie => tie.Enterprise)
+        );
         Assert.Equal(2, await ties.VisitsBy(instructor.Member, first, it.Today));
         Assert.Equal((2, 3), await it.FigureAsync(CoverageFigures.Visited));
         Assert.Empty(await Lines(it, instructor, MatterKind.Visit));
         Assert.Null(await it.VisitAsync(all[0], instructor, withdraw: it.Today));
         hub.Clock.Advance(TimeSpan.FromDays(70));
-        Assert.Equal([all[2], all[0]], (await Lines(it, instructor, MatterKind.Visit)).OrderByDescending(id => id == all[2]));
+        Assert.Equal(
+            [all[2], all[0]],
+            (await Lines(it, instructor, MatterKind.Visit)).OrderByDescending(id => id == all[2])
+        );
 
         it.Begin(Cycle.Quarter);
         Assert.Equal(InstructorRefusals.VisitOver, await it.VisitAsync(all[1], instructor, withdraw: first));
@@ -111,7 +143,10 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
     {
         var it = await District.BuildAsync(hub);
         var ties = it.Get<TieQueries>();
-        var (large, social) = (await it.EnterprisesAsync(it.Root, 1, large: true), await it.EnterprisesAsync(it.Root, 1, kind: UnitKind.Social));
+        var (large, social) = (
+            await it.EnterprisesAsync(it.Root, 1, large: true),
+            await it.EnterprisesAsync(it.Root, 1, kind: UnitKind.Social)
+        );
         await it.HolderAsync(await it.Scene.NodeAsync(it.Root), Role.Secretary);
         Assert.Null((await it.TieAsync(large[0], await it.HolderAsync(it.Root, Role.Instructor))).Refusal);
 
@@ -121,17 +156,33 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal(InstructorRefusals.TieHeld, (await it.TieAsync(large[0], it.Secretary)).Refusal);
         await it.TieAsync(social[0], it.Secretary);
         Assert.Empty(await Missing());
-        Assert.Equal([new(TieKind.Instructor, 1, 1), new(TieKind.Committee, 1, 2)], TieTally.Counts((await ties.Counts(it.Root.Path)).Counts).OrderBy(static count => count.Kind).ToArray<TieCount>());
+        Assert.Equal(
+            [new(TieKind.Instructor, 1, 1), new(TieKind.Committee, 1, 2)],
+            TieTally
+                .Counts((await ties.Counts(it.Root.Path)).Counts)
+                .OrderBy(static count => count.Kind)
+                .ToArray<TieCount>()
+        );
 
-        async Task<IEnumerable<(int, int)>> Missing() => (await ties.Holders(it.Root.Path, true, ListMark.Parse(null))).Select(static one => (one.MissingLarge, one.MissingSocial));
+        async Task<IEnumerable<(int, int)>> Missing() =>
+            (await ties.Holders(it.Root.Path, true, ListMark.Parse(null))).Select(static one =>
+                (one.MissingLarge, one.MissingSocial)
+            );
     }
 
     [Fact]
     public async Task When_a_post_ends_its_enterprises_are_offered_to_those_nearby_who_have_the_fewest()
     {
         var it = await District.BuildAsync(hub);
-        var (park, street) = (await it.Scene.NodeAsync(it.Root, "园区", NodeKind.Grid), await it.Scene.NodeAsync(it.Root, "街区", NodeKind.Grid));
-        var (leaving, busy, free) = (await it.HolderAsync(park, Role.Instructor), await it.HolderAsync(park, Role.Instructor), await it.HolderAsync(park, Role.Instructor));
+        var (park, street) = (
+            await it.Scene.NodeAsync(it.Root, "园区", NodeKind.Grid),
+            await it.Scene.NodeAsync(it.Root, "街区", NodeKind.Grid)
+        );
+        var (leaving, busy, free) = (
+            await it.HolderAsync(park, Role.Instructor),
+            await it.HolderAsync(park, Role.Instructor),
+            await it.HolderAsync(park, Role.Instructor)
+        );
         var far = await it.HolderAsync(street, Role.Instructor);
         var (all, ties) = (await it.EnterprisesAsync(park, 3), it.Get<TieQueries>());
         foreach (var (enterprise, holder) in all.Zip([leaving, leaving, busy]))
@@ -139,9 +190,17 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
             await it.TieAsync(enterprise, holder);
         }
 
-        Assert.Null(await it.Get<OfficeService>().End(it.Secretary, park.Id, new EndOffice(District.Request(), leaving.Member, Role.Instructor, "调离")));
+        Assert.Null(
+            await it.Get<OfficeService>()
+                .End(it.Secretary, park.Id, new EndOffice(District.Request(), leaving.Member, Role.Instructor, "调离"))
+        );
 
-        Assert.Equal([free.Member, free.Member], (await ties.Handovers(it.Root.Path)).SelectMany(static one => one.OfferedTo).Select(static one => one.Member));
+        Assert.Equal(
+            [free.Member, free.Member],
+            (await ties.Handovers(it.Root.Path))
+                .SelectMany(static one => one.OfferedTo)
+                .Select(static one => one.Member)
+        );
         Assert.Equal(2, (await Lines(it, free, MatterKind.Offered)).Length);
         Assert.Equal(2, (await Lines(it, it.Secretary, MatterKind.Handover)).Length);
         Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
@@ -157,5 +216,9 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
     }
 
     private async Task<string[]> Lines(District it, Actor reader, MatterKind kind) =>
-        [.. (await ((IDesk)it.Get<TieQueries>()).Waits(reader, hub.Clock.GetUtcNow(), default)).Where(line => line.Kind == kind).Select(static line => line.Id)];
+        [
+            .. (await ((IDesk)it.Get<TieQueries>()).Waits(reader, hub.Clock.GetUtcNow(), default))
+                .Where(line => line.Kind == kind)
+                .Select(static line => line.Id),
+        ];
 }

@@ -18,9 +18,19 @@ public sealed class AsBeforeTests
     [InlineData("2026-08-21 16:00", "2026-10-20 08:30", "2026-Q4", "", "2026-11-20 16:00")]
     [InlineData("2026-11-20 16:00", "2026-12-31 17:00", "2026-12", "", null)]
     public void After_Friday_20_November_it_proposes_Friday_18_December_and_never_a_holiday_or_the_next_period(
-        string last, string now, string period, string holiday, string? proposed) => Assert.Equal(
-        proposed is null ? null : YearScene.Moment(proposed),
-        AsBefore.Propose(
-            YearScene.Moment(last), Period.Parse(period)!.Value, YearScene.Moment(now),
-            new WorkingDays(new HubCalendar(), holiday.Length > 0 ? [DateOnly.ParseExact(holiday, "O")] : [], [])));
+        string last,
+        string now,
+        string period,
+        string holiday,
+        string? proposed
+    ) =>
+        Assert.Equal(
+            proposed is null ? null : YearScene.Moment(proposed),
+            AsBefore.Propose(
+                YearScene.Moment(last),
+                Period.Parse(period)!.Value,
+                YearScene.Moment(now),
+                new WorkingDays(new HubCalendar(), holiday.Length > 0 ? [DateOnly.ParseExact(holiday, "O")] : [], [])
+            )
+        );
 }

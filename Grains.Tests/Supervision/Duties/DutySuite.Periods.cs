@@ -15,24 +15,48 @@ public abstract partial class DutySuite
     public async Task Talks_and_reviews_are_done_person_by_person_and_a_denied_talk_does_not_count()
     {
         var year = await YearScene.Found(hub, Before, registered: 3);
-        var (duties, branch, activist) = (year.Get<PersonalDuties>(), YearScene.Row(year.Branch), Scene.Person(year.Branch.Id, category: Category.Activist));
+        var (duties, branch, activist) = (
+            year.Get<PersonalDuties>(),
+            YearScene.Row(year.Branch),
+            Scene.Person(year.Branch.Id, category: Category.Activist)
+        );
         year.Go("2026-07-10 10:00");
         await year.Write(RosterPlan.Empty with { Members = [activist] });
-        Assert.Equal((NotOwed, Open), (await year.State(DutyIds.Reviews, "2026-H1"), await year.State(DutyIds.Reviews, "2026-H2")));
+        Assert.Equal(
+            (NotOwed, Open),
+            (await year.State(DutyIds.Reviews, "2026-H1"), await year.State(DutyIds.Reviews, "2026-H2"))
+        );
 
-        Assert.Equal((DutyRefusals.Self, Rulebook.NotFound), (await Talk(year.Secretary.Member), await Talk(year.Above.Member)));
+        Assert.Equal(
+            (DutyRefusals.Self, Rulebook.NotFound),
+            (await Talk(year.Secretary.Member), await Talk(year.Above.Member))
+        );
         Assert.Equal((null, null), (await Talk(year.Members[1].Member), await Talk(year.Members[1].Member)));
         Assert.True(await year.Cell(DutyIds.Talks, "2026") is { State: Open, Have: 2, Needs: 3 });
-        Assert.Null(await Talk(year.Members[2].Member) ?? await duties.Review(year.Secretary, branch, new ReviewActivist(People.Request(), activist.Id, "学习认真")));
-        Assert.Equal((Done, Done), (await year.State(DutyIds.Talks, "2026"), await year.State(DutyIds.Reviews, "2026-H2")));
+        Assert.Null(
+            await Talk(year.Members[2].Member)
+                ?? await duties.Review(
+                    year.Secretary,
+                    branch,
+                    new ReviewActivist(People.Request(), activist.Id, "学习认真")
+                )
+        );
+        Assert.Equal(
+            (Done, Done),
+            (await year.State(DutyIds.Talks, "2026"), await year.State(DutyIds.Reviews, "2026-H2"))
+        );
 
         var talk = Assert.Single(await duties.Talks(year.Members[1].Member));
         Assert.Equal(Rulebook.NotFound, await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request())));
         Assert.Null(await duties.Deny(year.Members[1], talk.Id, new DenyTalk(People.Request())));
-        Assert.Equal((Open, DutyRefusals.TalkDenied), (await year.State(DutyIds.Talks, "2026"), await Talk(year.Members[1].Member)));
+        Assert.Equal(
+            (Open, DutyRefusals.TalkDenied),
+            (await year.State(DutyIds.Talks, "2026"), await Talk(year.Members[1].Member))
+        );
         Assert.Equal(year.Members[1].Member, (await duties.Of(branch, DutyIds.Talks))[0].Member);
 
-        Task<Refusal?> Talk(string member) => duties.Talk(year.Secretary, branch, new RecordTalk(People.Request(), member));
+        Task<Refusal?> Talk(string member) =>
+            duties.Talk(year.Secretary, branch, new RecordTalk(People.Request(), member));
     }
 
     [Fact]
@@ -40,13 +64,28 @@ public abstract partial class DutySuite
     {
         var year = await YearScene.Found(hub, Before, registered: 10);
         year.Go("2026-04-10 10:00");
-        await Store(year, new Changes().Insert(
-            $"dues_month (member, month, node, fen, policy, due, paid, receipt)", new (int Month, int Paid)[] { (2, 9), (3, 8), (4, 8) }.SelectMany(_ => year.Members.Index(), static (it, one) => (it, one)),
-            row => $"{row.one.Item.Member}, {new DateOnly(2026, row.it.Month, 1)}, {year.Branch.Id}, 100, 0, {Of($"2026-0{row.it.Month}").Last}, 0, {(row.one.Index < row.it.Paid ? "r" : null)}"));
+        await Store(
+            year,
+            new Changes().Insert(
+                $"dues_month (member, month, node, fen, policy, due, paid, receipt)",
+                new (int Month, int Paid)[] { (2, 9), (3, 8), (4, 8) }.SelectMany(
+                    _ => year.Members.Index(),
+                    static (it, one) => (it, one)
+                ),
+                row =>
+                    $"{row.one.Item.Member}, {new DateOnly(2026, row.it.Month, 1)}, {year.Branch.Id}, 100, 0, {Of($"2026-0{row.it.Month}").Last}, 0, {(row.one.Index < row.it.Paid ? "r" : null)}"
+            )
+        );
 
         Assert.Equal(
             (Unmeasured, Done, Missed, Open),
-            (await year.State(DutyIds.Dues, "2026-01"), await year.State(DutyIds.Dues, "2026-02"), await year.State(DutyIds.Dues, "2026-03"), await year.State(DutyIds.Dues, "2026-04")));
+            (
+                await year.State(DutyIds.Dues, "2026-01"),
+                await year.State(DutyIds.Dues, "2026-02"),
+                await year.State(DutyIds.Dues, "2026-03"),
+                await year.State(DutyIds.Dues, "2026-04")
+            )
+        );
         Assert.Equal((17, 20), await Figure(year, DutyQueries.DuesSettled, "2026-Q1"));
     }
 
@@ -60,19 +99,38 @@ public abstract partial class DutySuite
         Assert.Equal(Unmeasured, await year.State(DutyIds.Election, "2026"));
 
         var (node, now) = (year.Branch.Id, hub.Clock.Now());
-        await Store(year, new Changes().TouchDuties(late.Id)
-            .Must($"update office set until = {ends} where node in ({node}, {late.Id})")
-            .Must($"insert into evaluation (id, node, year, on_paper, stage, at) values ({Scene.Id("ev-")}, {node}, 2026, 0, 'Grading', {now})")
-            .Must($"insert into bulletin (id, node, period, title, words, version, edited_at, published_at) values ({Scene.Id("")}, {node}, '2026-Q2', '', '', 1, {now}, {now})")
-            .Must($"insert into election (id, node, stage, since, version, body) values ({Scene.Id("e-")}, {node}, 'Confirmed', {now}, 1, '')"));
-        Assert.Equal((ToSign, Open), (await year.State(DutyIds.Evaluation, "2026"), await year.State(DutyIds.Election, "2026", late)));
+        await Store(
+            year,
+            new Changes()
+                .TouchDuties(late.Id)
+                .Must($"update office set until = {ends} where node in ({node}, {late.Id})")
+                .Must(
+                    $"insert into evaluation (id, node, year, on_paper, stage, at) values ({Scene.Id("ev-")}, {node}, 2026, 0, 'Grading', {now})"
+                )
+                .Must(
+                    $"insert into bulletin (id, node, period, title, words, version, edited_at, published_at) values ({Scene.Id("")}, {node}, '2026-Q2', '', '', 1, {now}, {now})"
+                )
+                .Must(
+                    $"insert into election (id, node, stage, since, version, body) values ({Scene.Id("e-")}, {node}, 'Confirmed', {now}, 1, '')"
+                )
+        );
+        Assert.Equal(
+            (ToSign, Open),
+            (await year.State(DutyIds.Evaluation, "2026"), await year.State(DutyIds.Election, "2026", late))
+        );
         await Store(year, new Changes().Must($"update evaluation set stage = 'Announced' where node = {node}"));
 
         year.Go("2026-06-15 12:01");
         Assert.Equal(
             (Done, Missed, Done, Done, Missed),
-            (await year.State(DutyIds.Evaluation, "2026"), await year.State(DutyIds.Bulletin, "2026-Q1"), await year.State(DutyIds.Bulletin, "2026-Q2"),
-                await year.State(DutyIds.Election, "2026"), await year.State(DutyIds.Election, "2026", late)));
+            (
+                await year.State(DutyIds.Evaluation, "2026"),
+                await year.State(DutyIds.Bulletin, "2026-Q1"),
+                await year.State(DutyIds.Bulletin, "2026-Q2"),
+                await year.State(DutyIds.Election, "2026"),
+                await year.State(DutyIds.Election, "2026", late)
+            )
+        );
     }
 
     [Fact]
@@ -85,12 +143,20 @@ public abstract partial class DutySuite
 
         year.Go("2026-03-10 10:00");
         Assert.Null((await tree.Move(year.Above, year.Branch.Id, new MoveNode(People.Request(), county.Id))).Refusal);
-        Assert.Equal((Done, Open), (await year.State(DutyIds.ThemeDay, "2026-01"), await year.State(DutyIds.ThemeDay, "2026-03")));
-        Assert.Null((await tree.Dissolve(year.Above, year.Branch.Id, new DissolveNode(People.Request(), county.Id))).Refusal);
+        Assert.Equal(
+            (Done, Open),
+            (await year.State(DutyIds.ThemeDay, "2026-01"), await year.State(DutyIds.ThemeDay, "2026-03"))
+        );
+        Assert.Null(
+            (await tree.Dissolve(year.Above, year.Branch.Id, new DissolveNode(People.Request(), county.Id))).Refusal
+        );
         await year.Get<DutyBooks>().Settle(year.Branch.Id);
 
         year.Go("2026-04-02 10:00");
-        Assert.Equal((Missed, NotOwed), (await year.State(DutyIds.ThemeDay, "2026-02"), await year.State(DutyIds.ThemeDay, "2026-03")));
+        Assert.Equal(
+            (Missed, NotOwed),
+            (await year.State(DutyIds.ThemeDay, "2026-02"), await year.State(DutyIds.ThemeDay, "2026-03"))
+        );
         Assert.Equal((1, 2), await Figure(year, DutyQueries.Duties, "2026-Q1"));
     }
 
@@ -100,7 +166,9 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, "2026-10-10 10:00");
         var (years, vacant) = (year.Get<DutyYears>(), YearScene.Node(year.Root));
         await year.Add(vacant, 1);
-        await year.Write(new RosterPlan([], [], [new RosterOffice(year.Members[1].Member, Role.Deputy, year.Branch.Id)]));
+        await year.Write(
+            new RosterPlan([], [], [new RosterOffice(year.Members[1].Member, Role.Deputy, year.Branch.Id)])
+        );
         await year.Hold("2026-11-20 16:00", ThemeDay, year.Members, minutes: 90);
 
         year.Go("2026-12-17 08:30");
@@ -117,13 +185,21 @@ public abstract partial class DutySuite
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.DutyMissed));
         Assert.Equal((null, DutyRefusals.ReasonGiven), (await Explain(year.Secretary), await Explain(year.Above)));
         Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));
-        Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-12") is { State: Missed, Reason: MissedReason.Busy, ReasonBy: not null });
+        Assert.True(
+            await year.Cell(DutyIds.ThemeDay, "2026-12")
+                is { State: Missed, Reason: MissedReason.Busy, ReasonBy: not null }
+        );
         await year.Get<DutyBooks>().Settle(vacant.Id);
         Assert.NotNull(await year.Line(year.Above, MatterKind.DutyMissed));
         year.Go("2027-01-15 00:01");
         Assert.Null(await year.Line(year.Above, MatterKind.DutyMissed));
 
-        Task<Refusal?> Explain(Actor by) => years.Explain(by, YearScene.Row(year.Branch), new ExplainMissed(People.Request(), DutyIds.ThemeDay, "2026-12", MissedReason.Busy));
+        Task<Refusal?> Explain(Actor by) =>
+            years.Explain(
+                by,
+                YearScene.Row(year.Branch),
+                new ExplainMissed(People.Request(), DutyIds.ThemeDay, "2026-12", MissedReason.Busy)
+            );
     }
 
     [Fact]
@@ -132,7 +208,18 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, "2027-12-10 10:00");
         var (policies, usual) = (year.Get<DutyPolicies>(), DutyPolicy.Default);
         await year.Hold("2028-01-14 16:00", ThemeDay, year.Members, minutes: 20);
-        var asked = new SetDutyPolicy("", 0, new DateOnly(2028, 2, 1), "市委文件", 30, 7, 90, 3, 6, [.. usual.Duties, new("", "志愿服务", "", Cycle.Quarter)]);
+        var asked = new SetDutyPolicy(
+            "",
+            0,
+            new DateOnly(2028, 2, 1),
+            "市委文件",
+            30,
+            7,
+            90,
+            3,
+            6,
+            [.. usual.Duties, new("", "志愿服务", "", Cycle.Quarter)]
+        );
 
         Assert.Equal(RightRefusals.PolicyOnly, await Set(year.Secretary, asked));
         Assert.Equal(DutyRefusals.PolicyStart, await Set(year.Above, asked with { Since = new DateOnly(2028, 1, 1) }));
@@ -142,9 +229,13 @@ public abstract partial class DutySuite
 
         var added = (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2028))!.Rows[^1];
         Assert.Equal(("志愿服务", "2028-Q2", Done), (added.Zh, added.Cells[0].Period, added.Cells[0].State));
-        Assert.Equal((Done, Missed), (await year.State(DutyIds.ThemeDay, "2028-01"), await year.State(DutyIds.ThemeDay, "2028-02")));
+        Assert.Equal(
+            (Done, Missed),
+            (await year.State(DutyIds.ThemeDay, "2028-01"), await year.State(DutyIds.ThemeDay, "2028-02"))
+        );
 
-        Task<Refusal?> Set(Actor by, SetDutyPolicy policy) => policies.Set(by, policy with { RequestId = People.Request() });
+        Task<Refusal?> Set(Actor by, SetDutyPolicy policy) =>
+            policies.Set(by, policy with { RequestId = People.Request() });
     }
 
     [Fact]
@@ -153,27 +244,48 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, "2026-11-10 10:00");
         RosterNode[] branches = [.. Enumerable.Range(0, 154).Select(_ => YearScene.Node(year.Root))];
         var people = Array.ConvertAll(branches, static it => Scene.Person(it.Id));
-        await year.Write(new RosterPlan(branches, people, [.. people.Select(static it => new RosterOffice(it.Id, Role.Secretary, it.Node))]));
+        await year.Write(
+            new RosterPlan(
+                branches,
+                people,
+                [.. people.Select(static it => new RosterOffice(it.Id, Role.Secretary, it.Node))]
+            )
+        );
         year.Go("2026-12-31 23:59");
         await year.Get<DutyBooks>().Settle();
 
         year.Go("2027-01-01 00:00");
         await year.Get<DutyBooks>().Settle();
 
-        Assert.Equal(((0, 155), (0, 155)), (await Figure(year, DutyQueries.Duties, "2026-12"), await Figure(year, DutyQueries.Duties, "2027-01")));
-        var lines = await hub.Database.Query<(string Member, Urgency Urgency, DateTimeOffset At)>($"""
-            select member, urgency, at from inbox where member in {people.Select(static it => it.Id).Append(year.Secretary.Member).Append(year.Above.Member).ToArray()}
-            """);
+        Assert.Equal(
+            ((0, 155), (0, 155)),
+            (await Figure(year, DutyQueries.Duties, "2026-12"), await Figure(year, DutyQueries.Duties, "2027-01"))
+        );
+        var lines = await hub.Database.Query<(string Member, Urgency Urgency, DateTimeOffset At)>(
+            $"""
+            select member, urgency, at from inbox where member in {people.Select(static it => it.Id).Append(
+                year.Secretary.Member
+            ).Append(year.Above.Member).ToArray()}
+            """
+        );
         Assert.Equal((156, 156), (lines.Count, lines.DistinctBy(static it => it.Member).Count()));
         var days = new WorkingDays(new HubCalendar(), [new DateOnly(2027, 1, 1)], []);
-        Assert.All(lines, line => Assert.Equal(
-            new Move(Step.Wait, YearScene.Moment("2027-01-04 08:30")), Escalation.Decide(new Unread(line.Urgency, line.At), QuietHours.Of(0, 0), days, hub.Clock.Now())));
+        Assert.All(lines, line =>
+            Assert.Equal(
+                new Move(Step.Wait, YearScene.Moment("2027-01-04 08:30")),
+                Escalation.Decide(new Unread(line.Urgency, line.At), QuietHours.Of(0, 0), days, hub.Clock.Now())
+            )
+        );
 
         var table = year.Get<BranchTable>();
         var first = await table.Below(YearScene.Row(year.Root), help: true, after: null);
         var second = await table.Below(YearScene.Row(year.Root), help: true, first.Next);
-        Assert.Equal(branches.Append(year.Branch).Select(static it => it.Id).Order(StringComparer.Ordinal).Take(100), first.Items.Concat(second.Items).Select(static it => it.Id));
+        Assert.Equal(
+            branches.Append(year.Branch).Select(static it => it.Id).Order(StringComparer.Ordinal).Take(100),
+            first.Items.Concat(second.Items).Select(static it => it.Id)
+        );
     }
 
-    private static async Task Store(YearScene year, Changes changes) => Assert.Null(await year.Get<CommandRunner>().Run(changes.TouchDuties(year.Branch.Id)));
+    private static async Task Store(YearScene year, Changes changes) =>
+        Assert.Null(await year.Get<CommandRunner>().Run(changes.TouchDuties(year.Branch.Id)));
 }

@@ -32,7 +32,10 @@ public abstract partial class DutySuite
         year.Go("2026-05-30 00:00");
         Assert.False((await Unseen(year, absent))!.IsCase);
         await year.Hold("2026-05-30 16:00", ThemeDay, [year.Secretary], excused: [excused]);
-        Assert.Equal((true, false, null), ((await Unseen(year, absent))!.IsCase, (await Unseen(year, pocket))!.IsCase, await Unseen(year, excused)));
+        Assert.Equal(
+            (true, false, null),
+            ((await Unseen(year, absent))!.IsCase, (await Unseen(year, pocket))!.IsCase, await Unseen(year, excused))
+        );
         Assert.Equal(3, (await year.Get<UnseenQueries>().Missed((await Unseen(year, absent))!)).Count);
 
         var charter = year.Charter("2026-06-01 16:00", Flash);
@@ -52,7 +55,8 @@ public abstract partial class DutySuite
         await year.Hold("2026-05-15 16:00", ThemeDay, year.Members);
         Assert.Null(await Unseen(year, newcomer));
 
-        await year.Get<global::Storage.HubDatabase>().Execute($"update credential set must_change = 0 where member = {newcomer.Member}");
+        await year.Get<global::Storage.HubDatabase>()
+            .Execute($"update credential set must_change = 0 where member = {newcomer.Member}");
         Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
         await year.Hold("2026-06-12 16:00", ThemeDay, year.Members);
 
@@ -91,12 +95,18 @@ public abstract partial class DutySuite
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
 
         Assert.Equal(Rulebook.NotFound, await Answer(member, UnseenAnswer.Contacted));
-        Assert.Equal((null, UnseenRefusals.Answered), (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted)));
+        Assert.Equal(
+            (null, UnseenRefusals.Answered),
+            (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted))
+        );
         year.Go("2026-04-09 09:59");
         Assert.Null(await year.Line(year.Secretary, MatterKind.Unseen));
         year.Go("2026-04-09 10:01");
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
-        Assert.Null(await Answer(year.Secretary, UnseenAnswer.Searching) ?? await service.AskContact(member, new AskContact(People.Request())));
+        Assert.Null(
+            await Answer(year.Secretary, UnseenAnswer.Searching)
+                ?? await service.AskContact(member, new AskContact(People.Request()))
+        );
         Assert.Equal("asks", (await year.Line(year.Secretary, MatterKind.Unseen))?.Variant);
 
         Assert.Null(await Answer(year.Secretary, UnseenAnswer.Leave, new DateOnly(2026, 5, 31)));
@@ -105,10 +115,29 @@ public abstract partial class DutySuite
         year.Go("2026-08-30 10:00");
         Assert.Null(await Unseen(year, member));
         year.Go("2026-08-31 10:00");
-        Assert.Null(await service.Move(year.Secretary, member.Member, new BeginTransfer(People.Request(), Scene.Id("t-"), null, "外地支部", TransferReason.Work, null, null, null)));
-        Assert.Equal((true, null), ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, MatterKind.Unseen)));
+        Assert.Null(
+            await service.Move(
+                year.Secretary,
+                member.Member,
+                new BeginTransfer(
+                    People.Request(),
+                    Scene.Id("t-"),
+                    null,
+                    "外地支部",
+                    TransferReason.Work,
+                    null,
+                    null,
+                    null
+                )
+            )
+        );
+        Assert.Equal(
+            (true, null),
+            ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, MatterKind.Unseen))
+        );
 
-        Task<Refusal?> Answer(Actor by, UnseenAnswer answer, DateOnly? until = null) => service.Answer(by, member.Member, new AnswerUnseen(People.Request(), answer, until));
+        Task<Refusal?> Answer(Actor by, UnseenAnswer answer, DateOnly? until = null) =>
+            service.Answer(by, member.Member, new AnswerUnseen(People.Request(), answer, until));
     }
 
     [Fact]
@@ -119,19 +148,37 @@ public abstract partial class DutySuite
         var leader = (await year.Add(club, 1, leader: Role.Secretary))[0];
         var (early, late, caughtUp) = (year.Members[1], year.Members[2], year.Members[3]);
         var missed = await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
-        await hub.Database.Execute($"insert into catch_up (gathering, member, text, at) values ({missed}, {caughtUp.Member}, '', {hub.Clock.Now()})");
-        Assert.Null(await year.Get<UnseenService>().Set(year.Secretary, YearScene.Row(year.Branch), new SetSeenPolicy(People.Request(), 0, Declines: true, "支委会决定")));
+        await hub.Database.Execute(
+            $"insert into catch_up (gathering, member, text, at) values ({missed}, {caughtUp.Member}, '', {hub.Clock.Now()})"
+        );
+        Assert.Null(
+            await year.Get<UnseenService>()
+                .Set(
+                    year.Secretary,
+                    YearScene.Row(year.Branch),
+                    new SetSeenPolicy(People.Request(), 0, Declines: true, "支委会决定")
+                )
+        );
 
         await Attend("2026-01-30 16:00", early);
         await Attend("2026-02-02 16:00", late);
 
         year.Go("2026-03-20 10:00");
-        Assert.Equal((false, true, false), (await Unseen(year, early) is not null, await Unseen(year, late) is not null, await Unseen(year, caughtUp) is not null));
+        Assert.Equal(
+            (false, true, false),
+            (
+                await Unseen(year, early) is not null,
+                await Unseen(year, late) is not null,
+                await Unseen(year, caughtUp) is not null
+            )
+        );
 
         async Task Attend(string time, Actor member)
         {
             var id = await year.Hold(time, Flash, [leader], sign: false, node: club, by: leader);
-            await hub.Database.Execute($"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearScene.Moment(time)})");
+            await hub.Database.Execute(
+                $"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearScene.Moment(time)})"
+            );
         }
     }
 

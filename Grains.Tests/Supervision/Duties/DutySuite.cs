@@ -26,14 +26,26 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
         await year.Hold("2026-01-16 16:00", ThemeDay, registered[..7], minutes: 20);
         await year.Hold("2026-02-13 16:00", ThemeDay, [.. registered[..6], .. others[..25]]);
-        await year.Hold("2026-03-20 16:00", ThemeDay, [.. registered[..6], .. others[..24]], excused: [.. registered[6..], .. others[24..]]);
+        await year.Hold(
+            "2026-03-20 16:00",
+            ThemeDay,
+            [.. registered[..6], .. others[..24]],
+            excused: [.. registered[6..], .. others[24..]]
+        );
         await year.Hold("2026-04-17 16:00", ThemeDay, registered, minutes: 19);
         await year.Hold("2026-05-15 16:00", ThemeDay, registered, sign: false);
 
         Assert.Equal(
-            [Done, Done, Missed, Missed, ToSign], (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2026))!.Rows.Single(static it => it.Id == DutyIds.ThemeDay)
-                .Cells[..5].Select(static it => it.State));
-        Assert.Equal([true, true, false, false, false], (await year.Get<DutyQueries>().Gatherings([year.Branch.Id], Of("2026"))).Select(static it => it.Valid));
+            [Done, Done, Missed, Missed, ToSign],
+            (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2026))!
+                .Rows.Single(static it => it.Id == DutyIds.ThemeDay)
+                .Cells[..5]
+                .Select(static it => it.State)
+        );
+        Assert.Equal(
+            [true, true, false, false, false],
+            (await year.Get<DutyQueries>().Gatherings([year.Branch.Id], Of("2026"))).Select(static it => it.Valid)
+        );
         Assert.Equal((7 + 31 + 30, 3 * 62), await Figure(year, DutyQueries.Attendance, "2026-Q1"));
     }
 
@@ -59,15 +71,25 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         year.Go("2026-04-03 09:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
         Assert.Null(await year.Sign(charter.Id));
-        Assert.Equal((Done, Open), (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04")));
+        Assert.Equal(
+            (Done, Open),
+            (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04"))
+        );
     }
 
     [Fact]
     public async Task The_agenda_proposes_up_to_three_duties_the_signer_confirms_them_and_an_amended_kind_moves_them()
     {
         var year = await YearScene.Found(hub, Before);
-        var id = await year.Hold("2026-03-20 16:00", ThemeDay, year.Members, sign: false, agenda: ["书记讲党课", "书记述职", "党员大会事项"]);
-        var proof = await year.Get<DutyProofs>().Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Charter);
+        var id = await year.Hold(
+            "2026-03-20 16:00",
+            ThemeDay,
+            year.Members,
+            sign: false,
+            agenda: ["书记讲党课", "书记述职", "党员大会事项"]
+        );
+        var proof = await year.Get<DutyProofs>()
+            .Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Charter);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
         Assert.Equal(DutyRefusals.DutiesMost, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
@@ -80,9 +102,13 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal((Open, Open, Open, Done), await States());
         Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().One(id))!.Charter.Type);
 
-        async Task<(DutyState, DutyState, DutyState, DutyState)> States() => (
-            await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.Lesson, "2026-Q1"), await year.State(DutyIds.Debrief, "2026"),
-            await year.State(DutyIds.BranchMeeting, "2026-Q1"));
+        async Task<(DutyState, DutyState, DutyState, DutyState)> States() =>
+            (
+                await year.State(DutyIds.ThemeDay, "2026-03"),
+                await year.State(DutyIds.Lesson, "2026-Q1"),
+                await year.State(DutyIds.Debrief, "2026"),
+                await year.State(DutyIds.BranchMeeting, "2026-Q1")
+            );
     }
 
     [Fact]
@@ -92,18 +118,35 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         RosterNode[] groups = [.. Enumerable.Range(0, 3).Select(_ => YearScene.Node(year.Branch, NodeKind.Group))];
         Actor[][] people = [await year.Add(groups[0], 2), await year.Add(groups[1], 2), await year.Add(groups[2], 2)];
         Assert.Equal(NotOwed, await year.State(DutyIds.CommitteeMeeting, "2025-12"));
-        await year.Write(new RosterPlan([], [], [.. year.Members[1..].Select(it => new RosterOffice(it.Member, Role.CommitteeMember, year.Branch.Id))]));
+        await year.Write(
+            new RosterPlan(
+                [],
+                [],
+                [.. year.Members[1..].Select(it => new RosterOffice(it.Member, Role.CommitteeMember, year.Branch.Id))]
+            )
+        );
 
         await year.Hold("2026-03-02 16:00", BranchCommittee, [year.Secretary]);
         await year.Hold("2026-03-03 16:00", GroupMeeting, people[0], node: groups[0]);
         await year.Hold("2026-03-04 16:00", GroupMeeting, people[1][..1], minutes: 10, node: groups[1]);
         Assert.Equal(Open, await year.State(DutyIds.CommitteeMeeting, "2026-03"));
         Assert.True(await year.Cell(DutyIds.GroupMeeting, "2026-03") is { State: Open, Have: 2, Needs: 3 });
-        Assert.Equal(groups[2].Id, (await year.Get<DutyYears>().Propose(YearScene.Row(year.Branch), DutyIds.GroupMeeting))!.Node);
+        Assert.Equal(
+            groups[2].Id,
+            (await year.Get<DutyYears>().Propose(YearScene.Row(year.Branch), DutyIds.GroupMeeting))!.Node
+        );
 
-        await year.Hold("2026-03-05 16:00", BranchCommittee, [year.Secretary, await year.Fresh(year.Members[1])], minutes: 10);
+        await year.Hold(
+            "2026-03-05 16:00",
+            BranchCommittee,
+            [year.Secretary, await year.Fresh(year.Members[1])],
+            minutes: 10
+        );
         await year.Hold("2026-03-06 16:00", GroupMeeting, people[2], node: groups[2]);
-        Assert.Equal((Done, Done), (await year.State(DutyIds.CommitteeMeeting, "2026-03"), await year.State(DutyIds.GroupMeeting, "2026-03")));
+        Assert.Equal(
+            (Done, Done),
+            (await year.State(DutyIds.CommitteeMeeting, "2026-03"), await year.State(DutyIds.GroupMeeting, "2026-03"))
+        );
         Assert.Equal((1, 3), await Figure(year, DutyQueries.CommitteeMeetings, "2026-Q1"));
     }
 
@@ -113,10 +156,28 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var year = await YearScene.Found(hub, Before);
         var (other, club) = (YearScene.Node(year.Root), YearScene.Node(null, NodeKind.LifeGroup, "l-"));
         var (few, leader) = ((await year.Add(other, 4))[..1], (await year.Add(club, 1, leader: Role.Secretary))[0]);
-        await hub.Database.Execute($"insert into club_link (club, branch, since, linked_by) values ({club.Id}, {year.Branch.Id}, 0, ''), ({club.Id}, {other.Id}, 0, '')");
+        await hub.Database.Execute(
+            $"insert into club_link (club, branch, since, linked_by) values ({club.Id}, {year.Branch.Id}, 0, ''), ({club.Id}, {other.Id}, 0, '')"
+        );
 
-        await year.Hold("2026-01-16 16:00", Lesson, [year.Above, .. year.Members[..3], .. few], node: year.Root, by: year.Above);
-        await Attend(await year.Hold("2026-02-13 16:00", JointActivity, [year.Above], sign: false, node: year.Root, by: year.Above), year.Above);
+        await year.Hold(
+            "2026-01-16 16:00",
+            Lesson,
+            [year.Above, .. year.Members[..3], .. few],
+            node: year.Root,
+            by: year.Above
+        );
+        await Attend(
+            await year.Hold(
+                "2026-02-13 16:00",
+                JointActivity,
+                [year.Above],
+                sign: false,
+                node: year.Root,
+                by: year.Above
+            ),
+            year.Above
+        );
         await Attend(await year.Hold("2026-03-20 16:00", Flash, [leader], sign: false, node: club, by: leader), leader);
 
         Assert.Equal((Done, Done, Done), await States(year.Branch));
@@ -125,15 +186,23 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
         async Task Attend(string gathering, Actor signer)
         {
-            await hub.Database.Execute($"""
+            await hub.Database.Execute(
+                $"""
                 insert into attendance_mark (gathering, member, inside, at)
-                select {gathering}, id, 1, {hub.Clock.Now()} from member where id in {year.Members[..2].Concat(few).Select(static it => it.Member).ToArray()}
-                """);
+                select {gathering}, id, 1, {hub.Clock.Now()} from member where id in {year.Members[..2].Concat(
+                    few
+                ).Select(static it => it.Member).ToArray()}
+                """
+            );
             Assert.Null(await year.Sign(gathering, by: signer));
         }
 
         async Task<(DutyState, DutyState, DutyState)> States(RosterNode node) =>
-            (await year.State(DutyIds.Lesson, "2026-Q1", node), await year.State(DutyIds.ThemeDay, "2026-02", node), await year.State(DutyIds.ThemeDay, "2026-03", node));
+            (
+                await year.State(DutyIds.Lesson, "2026-Q1", node),
+                await year.State(DutyIds.ThemeDay, "2026-02", node),
+                await year.State(DutyIds.ThemeDay, "2026-03", node)
+            );
     }
 
     [Fact]
@@ -144,15 +213,33 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var (enough, few) = (await year.Add(branches[1], 14, 48), await year.Add(branches[2], 14, 48));
         Actor[] came = [.. year.Members[..7], .. enough[8..39], .. few[8..38]];
 
-        var id = await year.Hold("2026-02-13 16:00", JointActivity, [year.Above], sign: false, node: year.Root, by: year.Above, agenda: ["党课"]);
-        await hub.Database.Execute($"""
-            insert into attendance_mark (gathering, member, inside, at) select {id}, id, 1, {hub.Clock.Now()} from member where id in {came.Select(static it => it.Member).ToArray()}
-            """);
+        var id = await year.Hold(
+            "2026-02-13 16:00",
+            JointActivity,
+            [year.Above],
+            sign: false,
+            node: year.Root,
+            by: year.Above,
+            agenda: ["党课"]
+        );
+        await hub.Database.Execute(
+            $"""
+            insert into attendance_mark (gathering, member, inside, at) select {id}, id, 1, {hub.Clock.Now()} from member where id in {came.Select(
+                    static it => it.Member
+                ).ToArray()}
+            """
+        );
         Assert.Null(await year.Sign(id, by: year.Above));
 
         foreach (var (branch, state) in branches.Zip([Done, Done, Open]))
         {
-            Assert.Equal((state, state), (await year.State(DutyIds.ThemeDay, "2026-02", branch), await year.State(DutyIds.Lesson, "2026-Q1", branch)));
+            Assert.Equal(
+                (state, state),
+                (
+                    await year.State(DutyIds.ThemeDay, "2026-02", branch),
+                    await year.State(DutyIds.Lesson, "2026-Q1", branch)
+                )
+            );
         }
     }
 
@@ -162,7 +249,10 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var year = await YearScene.Found(hub, Before);
         await year.Hold("2026-02-13 16:00", ThemeDay, year.Members, agenda: ["书记讲党课"]);
         await year.Hold("2026-04-17 16:00", Lesson, [year.Above, .. year.Members], node: year.Root, by: year.Above);
-        Assert.Equal((Done, Done), (await year.State(DutyIds.Lesson, "2026-Q1"), await year.State(DutyIds.Lesson, "2026-Q2")));
+        Assert.Equal(
+            (Done, Done),
+            (await year.State(DutyIds.Lesson, "2026-Q1"), await year.State(DutyIds.Lesson, "2026-Q2"))
+        );
 
         Assert.Equal([new(Lesson, 1), new(ThemeDay, 1)], await Listed(year.Branch, "2026-Q1"));
         Assert.Equal([new(Lesson, 1)], await Listed(year.Branch, "2026-Q2"));
@@ -170,8 +260,19 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var file = await year.Get<SecretaryFileQueries>().Read(year.Secretary, year.Secretary.Member, 2026);
         Assert.Equal([Lesson, ThemeDay, Lesson], file!.Gatherings.SelectMany(static it => it.CountsAs));
 
-        async Task<HeldKind[]> Listed(RosterNode node, string period) => (await year.Get<BulletinQueries>().Read(
-            year.Above, (await year.Get<BulletinService>().Draft(year.Above, node.Id, new DraftBulletin(People.Request(), period))).Result))!.Facts.Held;
+        async Task<HeldKind[]> Listed(RosterNode node, string period) =>
+            (
+                await year.Get<BulletinQueries>()
+                    .Read(
+                        year.Above,
+                        (
+                            await year.Get<BulletinService>()
+                                .Draft(year.Above, node.Id, new DraftBulletin(People.Request(), period))
+                        ).Result
+                    )
+            )!
+                .Facts
+                .Held;
     }
 
     [Fact]
@@ -181,7 +282,10 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         year.Go("2026-04-29 10:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-04") is { State: Open, DaysLeft: 2 });
         year.Go("2026-05-01 00:00");
-        Assert.Equal((NotOwed, Missed), (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04")));
+        Assert.Equal(
+            (NotOwed, Missed),
+            (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04"))
+        );
         Assert.Equal((1, 1), (await Notices(year.Secretary), await Notices(year.Above)));
         Assert.True((await year.Line(year.Above, MatterKind.DutyMissed))?.Theirs);
 
@@ -189,30 +293,91 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal(VoteRefusals.LateTime, (await Enter("2026-04-28 23:00")).Refusal);
         var id = (await Enter("2026-04-29 10:00")).Result;
         Assert.Null(await year.Sign(id));
-        Assert.Equal((Done, 0, 0), (await year.State(DutyIds.ThemeDay, "2026-04"), await Notices(year.Secretary), await Notices(year.Above)));
+        Assert.Equal(
+            (Done, 0, 0),
+            (await year.State(DutyIds.ThemeDay, "2026-04"), await Notices(year.Secretary), await Notices(year.Above))
+        );
         Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));
-        Assert.Equal(["周五前换灯"], (await year.Get<MinutesService>().Items((await year.Get<GatheringQueries>().One(id))!)).SelectMany(static it => it.Decisions, static (_, it) => it.Text));
+        Assert.Equal(
+            ["周五前换灯"],
+            (await year.Get<MinutesService>().Items((await year.Get<GatheringQueries>().One(id))!)).SelectMany(
+                static it => it.Decisions,
+                static (_, it) => it.Text
+            )
+        );
         Assert.Equal((1, 0), (await Told(year.Members[1]), await Told(year.Members[2])));
 
         var corrections = year.Get<CorrectionService>();
-        var objection = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), CorrectionField.Attendance, "absent", "我没去", id));
+        var objection = await corrections.File(
+            year.Members[1].Member,
+            new FileCorrection(People.Request(), CorrectionField.Attendance, "absent", "我没去", id)
+        );
         Assert.Equal(Missed, await year.State(DutyIds.ThemeDay, "2026-04"));
-        Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(year.Secretary, objection.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
-        Assert.Null((await corrections.Decide(year.Above, objection.Result, new DecideCorrection(People.Request(), Apply: false, "有签到", null))).Refusal);
+        Assert.Equal(
+            CorrectionRefusals.Entered,
+            (
+                await corrections.Decide(
+                    year.Secretary,
+                    objection.Result,
+                    new DecideCorrection(People.Request(), false, "我录的", null)
+                )
+            ).Refusal
+        );
+        Assert.Null(
+            (
+                await corrections.Decide(
+                    year.Above,
+                    objection.Result,
+                    new DecideCorrection(People.Request(), Apply: false, "有签到", null)
+                )
+            ).Refusal
+        );
         Assert.Equal(Done, await year.State(DutyIds.ThemeDay, "2026-04"));
 
         // Nor does the secretary decide on the figures that the entry went into.
-        foreach (var (field, about) in new[] { (CorrectionField.Hours, "2026/themeDay"), (CorrectionField.Figure, "2026-04/attended") })
+        foreach (
+            var (field, about) in new[]
+            {
+                (CorrectionField.Hours, "2026/themeDay"),
+                (CorrectionField.Figure, "2026-04/attended"),
+            }
+        )
         {
-            var dispute = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), field, null, "不对", about));
-            Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(year.Secretary, dispute.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
+            var dispute = await corrections.File(
+                year.Members[1].Member,
+                new FileCorrection(People.Request(), field, null, "不对", about)
+            );
+            Assert.Equal(
+                CorrectionRefusals.Entered,
+                (
+                    await corrections.Decide(
+                        year.Secretary,
+                        dispute.Result,
+                        new DecideCorrection(People.Request(), false, "我录的", null)
+                    )
+                ).Refusal
+            );
         }
 
-        Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
-            People.Request(), ThemeDay, "植树", YearScene.Moment(time).ToUnixTimeMilliseconds(), 60, [year.Secretary.Member, year.Members[1].Member],
-            Excused: [year.Members[2].Member], Decisions: ["周五前换灯"]));
+        Task<CommandOutcome> Enter(string time) =>
+            year.Get<LateEntries>()
+                .Enter(
+                    year.Secretary,
+                    year.Branch.Id,
+                    new EnterLate(
+                        People.Request(),
+                        ThemeDay,
+                        "植树",
+                        YearScene.Moment(time).ToUnixTimeMilliseconds(),
+                        60,
+                        [year.Secretary.Member, year.Members[1].Member],
+                        Excused: [year.Members[2].Member],
+                        Decisions: ["周五前换灯"]
+                    )
+                );
 
-        async Task<int> Told(Actor member) => (await year.Get<LateEntries>().Listing(member.Member, default, default)).Count;
+        async Task<int> Told(Actor member) =>
+            (await year.Get<LateEntries>().Listing(member.Member, default, default)).Count;
     }
 
     [Fact]
@@ -221,11 +386,26 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var year = await YearScene.Found(hub, Before);
         year.Go("2026-03-20 18:00");
         var twice = await Task.WhenAll(Enter("14:00"), Enter("14:30"));
-        Assert.Equal([GatheringRefusals.Twice.After(year.Secretary.Name)], twice.Select(static it => it.Refusal).OfType<Refusal>());
+        Assert.Equal(
+            [GatheringRefusals.Twice.After(year.Secretary.Name)],
+            twice.Select(static it => it.Refusal).OfType<Refusal>()
+        );
         Assert.Null((await Enter("15:30")).Refusal);
 
-        Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
-            People.Request(), ThemeDay, "植树", YearScene.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(), 60, [year.Secretary.Member]));
+        Task<CommandOutcome> Enter(string time) =>
+            year.Get<LateEntries>()
+                .Enter(
+                    year.Secretary,
+                    year.Branch.Id,
+                    new EnterLate(
+                        People.Request(),
+                        ThemeDay,
+                        "植树",
+                        YearScene.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(),
+                        60,
+                        [year.Secretary.Member]
+                    )
+                );
     }
 
     private static Period Of(string period) => Period.Parse(period)!.Value;
@@ -236,5 +416,8 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         return (shares.Sum(static it => it.Numerator), shares.Sum(static it => it.Denominator));
     }
 
-    private Task<int> Notices(Actor officer) => hub.Database.First<int>($"select count(*) from inbox where member = {officer.Member} and event like 'missed/%'");
+    private Task<int> Notices(Actor officer) =>
+        hub.Database.First<int>(
+            $"select count(*) from inbox where member = {officer.Member} and event like 'missed/%'"
+        );
 }

@@ -9,7 +9,9 @@ using Storage.Journal;
 
 namespace Grains.Tests.Supervision;
 
-/// <summary>A committee with a branch, at days that the test names. The first of the branch's members is its secretary.</summary>
+/// <summary>
+/// A committee with a branch, at days that the test names. The first of the branch's members is its secretary.
+/// </summary>
 internal sealed class YearScene(GrainsOverStorage hub)
 {
     public RosterNode Root { get; private set; } = null!;
@@ -19,7 +21,8 @@ internal sealed class YearScene(GrainsOverStorage hub)
 
     public Actor Secretary => Members[0];
 
-    public static DateTimeOffset Moment(string time) => DateTimeOffset.Parse($"{time}+08:00", CultureInfo.InvariantCulture).ToUniversalTime();
+    public static DateTimeOffset Moment(string time) =>
+        DateTimeOffset.Parse($"{time}+08:00", CultureInfo.InvariantCulture).ToUniversalTime();
 
     public static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
@@ -49,32 +52,79 @@ internal sealed class YearScene(GrainsOverStorage hub)
     /// <summary>
     /// A new node with its people, the registered ones first. They have passwords of their own unless they never signed in.
     /// </summary>
-    public async Task<Actor[]> Add(RosterNode node, int registered, int others = 0, Role? leader = null, bool signedIn = true)
+    public async Task<Actor[]> Add(
+        RosterNode node,
+        int registered,
+        int others = 0,
+        Role? leader = null,
+        bool signedIn = true
+    )
     {
-        RosterMember[] people = [.. Enumerable.Range(0, registered + others).Select(nth => Scene.Person(node.Id, relation: nth < registered ? Relation.Registered : Relation.Pocket))];
+        RosterMember[] people =
+        [
+            .. Enumerable
+                .Range(0, registered + others)
+                .Select(nth =>
+                    Scene.Person(node.Id, relation: nth < registered ? Relation.Registered : Relation.Pocket)
+                ),
+        ];
         people = Array.ConvertAll(people, it => it with { CredentialHash = "hash", MustChange = !signedIn });
-        await Write(new RosterPlan([node], people, leader is { } role ? [new RosterOffice(people[0].Id, role, node.Id)] : []));
+        await Write(
+            new RosterPlan([node], people, leader is { } role ? [new RosterOffice(people[0].Id, role, node.Id)] : [])
+        );
         var actors = await Get<IOrganisationStore>().Actors([.. people.Select(static it => it.Id)], default);
         return [.. people.Select(it => actors[it.Id])];
     }
 
     public async Task<Actor> Fresh(Actor actor) => (await Get<IOrganisationStore>().Actor(actor.Member, default))!;
 
-    public Task<ToldGathering> Plan(GatheringCharter charter, int minutes = 60, params string[] agenda) => ToldGathering.PlanAsync(
-        Get<IGatheringStore>(), Get<IJournal>(), charter, TimeSpan.FromMinutes(minutes), Proceedings.None with { Agenda = [.. agenda.Select(static it => new AgendaItem(it))] });
+    public Task<ToldGathering> Plan(GatheringCharter charter, int minutes = 60, params string[] agenda) =>
+        ToldGathering.PlanAsync(
+            Get<IGatheringStore>(),
+            Get<IJournal>(),
+            charter,
+            TimeSpan.FromMinutes(minutes),
+            Proceedings.None with
+            {
+                Agenda = [.. agenda.Select(static it => new AgendaItem(it))],
+            }
+        );
 
     public GatheringCharter Charter(string time, GatheringType type, RosterNode? node = null, Actor? by = null) =>
-        (Scene.Charter(node ?? Branch, opens: Moment(time)) with { Type = type, Summoner = (by ?? Secretary).Member, SummonedAt = Moment(time) }).ByKind();
+        (
+            Scene.Charter(node ?? Branch, opens: Moment(time)) with
+            {
+                Type = type,
+                Summoner = (by ?? Secretary).Member,
+                SummonedAt = Moment(time),
+            }
+        ).ByKind();
 
-    /// <summary>Holds a gathering, and leaves the clock at its end. It is signed unless the test says otherwise.</summary>
+    /// <summary>
+    /// Holds a gathering, and leaves the clock at its end. It is signed unless the test says otherwise.
+    /// </summary>
     public async Task<string> Hold(
-        string time, GatheringType type, IEnumerable<Actor> came, int minutes = 60, bool sign = true, RosterNode? node = null, Actor? by = null, Actor[]? excused = null,
-        params string[] agenda)
+        string time,
+        GatheringType type,
+        IEnumerable<Actor> came,
+        int minutes = 60,
+        bool sign = true,
+        RosterNode? node = null,
+        Actor? by = null,
+        Actor[]? excused = null,
+        params string[] agenda
+    )
     {
         var (charter, chair) = (Charter(time, type, node, by), by ?? Secretary);
         var told = await Plan(charter, minutes, agenda);
         await told.OpenAsync(Get<IGatheringStore>());
-        await told.TellAsync(charter.OpensAt, [.. came.Select(static it => new Enter(it, "d")), .. (excused ?? []).Select(it => new ExcuseMember(chair, it.Member, "出差"))]);
+        await told.TellAsync(
+            charter.OpensAt,
+            [
+                .. came.Select(static it => new Enter(it, "d")),
+                .. (excused ?? []).Select(it => new ExcuseMember(chair, it.Member, "出差")),
+            ]
+        );
         await told.TellAsync(charter.OpensAt.AddMinutes(minutes), new Close(chair));
         hub.Clock.Advance(charter.OpensAt.AddMinutes(minutes) - hub.Clock.GetUtcNow());
         Assert.Null(sign ? await Sign(charter.Id, by: chair) : null);
@@ -82,18 +132,32 @@ internal sealed class YearScene(GrainsOverStorage hub)
     }
 
     /// <summary>Amends the minutes where they are signed.</summary>
-    public async Task<Refusal?> Sign(string gathering, string[]? duties = null, GatheringType? type = null, Actor? by = null)
+    public async Task<Refusal?> Sign(
+        string gathering,
+        string[]? duties = null,
+        GatheringType? type = null,
+        Actor? by = null
+    )
     {
         var latest = (await Get<MinutesService>().Versions(gathering))[0];
-        return (await Get<MinutesService>().Sign(
-            by ?? Secretary, (await Get<GatheringQueries>().One(gathering))!, new SignMinutes(latest.Version, "", latest.SignedAt is null ? null : "记错了", null, duties, type))).Refusal;
+        return (
+            await Get<MinutesService>()
+                .Sign(
+                    by ?? Secretary,
+                    (await Get<GatheringQueries>().One(gathering))!,
+                    new SignMinutes(latest.Version, "", latest.SignedAt is null ? null : "记错了", null, duties, type)
+                )
+        ).Refusal;
     }
 
     public async Task<DutyCell> Cell(string duty, string period, RosterNode? node = null) =>
-        (await Get<DutyYears>().Read(Above, Row(node ?? Branch), Period.Parse(period)!.Value.First.Year))!.Rows.Where(it => it.Id == duty).SelectMany(static it => it.Cells)
+        (await Get<DutyYears>().Read(Above, Row(node ?? Branch), Period.Parse(period)!.Value.First.Year))!
+            .Rows.Where(it => it.Id == duty)
+            .SelectMany(static it => it.Cells)
             .Single(it => it.Period == period);
 
-    public async Task<DutyState> State(string duty, string period, RosterNode? node = null) => (await Cell(duty, period, node)).State;
+    public async Task<DutyState> State(string duty, string period, RosterNode? node = null) =>
+        (await Cell(duty, period, node)).State;
 
     public async Task<MatterView?> Line(Actor officer, MatterKind kind)
     {

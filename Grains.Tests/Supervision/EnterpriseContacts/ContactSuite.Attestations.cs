@@ -26,9 +26,18 @@ public abstract partial class ContactSuite
         Assert.Equal((AttestationState.Waiting, null), (waiting.State, waiting.Link));
         Assert.Single(await DeskAsync<AttestationQueries>(_secretary));
         Assert.Empty(await DeskAsync<AttestationQueries>(Committee));
-        Assert.Equal(AttestationRefusals.Answered, await Attestations.Consent(null, waiting.Id, new AttestationStep(Request, _link)));
-        Assert.Equal(AttestationRefusals.Secretary, await Attestations.Consent(Committee, waiting.Id, new AttestationStep(Request, null)));
-        Assert.Equal(Rulebook.NotFound, await Attestations.Consent(_stranger, waiting.Id, new AttestationStep(Request, null)));
+        Assert.Equal(
+            AttestationRefusals.Answered,
+            await Attestations.Consent(null, waiting.Id, new AttestationStep(Request, _link))
+        );
+        Assert.Equal(
+            AttestationRefusals.Secretary,
+            await Attestations.Consent(Committee, waiting.Id, new AttestationStep(Request, null))
+        );
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Attestations.Consent(_stranger, waiting.Id, new AttestationStep(Request, null))
+        );
         Assert.Null(await Attestations.Consent(_secretary, waiting.Id, new AttestationStep(Request, null)));
         Assert.Empty(await DeskAsync<AttestationQueries>(_secretary));
 
@@ -36,11 +45,22 @@ public abstract partial class ContactSuite
         Assert.Equal(128, System.Buffers.Text.Base64Url.DecodeFromChars(link.Link).Length * 8);
         Assert.Null(Assert.Single(await Attested.Of(Committee, null, 0)).Link);
         var check = await Attested.Check(link);
-        Assert.Equal(("杭州银行", "青桐党支部", "青桐数据", false, null), check.Statement is { Facts: var facts } said ? (said.Bank, facts.Organisation, facts.Enterprise, facts.Effective, facts.Stars) : default);
+        Assert.Equal(
+            ("杭州银行", "青桐党支部", "青桐数据", false, null),
+            check.Statement is { Facts: var facts } said
+                ? (said.Bank, facts.Organisation, facts.Enterprise, facts.Effective, facts.Stars)
+                : default
+        );
         Assert.DoesNotMatch("林书记|周经理|\\b137\\b,", check.Signed);
         using var key = ECDsa.Create();
         key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(check.PublicKey!), out _);
-        Assert.True(key.VerifyData(Encoding.UTF8.GetBytes(check.Signed!), Convert.FromBase64String(check.Signature!), HashAlgorithmName.SHA256));
+        Assert.True(
+            key.VerifyData(
+                Encoding.UTF8.GetBytes(check.Signed!),
+                Convert.FromBase64String(check.Signature!),
+                HashAlgorithmName.SHA256
+            )
+        );
 
         hub.Clock.Advance(TimeSpan.FromDays(90) - TimeSpan.FromMinutes(5));
         Assert.Equal(AttestationState.Valid, (await Attested.Check(link)).State);
@@ -56,12 +76,16 @@ public abstract partial class ContactSuite
         hub.Clock.Advance(quarter.Ends(Get<HubCalendar>()).AddDays(1) - hub.Clock.GetUtcNow());
         var opened = quarter.Begins(Get<HubCalendar>()).AddDays(5);
         Task Stars(int version, int stars) =>
-            hub.Database.Execute($"insert into star (node, version, stars, period, set_by, at) values ({_branch.Id}, {version}, {stars}, '2026-H1', {_head.Member}, 0)");
+            hub.Database.Execute(
+                $"insert into star (node, version, stars, period, set_by, at) values ({_branch.Id}, {version}, {stars}, '2026-H1', {_head.Member}, 0)"
+            );
         await Stars(1, 4);
-        await hub.Database.Execute($"""
+        await hub.Database.Execute(
+            $"""
             insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
             values ({Ids.New("g-")}, {_branch.Id}, {_branch.Id}, 'ThemeDay', {opened}, {opened}, 1, 1, '', 9, 9, 1)
-            """);
+            """
+        );
 
         var link = new ByLink((await IssueAsync()).Link);
         await Stars(2, 5);
@@ -76,21 +100,35 @@ public abstract partial class ContactSuite
     {
         var issued = await IssueAsync();
         var neighbour = await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own));
-        Assert.Equal(Rulebook.NotFound, await Attestations.Revoke(null, issued.Id, new AttestationStep(Request, neighbour)));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Attestations.Revoke(null, issued.Id, new AttestationStep(Request, neighbour))
+        );
         Assert.Equal(AttestationState.Valid, (await Attested.Check(new ByLink(issued.Link))).State);
 
-        Assert.Null(await Attestations.Revoke(party == AttestationParty.Contact ? null : _secretary, issued.Id, new AttestationStep(Request, _link)));
+        Assert.Null(
+            await Attestations.Revoke(
+                party == AttestationParty.Contact ? null : _secretary,
+                issued.Id,
+                new AttestationStep(Request, _link)
+            )
+        );
         Assert.Equal(NotValid, await Attested.Check(new ByLink(issued.Link)));
         Assert.Equal(NotValid, await Attested.Check(new ByLink(Ids.New(""))));
         Assert.Equal(party, (await AttestationAsync()).RevokedBy);
-        Assert.Equal(party == AttestationParty.Contact ? [ContactNews.AttestationRevoked] : [], await NewsAsync(_secretary));
+        Assert.Equal(
+            party == AttestationParty.Contact ? [ContactNews.AttestationRevoked] : [],
+            await NewsAsync(_secretary)
+        );
     }
 
     [Fact]
     public async Task An_attestation_is_not_valid_if_its_text_was_changed_or_its_enterprise_has_ended()
     {
         var forged = await IssueAsync();
-        await hub.Database.Execute($"update attestation set statement = replace(statement, '\"effective\":false', '\"effective\":true') where id = {forged.Id}");
+        await hub.Database.Execute(
+            $"update attestation set statement = replace(statement, '\"effective\":false', '\"effective\":true') where id = {forged.Id}"
+        );
         Assert.Equal(NotValid, await Attested.Check(new ByLink(forged.Link)));
 
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -106,8 +144,14 @@ public abstract partial class ContactSuite
         var (id, deputy) = ((await AttestationAsync()).Id, await PersonAsync(_branch, "副书记", Role.Deputy));
         await RevokeLinkAsync();
         _link = await LinkAsync(_enterprise, "新来的");
-        Assert.Equal(AttestationRefusals.Secretary, await Attestations.Consent(deputy, id, new AttestationStep(Request, null)));
-        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
+        Assert.Equal(
+            AttestationRefusals.Secretary,
+            await Attestations.Consent(deputy, id, new AttestationStep(Request, null))
+        );
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null))
+        );
         Assert.Null(await Attestations.Consent(deputy, id, new AttestationStep(Request, null)));
         Assert.Equal([AttestationParty.Contact], (await AttestationAsync()).Missing);
         Assert.Null(await Attestations.Consent(null, id, new AttestationStep(Request, _link)));
@@ -118,8 +162,12 @@ public abstract partial class ContactSuite
 
     private async Task<AttestationLine> IssueAsync()
     {
-        Assert.Null(await Attestations.Ask(_secretary, new AskAttestation(Request, null, _enterprise, "杭州银行", "授信", 30)));
-        Assert.Null(await Attestations.Consent(null, (await AttestationAsync()).Id, new AttestationStep(Request, _link)));
+        Assert.Null(
+            await Attestations.Ask(_secretary, new AskAttestation(Request, null, _enterprise, "杭州银行", "授信", 30))
+        );
+        Assert.Null(
+            await Attestations.Consent(null, (await AttestationAsync()).Id, new AttestationStep(Request, _link))
+        );
         return await AttestationAsync();
     }
 }

@@ -15,9 +15,19 @@ public abstract partial class ContactSuite
     public async Task Until_the_level_above_answers_a_filing_neither_post_nor_declaration_ends_because_of_it()
     {
         var number = await hub.Database.First<string>($"select number from member where id = {_secretary.Member}");
-        var declaration = (await _tree.DoAsync(new Asked(_enterprise, new DeclareMember(Request, _secretary.Name, Category.Full, number)))).Id;
-        Task<Refusal?> Dismiss(Actor by) => Get<OfficeService>().End(by, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "合同解除"));
-        async Task<Refusal?> Withdraw() => (await Get<EnterpriseService>().Withdraw(Committee, _enterprise, new WithdrawMember(Request, declaration))).Refusal;
+        var declaration = (
+            await _tree.DoAsync(
+                new Asked(_enterprise, new DeclareMember(Request, _secretary.Name, Category.Full, number))
+            )
+        ).Id;
+        Task<Refusal?> Dismiss(Actor by) =>
+            Get<OfficeService>()
+                .End(by, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "合同解除"));
+        async Task<Refusal?> Withdraw() =>
+            (
+                await Get<EnterpriseService>()
+                    .Withdraw(Committee, _enterprise, new WithdrawMember(Request, declaration))
+            ).Refusal;
 
         Assert.Null(await FileAsync());
         Assert.Equal([ContactNews.ContractFiled], await NewsAsync(_secretary));
@@ -31,11 +41,23 @@ public abstract partial class ContactSuite
         hub.Clock.Advance(TimeSpan.FromDays(30));
         Assert.Equal(ContractRefusals.Hold, await Dismiss(Committee));
 
-        Assert.Equal(ContractRefusals.Own, await Filings.Answer(_secretary, filing.Id, new AnswerContract(Request, false, null)));
-        Assert.Equal(Rulebook.NotFound, await Filings.Answer(_stranger, filing.Id, new AnswerContract(Request, false, null)));
-        Assert.Equal(ContractRefusals.Answer, await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, true, " ")));
+        Assert.Equal(
+            ContractRefusals.Own,
+            await Filings.Answer(_secretary, filing.Id, new AnswerContract(Request, false, null))
+        );
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Filings.Answer(_stranger, filing.Id, new AnswerContract(Request, false, null))
+        );
+        Assert.Equal(
+            ContractRefusals.Answer,
+            await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, true, " "))
+        );
         Assert.Null(await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, false, null)));
-        Assert.Equal(ContractRefusals.Answered, await Filings.Answer(_head, filing.Id, new AnswerContract(Request, true, "不同意")));
+        Assert.Equal(
+            ContractRefusals.Answered,
+            await Filings.Answer(_head, filing.Id, new AnswerContract(Request, true, "不同意"))
+        );
         Assert.Equal(Committee.Name, Assert.Single(await Filings.Of(_head, 0)).AnsweredBy);
         Assert.Empty(await DeskAsync<ContractService>(Committee));
         Assert.Equal((null, null), (await Dismiss(Committee), await Withdraw()));
@@ -44,13 +66,37 @@ public abstract partial class ContactSuite
     [Fact]
     public async Task A_filing_holds_a_move_to_another_job_but_not_an_end_for_another_cause()
     {
-        var (transfers, id, deputy) = (Get<TransferService>(), Ids.New("t-"), await PersonAsync(_branch, "副书记", Role.Deputy));
-        Assert.Null(await transfers.Begin(_secretary, new BeginTransfer(Request, id, _stranger.Node, "", TransferReason.Work, "", true)));
+        var (transfers, id, deputy) = (
+            Get<TransferService>(),
+            Ids.New("t-"),
+            await PersonAsync(_branch, "副书记", Role.Deputy)
+        );
+        Assert.Null(
+            await transfers.Begin(
+                _secretary,
+                new BeginTransfer(Request, id, _stranger.Node, "", TransferReason.Work, "", true)
+            )
+        );
         Assert.Null(await FileAsync());
-        Assert.Equal(ContractRefusals.Hold, await transfers.Do(deputy, id, new AdvanceTransfer(Request, TransferState.Submitted, null, null)));
+        Assert.Equal(
+            ContractRefusals.Hold,
+            await transfers.Do(deputy, id, new AdvanceTransfer(Request, TransferState.Submitted, null, null))
+        );
 
-        Assert.Null(await Get<OfficeService>().End(Committee, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "违纪", OtherCause: true)));
-        Assert.Equal(Committee.Member, await hub.Database.First<string>($"select actor from audit where action = {ContractActions.OtherCause} and subject = {_secretary.Member}"));
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(
+                    Committee,
+                    _branch.Id,
+                    new EndOffice(Request, _secretary.Member, Role.Secretary, "违纪", OtherCause: true)
+                )
+        );
+        Assert.Equal(
+            Committee.Member,
+            await hub.Database.First<string>(
+                $"select actor from audit where action = {ContractActions.OtherCause} and subject = {_secretary.Member}"
+            )
+        );
     }
 
     [Fact]
@@ -58,7 +104,10 @@ public abstract partial class ContactSuite
     {
         var own = new FileOwnContract(Request, new ContractChange(ContractKind.Change, Today.AddDays(-3), "调岗"));
         Assert.Equal(ContractRefusals.Secretary, await Filings.File(Committee, own));
-        var twice = await Task.WhenAll(Filings.File(_secretary, own), Filings.File(_secretary, own with { RequestId = Request }));
+        var twice = await Task.WhenAll(
+            Filings.File(_secretary, own),
+            Filings.File(_secretary, own with { RequestId = Request })
+        );
         Assert.Equal([ContractRefusals.Filed], twice.OfType<Refusal>());
         var filing = Assert.Single(await Filings.Of(Committee, 0)).Filing;
         Assert.Equal((true, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
@@ -73,13 +122,21 @@ public abstract partial class ContactSuite
     {
         Assert.Equal((null, null), (await FileAsync("林书记"), await FileAsync("别处书记")));
         var seen = await Filings.Of(await ContactAsync());
-        Assert.Single(seen.Select(static it => it with { Id = "", Named = "", At = default, DueAt = default }).Distinct());
+        Assert.Single(
+            seen.Select(static it => it with { Id = "", Named = "", At = default, DueAt = default }).Distinct()
+        );
         Assert.Equal([null, "林书记"], (await Filings.Of(Committee, 0)).Select(static it => it.Secretary).Order());
         Assert.Empty(await NewsAsync(_stranger));
 
         var joint = await _tree.Scene.NodeAsync(_tree.Root, "联合党支部", NodeKind.JointBranch);
-        var (secretary, employer, neighbour) = (await PersonAsync(joint, "联合书记", Role.Secretary), await EnterpriseAsync(joint, UnitCover.Joint), await EnterpriseAsync(joint, UnitCover.Joint));
-        await hub.Database.Execute($"insert into enterprise_member (id, enterprise, name, category, member, at) values ({Ids.New("d-")}, {employer}, '联合书记', 'Full', {secretary.Member}, 0)");
+        var (secretary, employer, neighbour) = (
+            await PersonAsync(joint, "联合书记", Role.Secretary),
+            await EnterpriseAsync(joint, UnitCover.Joint),
+            await EnterpriseAsync(joint, UnitCover.Joint)
+        );
+        await hub.Database.Execute(
+            $"insert into enterprise_member (id, enterprise, name, category, member, at) values ({Ids.New("d-")}, {employer}, '联合书记', 'Full', {secretary.Member}, 0)"
+        );
         Assert.Null(await FileAsync("联合书记", await LinkAsync(neighbour)));
         Assert.Empty(await NewsAsync(secretary));
         Assert.Null(await FileAsync(null, await LinkAsync(employer)));
@@ -104,15 +161,24 @@ public abstract partial class ContactSuite
         Assert.Equal(("周敏", null, true, false), (line.Filing.Named, line.Secretary, line.IsOwn, line.MayAnswer));
         Assert.Equal([ContactNews.ContractFiled], await NewsAsync(deputy));
         Assert.Empty(await Filings.Of(namesake, 0));
-        Assert.Null(await Get<OfficeService>().End(Committee, _branch.Id, new EndOffice(Request, deputy.Member, Role.Deputy, "合同解除")));
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(Committee, _branch.Id, new EndOffice(Request, deputy.Member, Role.Deputy, "合同解除"))
+        );
     }
 
     [Fact]
     public async Task A_filing_does_not_keep_the_secretary_from_resigning()
     {
         Assert.Null(await FileAsync());
-        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary)));
-        Assert.Equal("resigned", await hub.Database.First<string>($"select ended_why from office where member = {_secretary.Member}"));
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary))
+        );
+        Assert.Equal(
+            "resigned",
+            await hub.Database.First<string>($"select ended_why from office where member = {_secretary.Member}")
+        );
         Assert.Single(await DeskAsync<ContractService>(Committee));
     }
 
@@ -121,7 +187,18 @@ public abstract partial class ContactSuite
     {
         var policies = Get<ContactPolicies>();
         async Task<Refusal?> Set(Actor by, int days, DateOnly since) =>
-            await policies.Set(by, new SetContactPolicy(Request, (await policies.Versions())[0].Version, 60, days, "提速", "区委 12 号文", since));
+            await policies.Set(
+                by,
+                new SetContactPolicy(
+                    Request,
+                    (await policies.Versions())[0].Version,
+                    60,
+                    days,
+                    "提速",
+                    "区委 12 号文",
+                    since
+                )
+            );
         Assert.Equal(RightRefusals.PolicyOnly, await Set(Committee, 5, Today));
         Assert.Null(await Set(_head, 5, Today.AddDays(2)));
         Assert.Null(await FileAsync());
@@ -129,9 +206,19 @@ public abstract partial class ContactSuite
         Assert.Null(await FileAsync());
         var filings = await Filings.Of(await ContactAsync());
         Assert.Null(await Set(_head, 10, Today));
-        Assert.Equal([Get<WorkingDays>().EndOf(filings[0].At, 5), Get<WorkingDays>().EndOf(filings[1].At, 10)], filings.Select(static it => it.DueAt));
+        Assert.Equal(
+            [Get<WorkingDays>().EndOf(filings[0].At, 5), Get<WorkingDays>().EndOf(filings[1].At, 10)],
+            filings.Select(static it => it.DueAt)
+        );
     }
 
     private Task<Refusal?> FileAsync(string? name = null, string? link = null) =>
-        Filings.File(new FileContract(Request, link ?? _link, name, new ContractChange(ContractKind.Dismissal, Today.AddDays(20), "部门撤销")));
+        Filings.File(
+            new FileContract(
+                Request,
+                link ?? _link,
+                name,
+                new ContractChange(ContractKind.Dismissal, Today.AddDays(20), "部门撤销")
+            )
+        );
 }

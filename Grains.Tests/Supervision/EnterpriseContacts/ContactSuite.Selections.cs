@@ -10,7 +10,8 @@ namespace Grains.Tests.Supervision;
 public abstract partial class ContactSuite
 {
     private string _selection = "";
-    private Actor _first = null!, _second = null!;
+    private Actor _first = null!,
+        _second = null!;
 
     private SelectionService Selections => Get<SelectionService>();
 
@@ -21,7 +22,12 @@ public abstract partial class ContactSuite
     [Fact]
     public async Task A_post_is_public_for_at_least_10_days_and_the_test_needs_60()
     {
-        QuizQuestion[] questions = [.. Enumerable.Range(0, 5).Select(static nth => new QuizQuestion($"q-{nth}", $"第 {nth} 题", ["对", "错"], 0, "党章"))];
+        QuizQuestion[] questions =
+        [
+            .. Enumerable
+                .Range(0, 5)
+                .Select(static nth => new QuizQuestion($"q-{nth}", $"第 {nth} 题", ["对", "错"], 0, "党章")),
+        ];
         var open = new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(9), questions);
         Assert.Equal(SelectionRefusals.Days, (await Selections.Open(Committee, open)).Refusal);
         Assert.Equal(RightRefusals.SuperiorOnly, (await Selections.Open(_secretary, open)).Refusal);
@@ -30,13 +36,20 @@ public abstract partial class ContactSuite
         Assert.Contains(await Seen.Posts(0), it => it.Id == _selection && it.ClosesAt >= it.At.AddDays(10));
 
         var (passes, fails) = (await ApplyAsync("甲"), await ApplyAsync("乙"));
-        Task<Refusal?> HandIn(ByLink who, params int[] answers) => Candidates.Take(null, new TakeCandidateStep(Request, who.Link, null, CandidateStep.HandIn, answers, null, null));
+        Task<Refusal?> HandIn(ByLink who, params int[] answers) =>
+            Candidates.Take(
+                null,
+                new TakeCandidateStep(Request, who.Link, null, CandidateStep.HandIn, answers, null, null)
+            );
         Assert.Empty((await Seen.Own(passes))!.Questions);
         Assert.Equal(SelectionRefusals.Step, await HandIn(passes, 0, 0, 0, 0, 0));
 
         hub.Clock.Advance(TimeSpan.FromDays(11));
         Assert.DoesNotContain(await Seen.Posts(0), it => it.Id == _selection);
-        Assert.Equal(SelectionRefusals.Closed, await Candidates.Apply(_stranger, _selection, new EnterSelection(Request, null, null, null, null, "想来")));
+        Assert.Equal(
+            SelectionRefusals.Closed,
+            await Candidates.Apply(_stranger, _selection, new EnterSelection(Request, null, null, null, null, "想来"))
+        );
         Assert.Equal(SelectionRefusals.Answers, await HandIn(passes, 0));
         Assert.All(await Task.WhenAll(HandIn(passes, 0, 0, 0, 1, 1), HandIn(fails, 0, 0, 1, 1, 1)), Assert.Null);
         Assert.Equal(SelectionRefusals.Step, await HandIn(fails, 0, 0, 0, 0, 0));
@@ -51,13 +64,24 @@ public abstract partial class ContactSuite
         await OpenAsync();
         var (near, far) = (await PassAsync("甲"), await PassAsync("乙"));
         async Task<string> SeenBy(Actor reader, string name) =>
-            string.Join(' ', (await Seen.Desk(reader, _selection))!.Candidates.Single(it => it.Name == name).Scores.Select(static it => it.Score));
-        Assert.Equal(SelectionRefusals.Examiner, await Selections.Name(Committee, _selection, new NameExaminer(Request, ScorePart.Third, _first.Member)));
+            string.Join(
+                ' ',
+                (await Seen.Desk(reader, _selection))!
+                    .Candidates.Single(it => it.Name == name)
+                    .Scores.Select(static it => it.Score)
+            );
+        Assert.Equal(
+            SelectionRefusals.Examiner,
+            await Selections.Name(Committee, _selection, new NameExaminer(Request, ScorePart.Third, _first.Member))
+        );
         Assert.Equal(Rulebook.NotFound, await ExamineAsync(_head, near, 70));
         Assert.Equal(SelectionRefusals.Score, await ExamineAsync(_first, near, 101));
 
         Assert.Null(await ExamineAsync(_first, near, 70));
-        Assert.Equal(("75 70", "75", "75"), (await SeenBy(_first, "甲"), await SeenBy(_second, "甲"), await SeenBy(Committee, "甲")));
+        Assert.Equal(
+            ("75 70", "75", "75"),
+            (await SeenBy(_first, "甲"), await SeenBy(_second, "甲"), await SeenBy(Committee, "甲"))
+        );
         Assert.Equal((CandidateStage.Examination, "75"), await StandsAsync(near));
         Assert.Null(await ExamineAsync(_second, near, 90));
         Assert.Equal(SelectionRefusals.Step, await ExamineAsync(_first, near, 90));
@@ -86,28 +110,60 @@ public abstract partial class ContactSuite
         hub.Clock.Advance(TimeSpan.FromDays(11));
         Assert.Equal(MatterKind.Selection, Assert.Single(await DeskAsync<SelectionQueries>(Committee)).Kind);
         Assert.Equal(SelectionRefusals.Yeses, await Selections.End(Committee, _selection, end));
-        Assert.Equal(Rulebook.NotFound, await Selections.Choose(new ChooseCandidate(Request, await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own)), id, true)));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Selections.Choose(
+                new ChooseCandidate(Request, await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own)), id, true)
+            )
+        );
         Assert.Null(await Selections.Choose(new ChooseCandidate(Request, _link, id, true)));
         Assert.Null(await Selections.End(Committee, _selection, end));
-        Assert.Equal((CandidateStage.NotChosen, "感谢参加"), ((await Seen.Own(other))!.Stage, (await Seen.Own(other))!.Answer));
+        Assert.Equal(
+            (CandidateStage.NotChosen, "感谢参加"),
+            ((await Seen.Own(other))!.Stage, (await Seen.Own(other))!.Answer)
+        );
         Assert.Empty(await Seen.Of(await ContactAsync()));
 
         // The post's own rules hold: the person is on the roster, and the post is free.
         var member = await PersonAsync(_branch, "甲");
-        Assert.Equal(SelectionRefusals.Roster, await Selections.Install(Committee, _selection, new InstallChosen(Request, (await PersonAsync(_branch, "丙")).Member)));
-        Assert.Equal(OfficeRefusals.Secretary, await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member)));
-        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
+        Assert.Equal(
+            SelectionRefusals.Roster,
+            await Selections.Install(
+                Committee,
+                _selection,
+                new InstallChosen(Request, (await PersonAsync(_branch, "丙")).Member)
+            )
+        );
+        Assert.Equal(
+            OfficeRefusals.Secretary,
+            await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member))
+        );
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null))
+        );
         Assert.Null(await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member)));
-        Assert.Equal(member.Member, Assert.Single(await Get<OfficeService>().Running(_branch.Id, hub.Clock.GetUtcNow())).Member);
+        Assert.Equal(
+            member.Member,
+            Assert.Single(await Get<OfficeService>().Running(_branch.Id, hub.Clock.GetUtcNow())).Member
+        );
         Assert.Empty(await DeskAsync<SelectionQueries>(Committee));
 
         var (forgotten, after) = (await IdAsync(other), (await Seen.Own(other))!.DeletedAt!.Value);
-        Assert.Equal((await hub.Database.First<DateTimeOffset>($"select ended_at from selection where id = {_selection}")).AddMonths(12), after);
+        Assert.Equal(
+            (
+                await hub.Database.First<DateTimeOffset>($"select ended_at from selection where id = {_selection}")
+            ).AddMonths(12),
+            after
+        );
         await Get<RetentionJob>().Delete(DataKind.Applications, after.AddDays(-2));
         Assert.NotNull(await Seen.Own(other));
         await Get<RetentionJob>().Delete(DataKind.Applications, after.AddDays(2));
         Assert.Null(await Seen.Own(other));
-        Assert.Equal(0, await hub.Database.First<long>($"select count(*) from selection_score where application = {forgotten}"));
+        Assert.Equal(
+            0,
+            await hub.Database.First<long>($"select count(*) from selection_score where application = {forgotten}")
+        );
         Assert.Equal((CandidateStage.Chosen, "75 80 80"), await StandsAsync(chosen));
     }
 
@@ -117,10 +173,19 @@ public abstract partial class ContactSuite
         await OpenAsync();
         var member = await PersonAsync(_branch, "丁");
         await PersonAsync(_tree.Root, "复查人", Role.Discipline);
-        Assert.Null(await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "肯干")));
+        Assert.Null(
+            await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "肯干"))
+        );
         var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
         Assert.Null(await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
-        Assert.All(await Task.WhenAll(new[] { _first, _second }.Select(it => Selections.Examine(it, _selection, new GiveScore(Request, id, 80)))), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(
+                new[] { _first, _second }.Select(it =>
+                    Selections.Examine(it, _selection, new GiveScore(Request, id, 80))
+                )
+            ),
+            Assert.Null
+        );
         Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, false)));
         Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "没有合适的人", null, null)));
 
@@ -136,11 +201,17 @@ public abstract partial class ContactSuite
         var member = await PersonAsync(_branch, "丁");
         var recommend = new EnterSelection(Request, null, member.Member, null, null, "肯干");
         Assert.Equal(Rulebook.NotFound, await Candidates.Recommend(_stranger, _selection, recommend));
-        Assert.Equal(SelectionRefusals.Self, await Candidates.Apply(Committee, _selection, recommend with { Member = null }));
+        Assert.Equal(
+            SelectionRefusals.Self,
+            await Candidates.Apply(Committee, _selection, recommend with { Member = null })
+        );
         Assert.Null(await Candidates.Recommend(_secretary, _selection, recommend));
         Assert.Equal([ContactNews.Recommended], await NewsAsync(member));
         var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
-        Assert.Equal(SelectionRefusals.Step, await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
+        Assert.Equal(
+            SelectionRefusals.Step,
+            await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60))
+        );
 
         var agree = new TakeCandidateStep(Request, null, id, CandidateStep.Agree, null, null, null);
         Assert.Equal(ContactRefusals.LinkInvalid, await Candidates.Take(_secretary, agree));
@@ -151,7 +222,13 @@ public abstract partial class ContactSuite
         Assert.Null(await Selections.Choose(new ChooseCandidate(Request, _link, id, true)));
         Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
         hub.Clock.Advance(TimeSpan.FromDays(11));
-        Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "感谢参加", id, SelectionResult.Candidacy)));
+        Assert.Null(
+            await Selections.End(
+                Committee,
+                _selection,
+                new EndSelection(Request, "感谢参加", id, SelectionResult.Candidacy)
+            )
+        );
         Assert.Equal(["丁"], await Get<SelectionQueries>().Standing(_branch.Id));
         Assert.Equal([ContactNews.SelectionAnswered], await NewsAsync(member));
     }
@@ -159,17 +236,35 @@ public abstract partial class ContactSuite
     [Fact]
     public async Task A_chosen_member_is_appointed_as_the_selection_ends_if_the_post_is_free()
     {
-        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
+        Assert.Null(
+            await Get<OfficeService>()
+                .End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null))
+        );
         await OpenAsync();
         var member = await PersonAsync(_branch, "丁");
-        Assert.Null(await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "想来")));
+        Assert.Null(
+            await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "想来"))
+        );
         var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
         GiveScore Good() => new(Request, id, 80);
-        Assert.Null(await Selections.Mark(Committee, _selection, Good()) ?? await Selections.Examine(_first, _selection, Good()) ?? await Selections.Examine(_second, _selection, Good()));
-        Assert.Null(await Selections.Choose(new ChooseCandidate(Request, _link, id, true)) ?? await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
+        Assert.Null(
+            await Selections.Mark(Committee, _selection, Good())
+                ?? await Selections.Examine(_first, _selection, Good())
+                ?? await Selections.Examine(_second, _selection, Good())
+        );
+        Assert.Null(
+            await Selections.Choose(new ChooseCandidate(Request, _link, id, true))
+                ?? await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true))
+        );
         hub.Clock.Advance(TimeSpan.FromDays(11));
 
-        Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "感谢参加", id, SelectionResult.Appointment, 3)));
+        Assert.Null(
+            await Selections.End(
+                Committee,
+                _selection,
+                new EndSelection(Request, "感谢参加", id, SelectionResult.Appointment, 3)
+            )
+        );
         var post = Assert.Single(await Get<OfficeService>().Running(_branch.Id, hub.Clock.GetUtcNow()));
         Assert.Equal((member.Member, Role.Secretary), (post.Member, post.Role));
         Assert.Empty(await DeskAsync<SelectionQueries>(Committee));
@@ -180,11 +275,16 @@ public abstract partial class ContactSuite
     {
         await OpenAsync();
         var link = await PassAsync("甲");
-        var closed = await hub.Database.First<DateTimeOffset>($"select closes_at from selection where id = {_selection}");
+        var closed = await hub.Database.First<DateTimeOffset>(
+            $"select closes_at from selection where id = {_selection}"
+        );
         await Get<RetentionJob>().Delete(DataKind.Applications, closed.AddMonths(12).AddDays(-2));
         Assert.NotNull(await Seen.Own(link));
         await Get<RetentionJob>().Delete(DataKind.Applications, closed.AddMonths(12).AddDays(2));
-        Assert.Equal(0, await hub.Database.First<long>($"select count(*) from selection_application where selection = {_selection}"));
+        Assert.Equal(
+            0,
+            await hub.Database.First<long>($"select count(*) from selection_application where selection = {_selection}")
+        );
     }
 
     [Fact]
@@ -195,7 +295,20 @@ public abstract partial class ContactSuite
         var id = await IdAsync(link);
         Assert.Null(await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 59)));
         Assert.Equal((CandidateStage.Failed, "59"), await StandsAsync(link));
-        Assert.Null(await Candidates.Take(null, new TakeCandidateStep(Request, link.Link, null, CandidateStep.Dispute, null, ScorePart.Test, "漏加了一页")));
+        Assert.Null(
+            await Candidates.Take(
+                null,
+                new TakeCandidateStep(
+                    Request,
+                    link.Link,
+                    null,
+                    CandidateStep.Dispute,
+                    null,
+                    ScorePart.Test,
+                    "漏加了一页"
+                )
+            )
+        );
         Assert.Empty(await DeskAsync<SelectionQueries>(Committee));
         var line = Assert.Single(await DeskAsync<SelectionQueries>(_head));
         Assert.Equal(Get<WorkingDays>().EndOf(line.Since!.Value, 5), line.Due);
@@ -204,7 +317,10 @@ public abstract partial class ContactSuite
         Assert.Equal(SelectionRefusals.OwnScore, await Selections.Answer(Committee, _selection, answer));
         Assert.Null(await Selections.Answer(_head, _selection, answer));
         Assert.Equal((CandidateStage.Examination, "69"), await StandsAsync(link));
-        Assert.Equal(new ScoreDispute("漏加了一页", line.Due!.Value, 59, "确实漏了"), (await Seen.Own(link))!.Scores[0].Dispute);
+        Assert.Equal(
+            new ScoreDispute("漏加了一页", line.Due!.Value, 59, "确实漏了"),
+            (await Seen.Own(link))!.Scores[0].Dispute
+        );
     }
 
     [Fact]
@@ -219,12 +335,22 @@ public abstract partial class ContactSuite
         await OpenAsync();
         Assert.Null(await Apply("13800138000"));
 
-        Task<Refusal?> Apply(string phone) => Candidates.Apply(null, _selection, new EnterSelection(Request, Ids.New(""), null, "甲", phone, "做过五年党务"));
+        Task<Refusal?> Apply(string phone) =>
+            Candidates.Apply(
+                null,
+                _selection,
+                new EnterSelection(Request, Ids.New(""), null, "甲", phone, "做过五年党务")
+            );
     }
 
     private async Task OpenAsync(QuizQuestion[]? questions = null)
     {
-        _selection = (await Selections.Open(Committee, new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(10), questions))).Result;
+        _selection = (
+            await Selections.Open(
+                Committee,
+                new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(10), questions)
+            )
+        ).Result;
         (_first, _second) = (await ExaminerAsync(ScorePart.First), await ExaminerAsync(ScorePart.Second));
     }
 
@@ -238,7 +364,10 @@ public abstract partial class ContactSuite
     private async Task<ByLink> ApplyAsync(string name)
     {
         var asked = new EnterSelection(Request, Ids.New(""), null, name, "13800138000", "做过五年党务");
-        Assert.All(await Task.WhenAll(Candidates.Apply(null, _selection, asked), Candidates.Apply(null, _selection, asked)), Assert.Null);
+        Assert.All(
+            await Task.WhenAll(Candidates.Apply(null, _selection, asked), Candidates.Apply(null, _selection, asked)),
+            Assert.Null
+        );
         return asked;
     }
 
@@ -256,10 +385,13 @@ public abstract partial class ContactSuite
         return link;
     }
 
-    private async Task<Refusal?> ExamineAsync(Actor by, ByLink whom, int score) => await Selections.Examine(by, _selection, new GiveScore(Request, await IdAsync(whom), score));
+    private async Task<Refusal?> ExamineAsync(Actor by, ByLink whom, int score) =>
+        await Selections.Examine(by, _selection, new GiveScore(Request, await IdAsync(whom), score));
 
     private async Task<string> IdAsync(ByLink link) => (await Seen.Own(link))!.Id;
 
     private async Task<(CandidateStage, string)> StandsAsync(ByLink link) =>
-        await Seen.Own(link) is { } own ? (own.Stage, string.Join(' ', own.Scores.Select(static it => it.Score))) : default;
+        await Seen.Own(link) is { } own
+            ? (own.Stage, string.Join(' ', own.Scores.Select(static it => it.Score)))
+            : default;
 }

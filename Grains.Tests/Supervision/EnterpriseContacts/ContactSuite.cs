@@ -17,8 +17,11 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
 {
     private readonly TreeScene _tree = new(hub);
     private RosterNode _branch = null!;
-    private Actor _secretary = null!, _head = null!, _stranger = null!;
-    private string _enterprise = "", _link = "";
+    private Actor _secretary = null!,
+        _head = null!,
+        _stranger = null!;
+    private string _enterprise = "",
+        _link = "";
 
     private ContactService Contacts => Get<ContactService>();
 
@@ -34,7 +37,11 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
         _branch = await _tree.Scene.NodeAsync(_tree.Root, "青桐党支部");
         _secretary = await PersonAsync(_branch, "林书记", Role.Secretary);
         _head = await PersonAsync(_tree.Root, "集团书记", Role.Secretary);
-        _stranger = await PersonAsync(await _tree.Scene.NodeAsync(_tree.Root, "别的党支部"), "别处书记", Role.Secretary);
+        _stranger = await PersonAsync(
+            await _tree.Scene.NodeAsync(_tree.Root, "别的党支部"),
+            "别处书记",
+            Role.Secretary
+        );
         _enterprise = await EnterpriseAsync(_branch, UnitCover.Own);
         _link = await LinkAsync(_enterprise);
     }
@@ -47,14 +54,35 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
         var other = await EnterpriseAsync(_branch, UnitCover.Own);
         var give = new GiveContactLink(Request, Ids.New(""), "周经理", Today.AddYears(1).AddDays(-1));
         Assert.Equal(Rulebook.NotFound, await Contacts.Give(_stranger, other, give));
-        Assert.Equal(Rulebook.NotFound, await Contacts.Give(await PersonAsync(_branch, "指导员", Role.Instructor), other, give));
-        Assert.Equal(Rulebook.NotFound, await Contacts.Give(await PersonAsync(_branch, "宣传委员", Role.Publicity), other, give));
-        Assert.Equal(ContactRefusals.Year, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddYears(1) }));
-        Assert.Equal(ContactRefusals.Year, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddDays(-1) }));
-        Assert.Equal(Rulebook.Invalid, await Contacts.Give(_secretary, other, give with { Link = new string('A', 22) }));
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Contacts.Give(await PersonAsync(_branch, "指导员", Role.Instructor), other, give)
+        );
+        Assert.Equal(
+            Rulebook.NotFound,
+            await Contacts.Give(await PersonAsync(_branch, "宣传委员", Role.Publicity), other, give)
+        );
+        Assert.Equal(
+            ContactRefusals.Year,
+            await Contacts.Give(_secretary, other, give with { LastDay = Today.AddYears(1) })
+        );
+        Assert.Equal(
+            ContactRefusals.Year,
+            await Contacts.Give(_secretary, other, give with { LastDay = Today.AddDays(-1) })
+        );
+        Assert.Equal(
+            Rulebook.Invalid,
+            await Contacts.Give(_secretary, other, give with { Link = new string('A', 22) })
+        );
 
-        Assert.All(await Task.WhenAll(Contacts.Give(_secretary, other, give), Contacts.Give(_secretary, other, give)), Assert.Null);
-        Assert.Equal(ContactRefusals.There, await Contacts.Give(Committee, other, give with { RequestId = Request, Link = Ids.New("") }));
+        Assert.All(
+            await Task.WhenAll(Contacts.Give(_secretary, other, give), Contacts.Give(_secretary, other, give)),
+            Assert.Null
+        );
+        Assert.Equal(
+            ContactRefusals.There,
+            await Contacts.Give(Committee, other, give with { RequestId = Request, Link = Ids.New("") })
+        );
         Assert.Equal("林书记", Assert.Single((await Contacts.Of(Committee, other))!).GivenBy);
 
         hub.Clock.Advance(TimeSpan.FromDays(363));
@@ -84,16 +112,26 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
 
     private async Task<EnterpriseContact> ContactAsync(string? link = null) => (await Contacts.Holder(link ?? _link))!;
 
-    private async Task<ContactNews[]> NewsAsync(Actor member) => [.. (await Get<ContactNotices>().Of(member.Member, DateTimeOffset.UnixEpoch, default)).Select(static it => it.News)];
+    private async Task<ContactNews[]> NewsAsync(Actor member) =>
+        [
+            .. (await Get<ContactNotices>().Of(member.Member, DateTimeOffset.UnixEpoch, default)).Select(static it =>
+                it.News
+            ),
+        ];
 
-    private async Task RevokeLinkAsync() => Assert.Null(await Contacts.Revoke(Committee, _enterprise, new RevokeContactLink(Request, (await ContactAsync()).Id)));
+    private async Task RevokeLinkAsync() =>
+        Assert.Null(
+            await Contacts.Revoke(Committee, _enterprise, new RevokeContactLink(Request, (await ContactAsync()).Id))
+        );
 
     private async Task<Actor> PersonAsync(RosterNode node, string name, Role? role = null)
     {
         var member = await _tree.MemberAsync(node.Id, name);
         if (role is not null)
         {
-            await hub.Database.Execute($"insert into office (member, node, role, since) values ({member}, {node.Id}, {role}, 0)");
+            await hub.Database.Execute(
+                $"insert into office (member, node, role, since) values ({member}, {node.Id}, {role}, 0)"
+            );
         }
 
         return (await _tree.Store.Actor(member, default))!;
@@ -102,14 +140,21 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
     private async Task<string> EnterpriseAsync(RosterNode node, UnitCover cover)
     {
         var id = Scene.Id("e-");
-        await _tree.Scene.WriteAsync(RosterPlan.Empty with { Enterprises = [new RosterEnterprise(id, "青桐数据", "", "", 137, node.Id, cover, [])] });
+        await _tree.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Enterprises = [new RosterEnterprise(id, "青桐数据", "", "", 137, node.Id, cover, [])],
+            }
+        );
         return id;
     }
 
     private async Task<string> LinkAsync(string enterprise, string name = "周经理")
     {
         var link = Ids.New("");
-        Assert.Null(await Contacts.Give(Committee, enterprise, new GiveContactLink(Request, link, name, Today.AddDays(300))));
+        Assert.Null(
+            await Contacts.Give(Committee, enterprise, new GiveContactLink(Request, link, name, Today.AddDays(300)))
+        );
         return link;
     }
 }

@@ -21,7 +21,10 @@ public abstract partial class RecordsSuite
         Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
 
         Assert.Null(await PutOffAsync(7));
-        Assert.Equal(Calendar.At(deadline.AddDays(1), TimeOnly.MinValue), Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until);
+        Assert.Equal(
+            Calendar.At(deadline.AddDays(1), TimeOnly.MinValue),
+            Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until
+        );
         GoTo(deadline.AddDays(1));
         Assert.Equal(WorklistRefusals.PutOffLate, await PutOffAsync(1));
         Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
@@ -42,11 +45,19 @@ public abstract partial class RecordsSuite
     public async Task A_line_is_late_only_for_who_has_to_act_and_stands_under_the_post_that_it_belongs_to()
     {
         var second = await _people.Scene.NodeAsync(_people.Root, "第二支部");
-        await _people.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new(_secretary.Member, Role.Secretary, second.Id)] });
+        await _people.Scene.WriteAsync(
+            RosterPlan.Empty with
+            {
+                Offices = [new(_secretary.Member, Role.Secretary, second.Id)],
+            }
+        );
         await IssueAsync(Monthly with { Deadline = Today, Questions = [Room] });
         GoTo(Today.AddDays(1));
         var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), MatterKind.Form);
-        Assert.Equal(new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(), lines.Select(static it => (it.Node, it.Count, it.Late)).Order());
+        Assert.Equal(
+            new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(),
+            lines.Select(static it => (it.Node, it.Count, it.Late)).Order()
+        );
         var beside = Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
         Assert.Equal((true, 0, 0), (beside.Theirs, beside.Own, beside.Late));
         Assert.All(lines, static it => Assert.Equal(1, it.Own));
@@ -55,7 +66,11 @@ public abstract partial class RecordsSuite
     [Fact]
     public async Task A_new_line_is_told_to_the_branchs_officers_and_one_level_up()
     {
-        Node[] told = [await Node.UpAsync(hub.Grains, _secretary.Member), await Node.UpAsync(hub.Grains, _people.Above.Member)];
+        Node[] told =
+        [
+            await Node.UpAsync(hub.Grains, _secretary.Member),
+            await Node.UpAsync(hub.Grains, _people.Above.Member),
+        ];
         Array.ForEach(told, static it => it.HearsDesk = true);
         await EnterAsync("分拣提速");
         foreach (var node in told)
@@ -70,8 +85,10 @@ public abstract partial class RecordsSuite
     {
         var now = hub.Clock.Now();
         var lines = await DeskOfAsync(
-            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Task, "late", null, null, now.AddHours(-1)),
-            new(MatterKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true });
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null),
+            new(MatterKind.Task, "late", null, null, now.AddHours(-1)),
+            new(MatterKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true }
+        );
         Assert.Equal(["late", "old", "theirs"], lines.Select(static it => it.Id));
     }
 
@@ -80,18 +97,28 @@ public abstract partial class RecordsSuite
     {
         var now = hub.Clock.Now();
         var lines = await DeskOfAsync(
-            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Duty, "far", null, null, now.AddDays(30)),
-            new(MatterKind.Task, "near", null, null, now.AddHours(23)), new(MatterKind.Form, "late", null, null, now.AddHours(-1)));
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null),
+            new(MatterKind.Duty, "far", null, null, now.AddDays(30)),
+            new(MatterKind.Task, "near", null, null, now.AddHours(23)),
+            new(MatterKind.Form, "late", null, null, now.AddHours(-1))
+        );
         Assert.Equal(["late", "near", "old", "far"], lines.Select(static it => it.Id));
     }
 
     private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
-        (await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(_secretary)).Matters;
+        (
+            await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(
+                _secretary
+            )
+        ).Matters;
 
-    private Task<Refusal?> PutOffAsync(int days) => Get<DeskService>().PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
+    private Task<Refusal?> PutOffAsync(int days) =>
+        Get<DeskService>()
+            .PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
 
     private sealed class Waiting(Matter[] matters) : IDesk
     {
-        public Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => Task.FromResult<IEnumerable<Matter>>(matters);
+        public Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+            Task.FromResult<IEnumerable<Matter>>(matters);
     }
 }

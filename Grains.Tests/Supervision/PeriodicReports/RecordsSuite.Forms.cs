@@ -9,41 +9,75 @@ public abstract partial class RecordsSuite
 {
     private static readonly AskedQuestion Room = new("活动室够用吗？", QuestionKind.YesNo);
 
-    private IssueForm Monthly => new(People.Request(), "月度报告", "党委会决定", "掌握组织生活", Month.Id, Month.Next.First.AddDays(4), ["attendance", "registered"], null, Repeats: false);
+    private IssueForm Monthly =>
+        new(
+            People.Request(),
+            "月度报告",
+            "党委会决定",
+            "掌握组织生活",
+            Month.Id,
+            Month.Next.First.AddDays(4),
+            ["attendance", "registered"],
+            null,
+            Repeats: false
+        );
 
     [Fact]
     public async Task A_form_is_refused_with_the_rule_that_it_breaks()
     {
-        AskedQuestion[] six = [.. Enumerable.Range(1, 6).Select(static it => new AskedQuestion($"第{it}项安排合适吗", QuestionKind.YesNo))];
+        AskedQuestion[] six =
+        [
+            .. Enumerable.Range(1, 6).Select(static it => new AskedQuestion($"第{it}项安排合适吗", QuestionKind.YesNo)),
+        ];
         (IssueForm Form, Refusal? Refusal)[] tried =
         [
-            (Monthly with { Basis = " " }, ReportRefusals.FormText), (Monthly with { Purpose = new string('用', 501) }, ReportRefusals.FormText),
-            (Monthly with { Deadline = Today.AddDays(-1) }, ReportRefusals.FormDeadline), (Monthly with { Figures = [] }, ReportRefusals.FormEmpty),
-            (Monthly with { Figures = ["score"] }, Rulebook.Invalid), (Monthly with { Questions = six }, ReportRefusals.FormQuestions), (Monthly with { Questions = six[1..] }, null),
-            (Asking("支部有多少党员？"), ReportRefusals.FormKnown), (Asking("到会率"), ReportRefusals.FormKnown), (Asking("本月是否开展主题党日"), ReportRefusals.FormKnown),
-            (Asking("How many members were present?"), ReportRefusals.FormKnown), (Asking("请附活动照片"), ReportRefusals.FormProof), (Asking("Send your study notes"), ReportRefusals.FormProof),
-            (Asking("到会率为什么下降？"), null), (Asking("下季度有多少党员报名献血？"), null),
+            (Monthly with { Basis = " " }, ReportRefusals.FormText),
+            (Monthly with { Purpose = new string('用', 501) }, ReportRefusals.FormText),
+            (Monthly with { Deadline = Today.AddDays(-1) }, ReportRefusals.FormDeadline),
+            (Monthly with { Figures = [] }, ReportRefusals.FormEmpty),
+            (Monthly with { Figures = ["score"] }, Rulebook.Invalid),
+            (Monthly with { Questions = six }, ReportRefusals.FormQuestions),
+            (Monthly with { Questions = six[1..] }, null),
+            (Asking("支部有多少党员？"), ReportRefusals.FormKnown),
+            (Asking("到会率"), ReportRefusals.FormKnown),
+            (Asking("本月是否开展主题党日"), ReportRefusals.FormKnown),
+            (Asking("How many members were present?"), ReportRefusals.FormKnown),
+            (Asking("请附活动照片"), ReportRefusals.FormProof),
+            (Asking("Send your study notes"), ReportRefusals.FormProof),
+            (Asking("到会率为什么下降？"), null),
+            (Asking("下季度有多少党员报名献血？"), null),
         ];
         foreach (var (form, refusal) in tried)
         {
             Assert.Equal(
-                (form, refusal?.Rule), (form, (await Get<FormService>().Issue(_people.Above, _people.Root.Id, form)).Refusal?.Rule));
+                (form, refusal?.Rule),
+                (form, (await Get<FormService>().Issue(_people.Above, _people.Root.Id, form)).Refusal?.Rule)
+            );
         }
 
-        Assert.Equal(ReportRefusals.FormIssuer, (await Get<FormService>().Issue(_secretary, _people.Branch.Id, Monthly)).Refusal);
+        Assert.Equal(
+            ReportRefusals.FormIssuer,
+            (await Get<FormService>().Issue(_secretary, _people.Branch.Id, Monthly)).Refusal
+        );
         IssueForm Asking(string text) => Monthly with { Questions = [new AskedQuestion(text, QuestionKind.Text)] };
     }
 
     [Fact]
     public async Task A_question_is_asked_once_for_a_branch_and_period_however_many_forms_want_it()
     {
-        var (first, second) = (await IssueAsync(Monthly with { Questions = [Room] }), await IssueAsync(Monthly with { Questions = [Room with { Text = "活动室 够用吗?" }] }));
+        var (first, second) = (
+            await IssueAsync(Monthly with { Questions = [Room] }),
+            await IssueAsync(Monthly with { Questions = [Room with { Text = "活动室 够用吗?" }] })
+        );
         Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
         Assert.Equal(ReportRefusals.Answer, await SendAsync(first, "perhaps"));
         Assert.Null(await SendAsync(first, "no"));
         Assert.Equal("no", Assert.Single((await ReportAsync(second)).Questions).Answer);
         Assert.Null(await SendAsync(second));
-        Assert.Equal("no", Assert.Single(Assert.Single((await Get<FormService>().Read(_people.Above, second, 0))!.Lines).Answers));
+        Assert.Equal(
+            "no",
+            Assert.Single(Assert.Single((await Get<FormService>().Read(_people.Above, second, 0))!.Lines).Answers)
+        );
     }
 
     [Fact]
@@ -52,10 +86,16 @@ public abstract partial class RecordsSuite
         var (form, reports) = (await IssueAsync(Monthly with { Figures = ["attendance"] }), Get<ReportService>());
         var asked = new SendReport(People.Request(), null, (await ReportAsync(form)).Stamp);
         Assert.Equal(ReportRefusals.Own, await reports.Send(_people.Above, form, _people.Branch.Id, asked));
-        Assert.Equal(ReportRefusals.Changed, await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" }));
+        Assert.Equal(
+            ReportRefusals.Changed,
+            await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" })
+        );
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
-        Assert.Equal(ReportRefusals.Sent.After("林岚"), await reports.Send(_people.Officer, form, _people.Branch.Id, asked));
+        Assert.Equal(
+            ReportRefusals.Sent.After("林岚"),
+            await reports.Send(_people.Officer, form, _people.Branch.Id, asked)
+        );
         Assert.Equal("林岚", (await reports.Read(_people.Officer, form, _people.Branch.Id))!.SentBy);
     }
 
@@ -73,7 +113,10 @@ public abstract partial class RecordsSuite
         GoTo(month.Next.First.AddDays(5));
         await Get<FormClock>().Turn();
         var next = (await Get<FormService>().List(_secretary, _people.Branch.Id, 0))!.Lines[0];
-        Assert.Equal((month.Next.Id, Calendar.At(month.Next.Next.First.AddDays(5), TimeOnly.MinValue)), (next.Period, next.DueAt));
+        Assert.Equal(
+            (month.Next.Id, Calendar.At(month.Next.Next.First.AddDays(5), TimeOnly.MinValue)),
+            (next.Period, next.DueAt)
+        );
         Assert.Null(await SendAsync(next.Id));
         var (period, was, now) = Assert.Single((await ReportAsync(next.Id)).Adjustments);
         Assert.Equal((month.Id, 2, 4), (period, was.Numerator, now.Numerator));
@@ -85,10 +128,19 @@ public abstract partial class RecordsSuite
     [Fact]
     public async Task A_form_without_questions_is_shown_three_days_before_its_deadline_and_then_sends_itself_for_154_branches()
     {
-        RosterNode[] others = [.. Enumerable.Range(0, 153).Select(_ => Scene.Id("b-")).Select(id => new RosterNode(id, _people.Root.Id, NodeKind.Branch, id, $"{_people.Root.Path}{id}/"))];
+        RosterNode[] others =
+        [
+            .. Enumerable
+                .Range(0, 153)
+                .Select(_ => Scene.Id("b-"))
+                .Select(id => new RosterNode(id, _people.Root.Id, NodeKind.Branch, id, $"{_people.Root.Path}{id}/")),
+        ];
         await _people.Scene.WriteAsync(RosterPlan.Empty with { Nodes = [.. others] });
         var deadline = Today.AddDays(6);
-        var (form, asking) = (await IssueAsync(Monthly with { Deadline = deadline }), await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] }));
+        var (form, asking) = (
+            await IssueAsync(Monthly with { Deadline = deadline }),
+            await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] })
+        );
         GoTo(deadline.AddDays(-3));
         Assert.Equal(1, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
         GoTo(deadline.AddDays(-2));
@@ -112,17 +164,37 @@ public abstract partial class RecordsSuite
     {
         (string Question, string Figure)[] known =
         [
-            ("支部有多少人", "党员人数"), ("你们支部现有党员几名？", "党员人数"), ("How many members does your branch have?", "党员人数"),
-            ("预备党员有多少", "预备党员占比"), ("入党积极分子人数", "积极分子与党员之比"), ("本月到会率是多少？", "到会率"),
-            ("上次党员大会实到几人", "到会率"), ("主题党日有多少人参加", "到会率"), ("本季度开了几次支委会", "支委会召开率"),
-            ("今年上了几次党课", "任务完成率"), ("党费是否已交齐", "党费结清率"), ("走访了多少家企业", "企业走访"), ("非在册党员有几人", "非在册占比"),
+            ("支部有多少人", "党员人数"),
+            ("你们支部现有党员几名？", "党员人数"),
+            ("How many members does your branch have?", "党员人数"),
+            ("预备党员有多少", "预备党员占比"),
+            ("入党积极分子人数", "积极分子与党员之比"),
+            ("本月到会率是多少？", "到会率"),
+            ("上次党员大会实到几人", "到会率"),
+            ("主题党日有多少人参加", "到会率"),
+            ("本季度开了几次支委会", "支委会召开率"),
+            ("今年上了几次党课", "任务完成率"),
+            ("党费是否已交齐", "党费结清率"),
+            ("走访了多少家企业", "企业走访"),
+            ("非在册党员有几人", "非在册占比"),
             ("你们支部一共有几位同志", "党员人数"),
         ];
         string[] open =
         [
-            "主题党日需要多少经费", "下次党课想安排几个小时", "支部有多少人想学英语", "党费返还款还缺多少", "走访了几户困难群众", "活动室能坐多少人",
-            "提高到会率需要多少经费", "视频会议设备有几套", "支部有多少台笔记本电脑", "活动室是否需要照片墙", "How much money does the theme day need?",
-            "请提供照片墙的尺寸", "请报送笔记本电脑的型号", "请提供视频会议室的地址",
+            "主题党日需要多少经费",
+            "下次党课想安排几个小时",
+            "支部有多少人想学英语",
+            "党费返还款还缺多少",
+            "走访了几户困难群众",
+            "活动室能坐多少人",
+            "提高到会率需要多少经费",
+            "视频会议设备有几套",
+            "支部有多少台笔记本电脑",
+            "活动室是否需要照片墙",
+            "How much money does the theme day need?",
+            "请提供照片墙的尺寸",
+            "请报送笔记本电脑的型号",
+            "请提供视频会议室的地址",
         ];
         foreach (var kind in new[] { QuestionKind.Text, QuestionKind.Number })
         {
@@ -137,7 +209,13 @@ public abstract partial class RecordsSuite
     public async Task A_branch_owes_a_form_as_long_as_it_stands_below_its_issuer()
     {
         await IssueAsync(Monthly with { Questions = [Room] });
-        foreach (var (to, owed) in new[] { ($"{_people.Root.Path}b-between/{_people.Branch.Id}/", 1), ($"/b-elsewhere/{_people.Branch.Id}/", 0) })
+        foreach (
+            var (to, owed) in new[]
+            {
+                ($"{_people.Root.Path}b-between/{_people.Branch.Id}/", 1),
+                ($"/b-elsewhere/{_people.Branch.Id}/", 0),
+            }
+        )
         {
             var changes = new Changes();
             ((INodeEnds)Get<FormService>()).Moves(changes, _people.Branch.Path, to);
@@ -153,7 +231,9 @@ public abstract partial class RecordsSuite
         return id;
     }
 
-    private async Task<ReportView> ReportAsync(string form) => (await Get<ReportService>().Read(_secretary, form, _people.Branch.Id))!;
+    private async Task<ReportView> ReportAsync(string form) =>
+        (await Get<ReportService>().Read(_secretary, form, _people.Branch.Id))!;
 
-    private Task<Refusal?> SendAsync(string form, params string[] answers) => Get<ReportService>().Send(_secretary, form, _people.Branch.Id, new SendReport(People.Request(), answers, null));
+    private Task<Refusal?> SendAsync(string form, params string[] answers) =>
+        Get<ReportService>().Send(_secretary, form, _people.Branch.Id, new SendReport(People.Request(), answers, null));
 }

@@ -49,23 +49,37 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
             await _people.Scene.WriteAsync(RosterPlan.Empty with { Members = [.. people] });
             foreach (var person in people.Take(engineers))
             {
-                Assert.Null(await Get<StatedFigures>().State(await _people.ActorAsync(person.Id), new WorkStatement(JobFamily.Technology, null, false)));
+                Assert.Null(
+                    await Get<StatedFigures>()
+                        .State(
+                            await _people.ActorAsync(person.Id),
+                            new WorkStatement(JobFamily.Technology, null, false)
+                        )
+                );
             }
         }
 
         var parts = await Get<Catalogue>().Parts(Get<Catalogue>().Find("jobTechnology")!, RowOf(county), Year, 0);
         Assert.Equal((10, 100, 100), (parts.Total.Numerator, parts.Total.Denominator, parts.Total.Tenths));
         Assert.Equal([11, 900], parts.Parts.Select(static it => it.Ratio.Tenths).Order());
-        Assert.Equal(parts.Parts.Select(static it => it.Node).Order(StringComparer.Ordinal), parts.Parts.Select(static it => it.Node));
+        Assert.Equal(
+            parts.Parts.Select(static it => it.Node).Order(StringComparer.Ordinal),
+            parts.Parts.Select(static it => it.Node)
+        );
         Assert.Equal((90, 100), await FigureAsync(county, "jobUnknown"));
 
         // An office that has these branches only on the sector line adds up the same.
         var grid = await _people.Scene.NodeAsync(county, kind: NodeKind.Committee);
-        await hub.Database.Execute($"update node set sector_parent = {grid.Id} where id in {parts.Parts.Select(static it => it.Node).ToArray()}");
+        await hub.Database.Execute(
+            $"update node set sector_parent = {grid.Id} where id in {parts.Parts.Select(static it => it.Node).ToArray()}"
+        );
         var attached = await Get<Catalogue>().Parts(parts.Total.Definition, RowOf(grid), Year, 0);
         Assert.Equal(parts.Parts, attached.Parts);
         Assert.Equal((10, 100), await FigureAsync(grid, "jobTechnology"));
-        Assert.Equal(parts.Parts.Select(static it => it.Node), (await Get<BranchTable>().Below(RowOf(grid), help: false, null)).Items.Select(static it => it.Id));
+        Assert.Equal(
+            parts.Parts.Select(static it => it.Node),
+            (await Get<BranchTable>().Below(RowOf(grid), help: false, null)).Items.Select(static it => it.Id)
+        );
     }
 
     [Fact]
@@ -83,20 +97,33 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         await AdmitAsync(new WorkStatement(null, Today.Year, KeyBeforeJoining: true));
         await AdmitAsync(new WorkStatement(null, Today.Year - 3, KeyBeforeJoining: false));
         await AdmitAsync(new WorkStatement(JobFamily.Sales, null, KeyBeforeJoining: true));
-        Assert.Equal([(0, 0), (0, 0)], [await FigureAsync(branch, "becameKeyStaff"), await FigureAsync(branch, "keyStaffAdmitted")]);
+        Assert.Equal(
+            [(0, 0), (0, 0)],
+            [await FigureAsync(branch, "becameKeyStaff"), await FigureAsync(branch, "keyStaffAdmitted")]
+        );
         await AdmitAsync(new WorkStatement(null, null, false));
-        Assert.Equal([(1, 5), (2, 5)], [await FigureAsync(branch, "becameKeyStaff"), await FigureAsync(branch, "keyStaffAdmitted")]);
-        Assert.Equal(Rulebook.Invalid, await stated.State(_people.Member, new WorkStatement(null, Today.Year + 1, false)));
+        Assert.Equal(
+            [(1, 5), (2, 5)],
+            [await FigureAsync(branch, "becameKeyStaff"), await FigureAsync(branch, "keyStaffAdmitted")]
+        );
+        Assert.Equal(
+            Rulebook.Invalid,
+            await stated.State(_people.Member, new WorkStatement(null, Today.Year + 1, false))
+        );
     }
 
-    private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
+    private T Get<T>()
+        where T : notnull => hub.Services.GetRequiredService<T>();
 
     private static NodeRow RowOf(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
     private void GoTo(DateOnly day) => hub.Clock.Advance(Calendar.At(day, new TimeOnly(12, 0)) - Now);
 
     private async Task<(long, long)> FigureAsync(RosterNode node, string id) =>
-        (await Get<Catalogue>().Figures(RowOf(node), Year)).Ratios.Where(it => it.Id == id).Select(static it => (it.Numerator, it.Denominator)).Single();
+        (await Get<Catalogue>().Figures(RowOf(node), Year))
+            .Ratios.Where(it => it.Id == id)
+            .Select(static it => (it.Numerator, it.Denominator))
+            .Single();
 
     private async Task<Actor> HolderAsync(RosterNode node, Role role, string name = "周正")
     {
@@ -105,17 +132,32 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         return await _people.ActorAsync(holder.Id);
     }
 
-    private async Task<MatterView[]> LinesAsync(Actor officer, MatterKind kind) => Array.FindAll((await Get<DeskService>().Read(officer)).Matters, it => it.Kind == kind);
+    private async Task<MatterView[]> LinesAsync(Actor officer, MatterKind kind) =>
+        Array.FindAll((await Get<DeskService>().Read(officer)).Matters, it => it.Kind == kind);
 
     /// <summary>An hour on that day, signed. Of the branch's three people, the secretary and the member came.</summary>
     private async Task<string> HoldAsync(GatheringType type, DateOnly day, string? decision = null)
     {
         var opens = Calendar.At(day, new TimeOnly(9, 0));
-        var charter = (Scene.Charter(_people.Branch, opens: opens) with { Type = type, Summoner = _secretary.Member }).ByKind();
-        var gathering = await ToldGathering.PlanAsync(_people.Scene.Gatherings, Get<IJournal>(), charter, TimeSpan.FromHours(2));
+        var charter = (
+            Scene.Charter(_people.Branch, opens: opens) with
+            {
+                Type = type,
+                Summoner = _secretary.Member,
+            }
+        ).ByKind();
+        var gathering = await ToldGathering.PlanAsync(
+            _people.Scene.Gatherings,
+            Get<IJournal>(),
+            charter,
+            TimeSpan.FromHours(2)
+        );
         await gathering.OpenAsync(_people.Scene.Gatherings);
         await gathering.TellAsync(opens, new Enter(_secretary, "d"), new Enter(_people.Member, "d"));
-        await gathering.TellAsync(opens.AddMinutes(30), decision is null ? [] : [new Decide(_secretary, "c-1", decision)]);
+        await gathering.TellAsync(
+            opens.AddMinutes(30),
+            decision is null ? [] : [new Decide(_secretary, "c-1", decision)]
+        );
         await gathering.TellAsync(opens.AddHours(1), new Close(_secretary));
         await gathering.SignAsync(opens.AddHours(2), _secretary);
         await Get<DutyBooks>().Settle(_people.Branch.Id);

@@ -4,5 +4,11 @@ public sealed class AuditData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Acts];
 
-    private static MyDataPart Acts => new("acts", "操作记录", ["audit", "command"], "select at, action, detail from audit where actor = @Member order by id");
+    private static MyDataPart Acts =>
+        new(
+            "acts",
+            "操作记录",
+            ["audit", "command"],
+            "select at, action, detail from audit where actor = @Member order by id"
+        );
 }

@@ -16,7 +16,9 @@ namespace Grains.Admin;
 [Section("Audit", Applies.OnServer)]
 public sealed class AuditOptions : IChannelSettings
 {
-    /// <summary>A file that gets one line of JSON for each entry. In a cluster, on a volume that all silos share.</summary>
+    /// <summary>
+    /// A file that gets one line of JSON for each entry. In a cluster, on a volume that all silos share.
+    /// </summary>
     public string File { get; set; } = "";
 
     /// <summary>A syslog server, such as <c>tls://logs.example.cn:6514</c>.</summary>
@@ -26,7 +28,9 @@ public sealed class AuditOptions : IChannelSettings
     public string SyslogCa { get; set; } = "";
 
     IEnumerable<string> IChannelSettings.Faults(string name) =>
-        Syslog is null or { IsAbsoluteUri: true, Scheme: "tls", Host.Length: > 0 } ? [] : [$"{name}:{nameof(Syslog)} has to look like tls://host:6514"];
+        Syslog is null or { IsAbsoluteUri: true, Scheme: "tls", Host.Length: > 0 }
+            ? []
+            : [$"{name}:{nameof(Syslog)} has to look like tls://host:6514"];
 }
 
 /// <summary>How far a file or a syslog server has the audit.</summary>
@@ -37,17 +41,26 @@ public sealed record AuditSink(string Sink, long Position, DateTimeOffset? Faile
 /// Copies the audit to a file and to syslog (RFC 5424 over TLS, RFC 5425). A position counts as sent only once the file
 /// is on disk or the server has closed in order, so after a fault an entry comes twice rather than not at all.
 /// </summary>
-public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions<AuditOptions> options, RestoreHold hold, TimeProvider clock)
-    : IFeature, IDueSource, IWatch
+public sealed class AuditExport(
+    HubDatabase database,
+    AuditTrail trail,
+    IOptions<AuditOptions> options,
+    RestoreHold hold,
+    TimeProvider clock
+) : IFeature, IDueSource, IWatch
 {
     private const int Page = 5_000;
     private const int SyslogPort = 6514;
+
     /// <summary>Facility 13, "log audit", with severity 6, "informational".</summary>
     private const int Priority = (13 * 8) + 6;
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WarnAfter = TimeSpan.FromMinutes(5);
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     private Task _sending = Task.CompletedTask;
     private DateTimeOffset _next;
@@ -58,8 +71,19 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
     /// <summary>Those that are set, also before their first entry.</summary>
     public async Task<AuditSink[]> Sinks(CancellationToken cancellation = default)
     {
-        string[] set = [.. new[] { options.Value.File, options.Value.Syslog?.OriginalString ?? "" }.Where(static it => it.Length > 0)];
-        var known = set.Length == 0 ? [] : await database.Query<AuditSink>($"select sink, position, failed_at, why from audit_export", cancellation);
+        string[] set =
+        [
+            .. new[] { options.Value.File, options.Value.Syslog?.OriginalString ?? "" }.Where(static it =>
+                it.Length > 0
+            ),
+        ];
+        var known =
+            set.Length == 0
+                ? []
+                : await database.Query<AuditSink>(
+                    $"select sink, position, failed_at, why from audit_export",
+                    cancellation
+                );
         return [.. set.Select(sink => known.FirstOrDefault(it => it.Sink == sink) ?? new AuditSink(sink, 0, null, ""))];
     }
 
@@ -67,8 +91,11 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
         from it in await Sinks(cancellation)
         where it.FailedAt <= now - WarnAfter
         select new Trouble(
-            $"audit/{it.Sink}", $"审计记录送不到 {it.Sink}（{it.Why}）。恢复后会自动补齐。",
-            $"The audit can't be sent to {it.Sink} ({it.Why}). It will catch up once that works again.", "/admin/audit");
+            $"audit/{it.Sink}",
+            $"审计记录送不到 {it.Sink}（{it.Why}）。恢复后会自动补齐。",
+            $"The audit can't be sent to {it.Sink} ({it.Why}). It will catch up once that works again.",
+            "/admin/audit"
+        );
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -89,21 +116,42 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
         {
             while (await trail.After(sink.Position, Page) is [.., var last] entries)
             {
-                await (sink.Sink == options.Value.File ? Append(sink.Sink, entries) : Send(new Uri(sink.Sink), entries));
+                await (
+                    sink.Sink == options.Value.File ? Append(sink.Sink, entries) : Send(new Uri(sink.Sink), entries)
+                );
                 await Keep(sink = sink with { Position = last.Position, FailedAt = null, Why = "" });
             }
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or SocketException or AuthenticationException or CryptographicException
-            or OperationCanceledException)
+        catch (Exception fault)
+            when (fault
+                    is IOException
+                        or UnauthorizedAccessException
+                        or SocketException
+                        or AuthenticationException
+                        or CryptographicException
+                        or OperationCanceledException
+            )
         {
-            await Keep(sink with { FailedAt = sink.FailedAt ?? clock.Now(), Why = fault is OperationCanceledException ? $"No answer within {CallMost.Seconds} s." : fault.Message });
+            await Keep(
+                sink with
+                {
+                    FailedAt = sink.FailedAt ?? clock.Now(),
+                    Why =
+                        fault is OperationCanceledException ? $"No answer within {CallMost.Seconds} s." : fault.Message,
+                }
+            );
         }
     }
 
-    private Task<int> Keep(AuditSink sink) => database.Execute($"""
-        insert into audit_export (sink, position, failed_at, why) values ({sink.Sink}, {sink.Position}, {sink.FailedAt}, {sink.Why})
-        on conflict (sink) do update set position = excluded.position, failed_at = excluded.failed_at, why = excluded.why
-        """);
+    private Task<int> Keep(AuditSink sink) =>
+        database.Execute(
+            $"""
+            insert into audit_export (sink, position, failed_at, why)
+                values ({sink.Sink}, {sink.Position}, {sink.FailedAt}, {sink.Why})
+            on conflict (sink) do update set position = excluded.position, failed_at = excluded.failed_at,
+                why = excluded.why
+            """
+        );
 
     // Reopened for every page, so that logrotate can move the file.
     private static async Task Append(string path, TrailEntry[] entries)
@@ -112,7 +160,12 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
         file.Position = Math.Max(0, file.Length - 1);
         // A crash may have left half a line.
         var torn = file.ReadByte() is not (-1 or '\n');
-        await file.WriteAsync(Encoding.UTF8.GetBytes((torn ? "\n" : "") + string.Concat(entries.Select(static it => JsonSerializer.Serialize(it, Json) + "\n"))));
+        await file.WriteAsync(
+            Encoding.UTF8.GetBytes(
+                (torn ? "\n" : "")
+                    + string.Concat(entries.Select(static it => JsonSerializer.Serialize(it, Json) + "\n"))
+            )
+        );
         file.Flush(flushToDisk: true);
     }
 
@@ -123,7 +176,10 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
         using var client = new TcpClient();
         await client.ConnectAsync(server.IdnHost, server.Port > 0 ? server.Port : SyslogPort, end.Token);
         await using var tls = new SslStream(client.GetStream());
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = server.IdnHost, CertificateChainPolicy = Trust() }, end.Token);
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = server.IdnHost, CertificateChainPolicy = Trust() },
+            end.Token
+        );
         var closed = tls.CopyToAsync(Stream.Null, end.Token);
         await tls.WriteAsync(Encoding.ASCII.GetBytes(string.Concat(entries.Select(Frame))), end.Token);
         // A server that is shutting down closes by itself, which must not be taken for that answer.
@@ -141,7 +197,9 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
     // The JSON is ASCII, so its length in characters is that in octets.
     private static string Frame(TrailEntry entry)
     {
-        var at = entry.At is { } moment ? FormattableString.Invariant($"{moment.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}") : "-";
+        var at = entry.At is { } moment
+            ? FormattableString.Invariant($"{moment.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}")
+            : "-";
         var message = $"<{Priority}>1 {at} - hub - audit - {JsonSerializer.Serialize(entry, Json)}";
         return $"{message.Length} {message}";
     }
@@ -153,7 +211,11 @@ public sealed class AuditExport(HubDatabase database, AuditTrail trail, IOptions
             return null;
         }
 
-        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
         policy.CustomTrustStore.ImportFromPemFile(ca);
         return policy;
     }

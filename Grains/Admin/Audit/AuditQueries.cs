@@ -7,16 +7,34 @@ using Storage;
 namespace Grains.Admin;
 
 /// <summary>An entry of the audit. Who, whom and where are told by the names that their ids stand for today.</summary>
-/// <param name="Id">Stays in the hub: a gap among the numbers would tell a reader of a line that is kept from them.</param>
+/// <param name="Id">
+/// Stays in the hub: a gap among the numbers would tell a reader of a line that is kept from them.
+/// </param>
 /// <param name="Removed">Retention has taken who, whom and the detail.</param>
 [method: ExplicitConstructor]
 public sealed record AuditEntry(
-    [property: JsonIgnore] long Id, long At, string Actor, string Action, string Subject, string Detail, string Place, bool Removed, [property: JsonIgnore] string ActorId,
-    [property: JsonIgnore] string SubjectId);
+    [property: JsonIgnore] long Id,
+    long At,
+    string Actor,
+    string Action,
+    string Subject,
+    string Detail,
+    string Place,
+    bool Removed,
+    [property: JsonIgnore] string ActorId,
+    [property: JsonIgnore] string SubjectId
+);
 
 /// <summary>A look at a list with the member on it: who, in which way, at which gathering's or organisation's list.</summary>
 [method: ExplicitConstructor]
-public sealed record AuditLook([property: JsonIgnore] long Id, long At, string By, string Action, string What, string Place);
+public sealed record AuditLook(
+    [property: JsonIgnore] long Id,
+    long At,
+    string By,
+    string Action,
+    string What,
+    string Place
+);
 
 /// <summary>What an id stands for.</summary>
 public sealed record AuditName(string Id, string Name);
@@ -37,30 +55,56 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
     /// <param name="kind">An action or what stands before its dot; empty: everything.</param>
     /// <param name="before">Position below which the page begins; null: from the newest.</param>
     public Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
-        Actor reader, string path, string kind, long? from, long? to, long? before, CancellationToken cancellation) => database.Query<AuditEntry>($"""
-        select a.id, a.at, coalesce(who.name, contact.name, (select name from agency_contact where id = a.actor), a.actor) as actor, a.action,
-            coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, s.title, a.subject) as subject,
-            a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id, coalesce(t.member, k.member, a.subject) as subject_id
-        from audit a
-        join node p on p.id = a.place
-        left join member who on who.id = a.actor
-        left join enterprise_contact contact on contact.id = a.actor
-        left join selection s on s.id = a.subject
-        left join member m on m.id = a.subject
-        left join node n on n.id = a.subject
-        left join gathering g on g.id = a.subject
-        left join enterprise e on e.id = a.subject
-        left join census c on c.id = a.subject
-        left join transfer t on t.id = a.subject
-        left join card k on k.id = a.subject
-        where {ReadBy(reader, path)} and a.id < {before ?? long.MaxValue} and a.at >= {from ?? 0} and a.at < {to ?? long.MaxValue}
-            and ({kind} = '' or a.action = {kind} or (a.action >= {kind + "."} and a.action < {kind + "/"}))
-        order by a.id desc limit {Page}
-        """, cancellation);
+        Actor reader,
+        string path,
+        string kind,
+        long? from,
+        long? to,
+        long? before,
+        CancellationToken cancellation
+    ) =>
+        database.Query<AuditEntry>(
+            $"""
+            select a.id, a.at, coalesce(who.name, contact.name, (select name from agency_contact where id = a.actor),
+                a.actor) as actor, a.action,
+                coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, s.title,
+                    a.subject) as subject,
+                a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id,
+                    coalesce(t.member, k.member, a.subject) as subject_id
+            from audit a
+            join node p on p.id = a.place
+            left join member who on who.id = a.actor
+            left join enterprise_contact contact on contact.id = a.actor
+            left join selection s on s.id = a.subject
+            left join member m on m.id = a.subject
+            left join node n on n.id = a.subject
+            left join gathering g on g.id = a.subject
+            left join enterprise e on e.id = a.subject
+            left join census c on c.id = a.subject
+            left join transfer t on t.id = a.subject
+            left join card k on k.id = a.subject
+            where {ReadBy(reader, path)} and a.id < {before ?? long.MaxValue} and a.at >= {from ?? 0} and a.at < {to
+                ?? long.MaxValue}
+                and ({kind} = '' or a.action = {kind} or (a.action >= {kind + "."} and a.action < {kind + "/"}))
+            order by a.id desc limit {Page}
+            """,
+            cancellation
+        );
 
-    /// <summary>Marks an entry without its number: by its moment, its action, and its place among those of both that the reader reads.</summary>
+    /// <summary>
+    /// Marks an entry without its number: by its moment, its action, and its place among those of both that the reader
+    /// reads.
+    /// </summary>
     public async Task<string> MarkOf(Actor reader, string path, AuditEntry entry, CancellationToken cancellation) =>
-        string.Join('~', entry.At, entry.Action, await database.First<long>($"select count(*) {Alike(reader, path, entry.Action, entry.At)} and a.id < {entry.Id}", cancellation));
+        string.Join(
+            '~',
+            entry.At,
+            entry.Action,
+            await database.First<long>(
+                $"select count(*) {Alike(reader, path, entry.Action, entry.At)} and a.id < {entry.Id}",
+                cancellation
+            )
+        );
 
     /// <summary>
     /// Where a page begins, by a mark or a number. Numbers count only the lines that the reader reads, the oldest being 1, so trying
@@ -73,64 +117,99 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
             return await Marked(reader, path, before, cancellation);
         }
 
-        return await database.First<long?>($"""
+        return await database.First<long?>(
+            $"""
             select a.id from audit a join node p on p.id = a.place where {ReadBy(reader, path)}
             order by a.id limit 1 offset {Math.Clamp(number, 1, int.MaxValue) - 1}
-            """, cancellation) ?? long.MaxValue;
+            """,
+            cancellation
+        ) ?? long.MaxValue;
     }
 
     private async Task<long?> Marked(Actor reader, string path, string mark, CancellationToken cancellation) =>
-        mark.Split('~') is [var moment, var action, var place] && long.TryParse(moment, out var at) && int.TryParse(place, out var nth) && nth >= 0
-            ? await database.First<long?>($"select a.id {Alike(reader, path, action, at)} order by a.id limit 1 offset {nth}", cancellation) : null;
+        mark.Split('~') is [var moment, var action, var place]
+        && long.TryParse(moment, out var at)
+        && int.TryParse(place, out var nth)
+        && nth >= 0
+            ? await database.First<long?>(
+                $"select a.id {Alike(reader, path, action, at)} order by a.id limit 1 offset {nth}",
+                cancellation
+            )
+            : null;
 
     /// <summary>Looks of others at lists with the member on them, newest first, as far as they can be told.</summary>
-    public Task<IReadOnlyList<AuditLook>> LooksAtAsync(string member, long? before, int count, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<AuditLook>> LooksAtAsync(
+        string member,
+        long? before,
+        int count,
+        CancellationToken cancellation
+    ) =>
         // A list is looked at by its gathering or by its organisation; of both the member was on the list.
-        database.Query<AuditLook>($"""
+        database.Query<AuditLook>(
+            $"""
             with recursive mine (id, parent) as (
                 select n.id, n.parent from node n join member m on m.node = n.id where m.id = {member}
                 union all
                 select n.id, n.parent from node n join mine on n.id = mine.parent)
-            select a.id, a.at, coalesce(who.name, (select name from agency_contact where id = a.actor), '') as "by", a.action, coalesce(n.name, g.topic, '') as what, coalesce(p.name, '') as place
+            select a.id, a.at, coalesce(who.name, (select name from agency_contact where id = a.actor), '') as "by",
+                a.action, coalesce(n.name, g.topic, '') as what, coalesce(p.name, '') as place
             from audit a
             left join node p on p.id = a.place
             left join member who on who.id = a.actor
             left join node n on n.id = a.subject
             left join gathering g on g.id = a.subject
-            where a.actor <> {member} and a.id < {before ?? long.MaxValue} and (a.action like '%.look' or a.action like '%.export')
+            where a.actor <> {member} and a.id < {before
+                ?? long.MaxValue} and (a.action like '%.look' or a.action like '%.export')
                 and (a.subject = {member}
-                    or exists (select 1 from selection_application c where c.member = {member} and c.selection = a.subject and c.at <= a.at)
+                    or exists (select 1 from selection_application c where c.member = {member}
+                        and c.selection = a.subject and c.at <= a.at)
                     or a.subject in (select gathering from roster_line where member = {member})
-                    or (a.action = {CaseActions.Look} and {CaseOfLine} in (select file from case_party where member = {member} and role in ({PartyRole.Owner}, {PartyRole.Party})))
-                    or (a.action in ('duty.look', 'unseen.look', 'members.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
+                    or (a.action = {CaseActions.Look} and {CaseOfLine} in (select file from case_party
+                        where member = {member} and role in ({PartyRole.Owner}, {PartyRole.Party})))
+                    or (a.action in ('duty.look', 'unseen.look', 'members.look', 'people.export', 'gap.members.look',
+                        'ledger.look', 'ledger.export', 'result.look')
                         and a.subject in (select id from mine))
-                    or (a.action = 'activity.look' and a.detail in (select activity from activity_place where member = {member} and at <= a.at))
-                    or (a.action = 'project.look' and a.detail in (select project from project_place where member = {member} and at <= a.at))
-                    or (a.action = 'rota.look' and a.detail in (select duty from appointment where member = {member} and at <= a.at))
-                    or (a.action = 'volunteering.stints.look' and a.subject in (select host from stint where member = {member} and at <= a.at))
+                    or (a.action = 'activity.look' and a.detail in (select activity from activity_place
+                        where member = {member} and at <= a.at))
+                    or (a.action = 'project.look' and a.detail in (select project from project_place
+                        where member = {member} and at <= a.at))
+                    or (a.action = 'rota.look' and a.detail in (select duty from appointment where member = {member}
+                        and at <= a.at))
+                    or (a.action = 'volunteering.stints.look' and a.subject in (select host from stint
+                        where member = {member} and at <= a.at))
                     or (a.action = 'volunteering.short.look' and a.subject in (
-                        select case when n.kind = 'Group' then n.parent else n.id end from member m join node n on n.id = m.node where m.id = {member}))
+                        select case when n.kind = 'Group' then n.parent else n.id end from member m
+                            join node n on n.id = m.node where m.id = {member}))
                     or (a.action = 'transfer.pocket.look' and a.subject in (select id from mine) and exists (
                         select 1 from member m where m.id = {member} and {PocketService.WasListed($"a.at")})))
             order by a.id desc limit {count}
-            """, cancellation);
+            """,
+            cancellation
+        );
 
     /// <summary>
     /// Names for the ids among <paramref name="ids"/>, as far as whoever reads the audit below <paramref name="path"/> may
     /// know them: units are no secret; a person is named to those whose audit covers the person's branch.
     /// </summary>
-    public Task<IReadOnlyList<AuditName>> NamesAsync(string[] ids, string path, CancellationToken cancellation) => database.Query<AuditName>($"""
-        select id, name from node where id in {ids}
-        union all select id, name from enterprise where id in {ids}
-        union all select id, title as name from census where id in {ids}
-        union all
-        select m.id, m.name from member m join node n on n.id = m.node
-        where m.id in {ids} and n.path >= {path} and n.path < {Paths.End(path)}
-        """, cancellation);
+    public Task<IReadOnlyList<AuditName>> NamesAsync(string[] ids, string path, CancellationToken cancellation) =>
+        database.Query<AuditName>(
+            $"""
+            select id, name from node where id in {ids}
+            union all select id, name from enterprise where id in {ids}
+            union all select id, title as name from census where id in {ids}
+            union all
+            select m.id, m.name from member m join node n on n.id = m.node
+            where m.id in {ids} and n.path >= {path} and n.path < {Paths.End(path)}
+            """,
+            cancellation
+        );
 
     /// <summary>Names of the nodes whose audit an officer may read.</summary>
     public Task<IReadOnlyList<AuditName>> NodesAsync(string[] ids, CancellationToken cancellation) =>
-        database.Query<AuditName>($"select id, name from node where dissolved_at is null and id in {ids} order by path", cancellation);
+        database.Query<AuditName>(
+            $"select id, name from node where dissolved_at is null and id in {ids} order by path",
+            cancellation
+        );
 
     private static Sql Alike(Actor reader, string path, string action, long at) =>
         $"from audit a join node p on p.id = a.place where a.action = {action} and a.at = {at} and {ReadBy(reader, path)}";
@@ -142,13 +221,17 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
         return isAtPost;
     }
 
-    private static Sql ReadBy(Actor reader, string path) => $"""
-        p.path >= {path} and p.path < {Paths.End(path)}
-            and not (a.action >= 'consultation.' and a.action < 'consultation/')
-            and not (a.action >= 'privacy.' and a.action < 'privacy/')
-            and not (a.action >= 'case.' and a.action < 'case/' and exists (
-                select 1 from case_file c where c.id = {CaseOfLine} and ({CaseDesk.Involves(reader)} or not {IsAtPostOf(reader)})))
-            and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
-                select 1 from correction c where c.id = substr(a.detail, 1, 34) and replace(c.barred, {reader.Member}, '') <> c.barred))
-        """;
+    private static Sql ReadBy(Actor reader, string path) =>
+        $"""
+            p.path >= {path} and p.path < {Paths.End(path)}
+                and not (a.action >= 'consultation.' and a.action < 'consultation/')
+                and not (a.action >= 'privacy.' and a.action < 'privacy/')
+                and not (a.action >= 'case.' and a.action < 'case/' and exists (
+                    select 1 from case_file c where c.id = {CaseOfLine} and ({CaseDesk.Involves(
+                reader
+            )} or not {IsAtPostOf(reader)})))
+                and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
+                    select 1 from correction c where c.id = substr(a.detail, 1, 34)
+                        and replace(c.barred, {reader.Member}, '') <> c.barred))
+            """;
 }

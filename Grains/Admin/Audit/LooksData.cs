@@ -12,6 +12,8 @@ public sealed class LooksData(AuditQueries audit) : IFeature, IComputedData
     public async Task<object?[][]> Rows(string member, CancellationToken cancellation) =>
         [
             ["at", "by", "action", "what", "place"],
-            .. (await audit.LooksAtAsync(member, null, LooksMost, cancellation)).Select(static row => new object?[] { row.At, row.By, row.Action, row.What, row.Place }),
+            .. (await audit.LooksAtAsync(member, null, LooksMost, cancellation)).Select(static row =>
+                new object?[] { row.At, row.By, row.Action, row.What, row.Place }
+            ),
         ];
 }

@@ -9,11 +9,20 @@ using Storage.Journal;
 
 namespace Grains.Admin;
 
-/// <summary>Writes the state of one moment into one file, while hubs go on serving. It never migrates: a backup comes before an upgrade.</summary>
+/// <summary>
+/// Writes the state of one moment into one file, while hubs go on serving. It never migrates: a backup comes before an
+/// upgrade.
+/// </summary>
 public static class Backup
 {
     /// <exception cref="BackupException">The file exists or cannot be written.</exception>
-    public static async Task<BackupManifest> WriteAsync(HubDatabase database, string path, BackupKey key, TimeProvider clock, CancellationToken cancellation)
+    public static async Task<BackupManifest> WriteAsync(
+        HubDatabase database,
+        string path,
+        BackupKey key,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (Path.Exists(path))
         {
@@ -52,12 +61,20 @@ public static class Backup
         }
     }
 
-    internal static Sql Record(BackupManifest manifest, string path, TimeSpan took) => $"""
-        insert into backup (at, file, bytes, seconds, audit_head)
-        values ({manifest.At}, {Path.GetFileName(path)}, {new FileInfo(path).Length}, {(long)took.TotalSeconds}, {manifest.AuditHead}) on conflict do nothing
-        """;
+    internal static Sql Record(BackupManifest manifest, string path, TimeSpan took) =>
+        $"""
+            insert into backup (at, file, bytes, seconds, audit_head)
+            values ({manifest.At}, {Path.GetFileName(path)}, {new FileInfo(path).Length}, {(long)
+                took.TotalSeconds}, {manifest.AuditHead}) on conflict do nothing
+            """;
 
-    private static async Task<BackupManifest> WriteAsync(HubDatabase database, BackupFile file, BackupKey key, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<BackupManifest> WriteAsync(
+        HubDatabase database,
+        BackupFile file,
+        BackupKey key,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         using var kept = database.Product == "sqlite" ? await FileBlobs.KeepAsync(database.Folder, cancellation) : null;
         using var lease = await database.ReadAsync(cancellation);
@@ -66,25 +83,52 @@ public static class Backup
         var (position, head) = (await moment.Query<(long, string)>($"select id, hash from audit_head"))[0];
         var step = (await moment.Query<string>($"select name from schema_version order by version desc limit 1"))[0];
         var tables = new List<BackupPart>();
-        foreach (var table in (await Schema.ReadAsync(database, moment)).Where(static table => BackupRules.Holds(table.Key)))
+        foreach (
+            var table in (await Schema.ReadAsync(database, moment)).Where(static table => BackupRules.Holds(table.Key))
+        )
         {
             var (rows, sha256) = await file.AddAsync(
-                BackupFile.TableEntry(table.Key), CompressionLevel.Fastest, writer => WriteRowsAsync(moment, [.. table], key, writer, cancellation));
+                BackupFile.TableEntry(table.Key),
+                CompressionLevel.Fastest,
+                writer => WriteRowsAsync(moment, [.. table], key, writer, cancellation)
+            );
             tables.Add(new BackupPart(table.Key, [.. table.Select(static column => column.Name)], rows, sha256));
         }
 
-        var media = await file.AddAsync("media", CompressionLevel.NoCompression, writer => WriteMediaAsync(database, moment, writer, cancellation));
+        var media = await file.AddAsync("media", CompressionLevel.NoCompression, writer =>
+            WriteMediaAsync(database, moment, writer, cancellation)
+        );
         var named = (await moment.Query<long>($"select count(distinct sha256) from media"))[0];
         var manifest = new BackupManifest(
-            BackupManifest.CurrentFormat, at, database.Product, step, key.Id, position, head, [.. tables], new BackupPart("media", [], media.Rows, media.Sha256), named - media.Rows);
+            BackupManifest.CurrentFormat,
+            at,
+            database.Product,
+            step,
+            key.Id,
+            position,
+            head,
+            [.. tables],
+            new BackupPart("media", [], media.Rows, media.Sha256),
+            named - media.Rows
+        );
         file.Add(manifest);
         return manifest;
     }
 
-    private static async Task<long> WriteRowsAsync(DbTransaction moment, Column[] columns, BackupKey key, BinaryWriter writer, CancellationToken cancellation)
+    private static async Task<long> WriteRowsAsync(
+        DbTransaction moment,
+        Column[] columns,
+        BackupKey key,
+        BinaryWriter writer,
+        CancellationToken cancellation
+    )
     {
-        var (secret, blanked) = (Array.ConvertAll(columns, BackupRules.IsSecret), Array.ConvertAll(columns, BackupRules.IsBlanked));
-        Sql all = $"select {Sql.Names(columns.Select(static column => column.Name))} from {Sql.Names(columns[0].Table)}";
+        var (secret, blanked) = (
+            Array.ConvertAll(columns, BackupRules.IsSecret),
+            Array.ConvertAll(columns, BackupRules.IsBlanked)
+        );
+        Sql all =
+            $"select {Sql.Names(columns.Select(static column => column.Name))} from {Sql.Names(columns[0].Table)}";
         await using var reader = await ReadAsync(moment, all, cancellation);
         var rows = 0L;
         for (; await reader.ReadAsync(cancellation); rows++)
@@ -92,17 +136,28 @@ public static class Backup
             for (var i = 0; i < columns.Length; i++)
             {
                 var value = blanked[i] ? "" : reader.GetValue(i);
-                BackupFile.WriteValue(writer, secret[i] && value is (string { Length: > 0 } or byte[]) ? key.Seal(BackupRules.NameOf(columns[i]), value) : value);
+                BackupFile.WriteValue(
+                    writer,
+                    secret[i] && value is (string { Length: > 0 } or byte[])
+                        ? key.Seal(BackupRules.NameOf(columns[i]), value)
+                        : value
+                );
             }
         }
 
         return rows;
     }
 
-    private static async Task<long> WriteMediaAsync(HubDatabase database, DbTransaction moment, BinaryWriter writer, CancellationToken cancellation)
+    private static async Task<long> WriteMediaAsync(
+        HubDatabase database,
+        DbTransaction moment,
+        BinaryWriter writer,
+        CancellationToken cancellation
+    )
     {
         Sql names = $"select distinct sha256 from media";
-        Sql blobs = $"select sha256, bytes from media_blob b where exists (select 1 from media m where m.sha256 = b.sha256)";
+        Sql blobs =
+            $"select sha256, bytes from media_blob b where exists (select 1 from media m where m.sha256 = b.sha256)";
         var files = database.Product == "sqlite" ? new FileBlobs(database) : null;
         await using var reader = await ReadAsync(moment, files is null ? blobs : names, cancellation);
         var count = 0L;
@@ -122,20 +177,42 @@ public static class Backup
         return count;
     }
 
-    private static Task<DbDataReader> ReadAsync(DbTransaction moment, Sql sql, CancellationToken cancellation) => moment.Connection!.ExecuteReaderAsync(
-        new CommandDefinition(sql.Shape.Named, transaction: moment, commandTimeout: 0, cancellationToken: cancellation), CommandBehavior.SequentialAccess);
+    private static Task<DbDataReader> ReadAsync(DbTransaction moment, Sql sql, CancellationToken cancellation) =>
+        moment.Connection!.ExecuteReaderAsync(
+            new CommandDefinition(
+                sql.Shape.Named,
+                transaction: moment,
+                commandTimeout: 0,
+                cancellationToken: cancellation
+            ),
+            CommandBehavior.SequentialAccess
+        );
 
-    private static Task<bool> RecordAsync(HubDatabase database, BackupManifest manifest, string path, TimeSpan took, CancellationToken cancellation) => database.WriteAsync(
-        async (connection, transaction) =>
-        {
-            // A schema from before there were backups has no list of them.
-            if (Array.Exists(manifest.Tables, static table => table.Name == "backup"))
+    private static Task<bool> RecordAsync(
+        HubDatabase database,
+        BackupManifest manifest,
+        string path,
+        TimeSpan took,
+        CancellationToken cancellation
+    ) =>
+        database.WriteAsync(
+            async (connection, transaction) =>
             {
-                await transaction.Execute(Record(manifest, path, took));
-            }
+                // A schema from before there were backups has no list of them.
+                if (Array.Exists(manifest.Tables, static table => table.Name == "backup"))
+                {
+                    await transaction.Execute(Record(manifest, path, took));
+                }
 
-            await AuditRows.AppendAsync(database, connection, transaction, [new AuditFact(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead)], cancellation);
-            return true;
-        },
-        cancellation);
+                await AuditRows.AppendAsync(
+                    database,
+                    connection,
+                    transaction,
+                    [new AuditFact(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead)],
+                    cancellation
+                );
+                return true;
+            },
+            cancellation
+        );
 }

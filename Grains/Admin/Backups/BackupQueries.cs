@@ -22,27 +22,53 @@ public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFea
         database.First<DateTimeOffset?>($"select at from backup order by at desc limit 1", cancellation);
 
     public Task<IReadOnlyList<BackupLine>> Latest(int count, CancellationToken cancellation = default) =>
-        database.Query<BackupLine>($"select at, file, bytes, seconds, audit_head from backup order by at desc limit {count}", cancellation);
+        database.Query<BackupLine>(
+            $"select at, file, bytes, seconds, audit_head from backup order by at desc limit {count}",
+            cancellation
+        );
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
     {
         var troubles = new List<Trouble>();
         if (await hold.IsOn())
         {
-            troubles.Add(new Trouble(
-                "restored", "这套系统是从备份恢复的，消息和支付都已停发。如果它是正式系统，请确认。",
-                "This hub was restored from a backup, and sends no messages or payments. If it is the real system, confirm that.", Page, Rings: false));
+            troubles.Add(
+                new Trouble(
+                    "restored",
+                    "这套系统是从备份恢复的，消息和支付都已停发。如果它是正式系统，请确认。",
+                    "This hub was restored from a backup, and sends no messages or payments. If it is the real system, confirm that.",
+                    Page,
+                    Rings: false
+                )
+            );
         }
 
         if (await Last(cancellation) is not { } last)
         {
-            var installed = await database.First<DateTimeOffset>($"select applied_at from schema_version where version = 1", cancellation);
-            troubles.Add(new Trouble("backup", "还没有备份。请每天运行 hub backup。", "There is no backup yet. Run hub backup every day.", Page, Rings: now - installed > Stale));
+            var installed = await database.First<DateTimeOffset>(
+                $"select applied_at from schema_version where version = 1",
+                cancellation
+            );
+            troubles.Add(
+                new Trouble(
+                    "backup",
+                    "还没有备份。请每天运行 hub backup。",
+                    "There is no backup yet. Run hub backup every day.",
+                    Page,
+                    Rings: now - installed > Stale
+                )
+            );
         }
         else if (now - last > Stale)
         {
-            troubles.Add(new Trouble(
-                "backup", "最近一次备份已超过 48 小时。请检查每天运行的 hub backup。", "The last backup is over 48 hours old. Check the daily run of hub backup.", Page));
+            troubles.Add(
+                new Trouble(
+                    "backup",
+                    "最近一次备份已超过 48 小时。请检查每天运行的 hub backup。",
+                    "The last backup is over 48 hours old. Check the daily run of hub backup.",
+                    Page
+                )
+            );
         }
 
         return troubles;

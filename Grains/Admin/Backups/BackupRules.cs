@@ -7,7 +7,9 @@ using Storage.Backups;
 
 namespace Grains.Admin;
 
-/// <summary>What a backup leaves out or encrypts. Every other table is copied as it is, also one that is added later.</summary>
+/// <summary>
+/// What a backup leaves out or encrypts. Every other table is copied as it is, also one that is added later.
+/// </summary>
 internal static class BackupRules
 {
     /// <summary>Signs that are valid in hex, Base32 and Base64 alike.</summary>
@@ -16,36 +18,65 @@ internal static class BackupRules
     private static readonly string[] LeftOut =
     [
         // Migrations write these.
-        "schema_version", "schema_floor", "orleansquery", "audit_head",
+        "schema_version",
+        "schema_floor",
+        "orleansquery",
+        "audit_head",
         // A copy must not be able to join the cluster that it came from.
-        "orleans_cluster", "orleans_silo", "cluster_certificate",
+        "orleans_cluster",
+        "orleans_silo",
+        "cluster_certificate",
         // The hub builds its search index again, and media have an entry of their own.
-        "search_text", "search_place", "media_blob",
+        "search_text",
+        "search_place",
+        "media_blob",
         // What lets a device in, or is about to be sent.
-        "session", "half_sign_in", "factor_offer", "hall_screen", "address_code", "webhook_call",
+        "session",
+        "half_sign_in",
+        "factor_offer",
+        "hall_screen",
+        "address_code",
+        "webhook_call",
         // What concerns the machines that it came from.
-        "restored", "served_certificate", "alarm",
+        "restored",
+        "served_certificate",
+        "alarm",
     ];
 
-    /// <summary>Secrets whose columns are older than the rule for their names, and addresses that may hold a key.</summary>
-    private static readonly string[] OtherSecrets = ["push_key.private_key", "push_browser.auth", "guest_link.code", "webhook.url"];
+    /// <summary>
+    /// Secrets whose columns are older than the rule for their names, and addresses that may hold a key.
+    /// </summary>
+    private static readonly string[] OtherSecrets =
+    [
+        "push_key.private_key",
+        "push_browser.auth",
+        "guest_link.code",
+        "webhook.url",
+    ];
 
-    public static bool Holds(string table) => !LeftOut.Contains(table) && !table.EndsWith("_session", StringComparison.Ordinal);
+    public static bool Holds(string table) =>
+        !LeftOut.Contains(table) && !table.EndsWith("_session", StringComparison.Ordinal);
 
     public static bool IsSecret(Column column) =>
-        column.Name == "secret" || column.Name.EndsWith("_secret", StringComparison.Ordinal) || OtherSecrets.Contains(NameOf(column));
+        column.Name == "secret"
+        || column.Name.EndsWith("_secret", StringComparison.Ordinal)
+        || OtherSecrets.Contains(NameOf(column));
 
-    /// <summary>The seals of running secret votes. Their key may still be on the machine, so they stay there too (ADR 9).</summary>
-    public static bool IsBlanked(Column column) => column is { Table: "ballot_count", Name: "counts" or "earlier" or "key_id" };
+    /// <summary>
+    /// The seals of running secret votes. Their key may still be on the machine, so they stay there too (ADR 9).
+    /// </summary>
+    public static bool IsBlanked(Column column) =>
+        column is { Table: "ballot_count", Name: "counts" or "earlier" or "key_id" };
 
     public static string NameOf(Column column) => $"{column.Table}.{column.Name}";
 
     /// <summary>A secret that nobody knows. An empty one might mean that none is asked for.</summary>
-    public static object InPlaceOf(byte[] seal) => BackupKey.IsText(seal) ? RandomNumberGenerator.GetString(AnyEncoding, 64) : RandomNumberGenerator.GetBytes(32);
+    public static object InPlaceOf(byte[] seal) =>
+        BackupKey.IsText(seal) ? RandomNumberGenerator.GetString(AnyEncoding, 64) : RandomNumberGenerator.GetBytes(32);
 
     /// <summary>What else has to change when a column's secrets are lost.</summary>
-    public static IEnumerable<Sql> AfterLosing(string column, DateTimeOffset now)
-    => column switch
+    public static IEnumerable<Sql> AfterLosing(string column, DateTimeOffset now) =>
+        column switch
         {
             "webhook.secret" => [Webhooks.PauseAll(now)],
             "webhook.url" => [Webhooks.ForgetAddresses],
@@ -53,5 +84,5 @@ internal static class BackupRules
             "guest_link.code" => [Guests.ForgetLinks],
             "letter_key.secret" => [Partners.ForgetKey],
             _ => [],
-    };
+        };
 }

@@ -13,7 +13,18 @@ namespace Grains.Admin;
 public sealed class ReadingCopy : IAsyncDisposable
 {
     /// <summary>Most of a database's rows, and nothing that such a command reads.</summary>
-    private static readonly string[] Logs = ["audit", "message", "reaction", "ballot", "attendance_mark", "roster_line", "ledger", "inbox", "reading"];
+    private static readonly string[] Logs =
+    [
+        "audit",
+        "message",
+        "reaction",
+        "ballot",
+        "attendance_mark",
+        "roster_line",
+        "ledger",
+        "inbox",
+        "reading",
+    ];
 
     private readonly string? _folder;
 
@@ -23,7 +34,9 @@ public sealed class ReadingCopy : IAsyncDisposable
 
     public static async Task<ReadingCopy> OpenAsync(StorageOptions options, CancellationToken cancellation)
     {
-        await using var source = HubDatabase.MayExist(options) ? await HubDatabase.OpenToReadAsync(options, cancellation) : null;
+        await using var source = HubDatabase.MayExist(options)
+            ? await HubDatabase.OpenToReadAsync(options, cancellation)
+            : null;
         if (source is not null && !await source.IsBehindAsync(cancellation))
         {
             return new ReadingCopy(HubDatabase.Connect(options), null);
@@ -59,7 +72,12 @@ public sealed class ReadingCopy : IAsyncDisposable
         await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
         if (source is not null)
         {
-            await Migrator.RunAsync(Database, transaction, [.. Migration.All.Take((int)await source.VersionAsync(cancellation))], cancellation);
+            await Migrator.RunAsync(
+                Database,
+                transaction,
+                [.. Migration.All.Take((int)await source.VersionAsync(cancellation))],
+                cancellation
+            );
             await CopyAsync(source, transaction, cancellation);
         }
 
@@ -72,7 +90,11 @@ public sealed class ReadingCopy : IAsyncDisposable
         using var lease = await source.ReadAsync(cancellation);
         await using var moment = await source.SnapshotAsync(lease.Connection, cancellation);
         var loader = await TableLoader.BeginAsync(Database, transaction);
-        foreach (var table in (await Schema.ReadAsync(Database, transaction)).Where(static it => BackupRules.Holds(it.Key) && !Logs.Contains(it.Key)))
+        foreach (
+            var table in (await Schema.ReadAsync(Database, transaction)).Where(static it =>
+                BackupRules.Holds(it.Key) && !Logs.Contains(it.Key)
+            )
+        )
         {
             await transaction.Execute($"delete from {Sql.Names(table.Key)}");
             await loader.LoadAsync([.. table], Rows(moment, [.. table]), cancellation);
@@ -88,7 +110,12 @@ public sealed class ReadingCopy : IAsyncDisposable
         using var reader = moment.Connection!.ExecuteReader(all.Shape.Named, transaction: moment, commandTimeout: 0);
         while (reader.Read())
         {
-            yield return [.. hidden.Select((isHidden, nth) => isHidden && !reader.IsDBNull(nth) ? Ids.New("") : reader.GetValue(nth))];
+            yield return
+            [
+                .. hidden.Select(
+                    (isHidden, nth) => isHidden && !reader.IsDBNull(nth) ? Ids.New("") : reader.GetValue(nth)
+                ),
+            ];
         }
     }
 }

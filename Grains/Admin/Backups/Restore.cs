@@ -11,8 +11,15 @@ using Storage.Sqlite;
 namespace Grains.Admin;
 
 /// <param name="Steps">Migrations that brought the backup's schema up to date.</param>
-/// <param name="Foreign">Tables and columns that somebody had added to the source by hand. They were not restored.</param>
-public sealed record RestoreReport(BackupManifest Manifest, int Steps, IReadOnlyList<LostSecrets> Lost, IReadOnlyList<string> Foreign);
+/// <param name="Foreign">
+/// Tables and columns that somebody had added to the source by hand. They were not restored.
+/// </param>
+public sealed record RestoreReport(
+    BackupManifest Manifest,
+    int Steps,
+    IReadOnlyList<LostSecrets> Lost,
+    IReadOnlyList<string> Foreign
+);
 
 /// <summary>
 /// Fills an empty database of either product from a backup: the schema as it was then, the rows, and the migrations since.
@@ -28,17 +35,27 @@ public sealed class Restore
     private readonly SortedDictionary<string, long> _lost = new(StringComparer.Ordinal);
     private readonly List<string> _foreign = [];
 
-    private Restore(BackupFile file, BackupManifest manifest, BackupKey? key) => (_file, _manifest, _key) = (file, manifest, key);
+    private Restore(BackupFile file, BackupManifest manifest, BackupKey? key) =>
+        (_file, _manifest, _key) = (file, manifest, key);
 
     /// <param name="key">Null: the secrets are given up.</param>
     /// <exception cref="BackupException">The file is damaged, the key is another one, or the target is not empty.</exception>
     /// <exception cref="NewerSchemaException">A newer hub made the backup.</exception>
-    public static async Task<RestoreReport> RunAsync(string path, StorageOptions target, BackupKey? key, TimeProvider clock, CancellationToken cancellation)
+    public static async Task<RestoreReport> RunAsync(
+        string path,
+        StorageOptions target,
+        BackupKey? key,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         using var file = BackupFile.Open(path, out var manifest);
         if (key is not null && key.Id != manifest.Key)
         {
-            throw new BackupException(BackupFault.Key, "this backup was made with another key. Give the right one, or none to restore it without its secrets");
+            throw new BackupException(
+                BackupFault.Key,
+                "this backup was made with another key. Give the right one, or none to restore it without its secrets"
+            );
         }
 
         var restore = new Restore(file, manifest, key);
@@ -50,18 +67,29 @@ public sealed class Restore
         var (media, staging) = (Path.Combine(target.Data, "media"), Path.Combine(target.Data, Staging));
         if (HubDatabase.MayExist(target) || Directory.Exists(media))
         {
-            throw new BackupException(BackupFault.NotEmpty, $"the folder {target.Data} holds a database or media already. Restore into a new folder");
+            throw new BackupException(
+                BackupFault.NotEmpty,
+                $"the folder {target.Data} holds a database or media already. Restore into a new folder"
+            );
         }
 
         // SQLite and its media are several files: they are made aside, and the database is moved into place last.
         Remove(staging);
         try
         {
-            var report = await restore.FillAsync(new StorageOptions { Data = staging }, path, clock.GetUtcNow(), cancellation);
+            var report = await restore.FillAsync(
+                new StorageOptions { Data = staging },
+                path,
+                clock.GetUtcNow(),
+                cancellation
+            );
             Directory.Move(PrivateFiles.Create(Path.Combine(staging, "media")), media);
             // A log that an earlier database left behind would be played into this one.
             File.Delete(Path.Combine(target.Data, $"{SqliteDatabase.FileName}-wal"));
-            File.Move(Path.Combine(staging, SqliteDatabase.FileName), Path.Combine(target.Data, SqliteDatabase.FileName));
+            File.Move(
+                Path.Combine(staging, SqliteDatabase.FileName),
+                Path.Combine(target.Data, SqliteDatabase.FileName)
+            );
             return report;
         }
         finally
@@ -78,10 +106,17 @@ public sealed class Restore
         }
     }
 
-    private async Task<RestoreReport> FillAsync(StorageOptions target, string path, DateTimeOffset now, CancellationToken cancellation)
+    private async Task<RestoreReport> FillAsync(
+        StorageOptions target,
+        string path,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var then = Migration.All.FirstOrDefault(step => step.Name == _manifest.Schema)
-            ?? throw new NewerSchemaException($"The backup has the schema {_manifest.Schema}, which this hub does not know. Restore it with the version that made it, or a newer one.");
+            ?? throw new NewerSchemaException(
+                $"The backup has the schema {_manifest.Schema}, which this hub does not know. Restore it with the version that made it, or a newer one."
+            );
         await using var database = await HubDatabase.OpenAsIsAsync(target, cancellation);
         using var lease = await database.WriteAsync(cancellation);
         if (database.Product == "sqlite")
@@ -94,27 +129,47 @@ public sealed class Restore
         await lease.Connection.ExecuteAsync(database.MigrationLock.Begin, transaction: transaction);
         if ((await Schema.ReadAsync(database, transaction)).Count > 0)
         {
-            throw new BackupException(BackupFault.NotEmpty, "the database has tables already. Restore into a new database, before any hub has started on it");
+            throw new BackupException(
+                BackupFault.NotEmpty,
+                "the database has tables already. Restore into a new database, before any hub has started on it"
+            );
         }
 
-        if (database.Product != "sqlite" && await lease.Connection.ExecuteScalarAsync<string>("show server_encoding", transaction: transaction) != "UTF8")
+        if (
+            database.Product != "sqlite"
+            && await lease.Connection.ExecuteScalarAsync<string>("show server_encoding", transaction: transaction)
+                != "UTF8"
+        )
         {
-            throw new DatabaseUnavailableException("the database has to be in UTF8. Create it with: createdb --encoding UTF8 --template template0");
+            throw new DatabaseUnavailableException(
+                "the database has to be in UTF8. Create it with: createdb --encoding UTF8 --template template0"
+            );
         }
 
         await Migrator.RunAsync(database, transaction, [.. Migration.All.Take(then.Version)], cancellation);
         await LoadTablesAsync(database, transaction, cancellation);
-        await transaction.Execute($"update audit_head set id = {_manifest.AuditPosition}, hash = {_manifest.AuditHead}");
+        await transaction.Execute(
+            $"update audit_head set id = {_manifest.AuditPosition}, hash = {_manifest.AuditHead}"
+        );
         var steps = await Migrator.RunAsync(database, transaction, Migration.Unguarded, cancellation);
         // Media are written as this version writes them, so they need its schema.
         await LoadMediaAsync(database, transaction, now, cancellation);
         LostSecrets[] lost = [.. _lost.Select(static it => new LostSecrets(it.Key, it.Value))];
-        foreach (var statement in Afterwards(await Schema.ReadAsync(database, transaction), lost, now).Append(Backup.Record(_manifest, path, TimeSpan.Zero)))
+        foreach (
+            var statement in Afterwards(await Schema.ReadAsync(database, transaction), lost, now)
+                .Append(Backup.Record(_manifest, path, TimeSpan.Zero))
+        )
         {
             await transaction.Long(statement);
         }
 
-        await AuditRows.AppendAsync(database, lease.Connection, transaction, [new AuditFact(now, "hub", BackupActions.Restore, "backup", _manifest.AuditHead)], cancellation);
+        await AuditRows.AppendAsync(
+            database,
+            lease.Connection,
+            transaction,
+            [new AuditFact(now, "hub", BackupActions.Restore, "backup", _manifest.AuditHead)],
+            cancellation
+        );
         await transaction.CommitAsync(cancellation);
         return new RestoreReport(_manifest, steps, lost, _foreign);
     }
@@ -149,14 +204,21 @@ public sealed class Restore
                 continue;
             }
 
-            var columns = Array.ConvertAll(part.Columns, name => schema[part.Name].FirstOrDefault(column => column.Name == name));
-            _foreign.AddRange(part.Columns.Where((_, nth) => columns[nth] is null).Select(name => $"{part.Name}.{name}"));
+            var columns = Array.ConvertAll(part.Columns, name =>
+                schema[part.Name].FirstOrDefault(column => column.Name == name)
+            );
+            _foreign.AddRange(
+                part.Columns.Where((_, nth) => columns[nth] is null).Select(name => $"{part.Name}.{name}")
+            );
             // Migrations put rows into some tables, and the backup has what became of those.
             await transaction.Execute($"delete from {Sql.Names(part.Name)}");
             await loader.LoadAsync([.. columns.OfType<Column>()], Rows(part, columns), cancellation);
             if (await transaction.RowsAsync(part.Name) != part.Rows)
             {
-                throw new BackupException(BackupFault.File, $"the table {part.Name} did not take all its rows; nothing was restored");
+                throw new BackupException(
+                    BackupFault.File,
+                    $"the table {part.Name} did not take all its rows; nothing was restored"
+                );
             }
         }
 
@@ -166,7 +228,9 @@ public sealed class Restore
     private IEnumerable<object?[]> Rows(BackupPart part, Column?[] columns)
     {
         using var reader = _file.Read(BackupFile.TableEntry(part.Name));
-        var secrets = Array.ConvertAll(columns, static column => column is not null && BackupRules.IsSecret(column) ? BackupRules.NameOf(column) : null);
+        var secrets = Array.ConvertAll(columns, static column =>
+            column is not null && BackupRules.IsSecret(column) ? BackupRules.NameOf(column) : null
+        );
         var row = new object?[columns.Count(static column => column is not null)];
         for (var left = part.Rows; left > 0; left--)
         {
@@ -194,7 +258,12 @@ public sealed class Restore
         return BackupRules.InPlaceOf(seal);
     }
 
-    private async Task LoadMediaAsync(HubDatabase database, DbTransaction transaction, DateTimeOffset now, CancellationToken cancellation)
+    private async Task LoadMediaAsync(
+        HubDatabase database,
+        DbTransaction transaction,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         using var reader = _file.Read(_manifest.Media.Name);
         for (var left = _manifest.Media.Rows; left > 0; left--)
@@ -203,17 +272,25 @@ public sealed class Restore
             // It becomes the name of a file.
             if (sha256.Length != 2 * SHA256.HashSizeInBytes || !sha256.All(char.IsAsciiHexDigitLower))
             {
-                throw new BackupException(BackupFault.File, "the backup's media have been changed; nothing was restored");
+                throw new BackupException(
+                    BackupFault.File,
+                    "the backup's media have been changed; nothing was restored"
+                );
             }
 
             await using var bytes = new Slice(reader.BaseStream, reader.ReadInt64());
-            await (database.Product == "sqlite"
-                ? new FileBlobs(database).SaveAsync(sha256, bytes, cancellation)
-                : PostgresBlobs.SaveAsync(transaction.Connection!, sha256, bytes, now, cancellation));
+            await (
+                database.Product == "sqlite"
+                    ? new FileBlobs(database).SaveAsync(sha256, bytes, cancellation)
+                    : PostgresBlobs.SaveAsync(transaction.Connection!, sha256, bytes, now, cancellation)
+            );
         }
     }
 
-    /// <summary>The next so many bytes of a stream. It claims to seek, because only then does Npgsql trust its length and not copy it into memory.</summary>
+    /// <summary>
+    /// The next so many bytes of a stream. It claims to seek, because only then does Npgsql trust its length and not
+    /// copy it into memory.
+    /// </summary>
     private sealed class Slice(Stream source, long length) : Stream
     {
         private long _read;
@@ -222,7 +299,11 @@ public sealed class Restore
         public override bool CanSeek => true;
         public override bool CanWrite => false;
         public override long Length => length;
-        public override long Position { get => _read; set => throw new NotSupportedException(); }
+        public override long Position
+        {
+            get => _read;
+            set => throw new NotSupportedException();
+        }
 
         public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
@@ -233,13 +314,15 @@ public sealed class Restore
             return count;
         }
 
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) => new(Read(buffer.Span));
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            new(Read(buffer.Span));
 
         public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
+
         public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
         public override void SetLength(long value) => throw new NotSupportedException();
-        public override void Flush()
-        {
-        }
+
+        public override void Flush() { }
     }
 }

@@ -16,29 +16,51 @@ public sealed record UpgradeStep(string Name, long Rows);
 /// <param name="NeededBytes">An estimate of the room that the steps need beside the database.</param>
 /// <param name="FreeBytes">On the database's disk; null on PostgreSQL, whose disk the hub cannot see.</param>
 public sealed partial record UpgradePlan(
-    long Schema, long Program, UpgradeStep[] Steps, bool SideBySide, long Seconds, long DatabaseBytes, long NeededBytes, long? FreeBytes, DateTimeOffset? BackupAt)
+    long Schema,
+    long Program,
+    UpgradeStep[] Steps,
+    bool SideBySide,
+    long Seconds,
+    long DatabaseBytes,
+    long NeededBytes,
+    long? FreeBytes,
+    DateTimeOffset? BackupAt
+)
 {
     /// <summary>Cautious figures for rewriting a row with its indexes on two cores.</summary>
-    private const int RowsASecond = 50_000, RowBytes = 1_000;
+    private const int RowsASecond = 50_000,
+        RowBytes = 1_000;
     private const int LeastBytes = 16 << 20;
 
     /// <summary>What has to end before the steps can be taken.</summary>
     public string[] Obstacles { get; init; } = [];
 
-    public static Task<UpgradePlan> MakeAsync(HubDatabase database, CancellationToken cancellation) => MakeAsync(database, Migration.All, cancellation);
+    public static Task<UpgradePlan> MakeAsync(HubDatabase database, CancellationToken cancellation) =>
+        MakeAsync(database, Migration.All, cancellation);
 
-    internal static async Task<UpgradePlan> MakeAsync(HubDatabase database, IReadOnlyList<Migration> known, CancellationToken cancellation)
+    internal static async Task<UpgradePlan> MakeAsync(
+        HubDatabase database,
+        IReadOnlyList<Migration> known,
+        CancellationToken cancellation
+    )
     {
         using var lease = await database.ReadAsync(cancellation);
         await using var moment = await database.SnapshotAsync(lease.Connection, cancellation);
         var tables = await Storage.Backups.Schema.ReadAsync(database, moment);
-        var version = tables.Contains("schema_version") ? (await moment.Query<long>($"select coalesce(max(version), 0) from schema_version"))[0] : 0;
+        var version = tables.Contains("schema_version")
+            ? (await moment.Query<long>($"select coalesce(max(version), 0) from schema_version"))[0]
+            : 0;
         var due = known.Where(step => step.Version > version).ToList();
         var steps = new List<UpgradeStep>();
         foreach (var step in due)
         {
             var rows = 0L;
-            foreach (var table in step.Scripts(database.Product).SelectMany(static script => Touched().Matches(script)).Select(static it => it.Groups[1].Value).Where(tables.Contains))
+            foreach (
+                var table in step.Scripts(database.Product)
+                    .SelectMany(static script => Touched().Matches(script))
+                    .Select(static it => it.Groups[1].Value)
+                    .Where(tables.Contains)
+            )
             {
                 rows += await moment.RowsAsync(table);
             }
@@ -51,12 +73,28 @@ public sealed partial record UpgradePlan(
         Sql size = $"select pg_database_size(current_database())";
         var (bytes, touched) = (await moment.Long(isSqlite ? pages : size), steps.Sum(static step => step.Rows));
         // A schema from before the list of backups has them in the audit only.
-        var backups = tables.Contains("backup") ? await moment.Query<DateTimeOffset?>($"select at from backup order by at desc limit 1")
-            : tables.Contains("audit") ? await moment.Query<DateTimeOffset?>($"select at from audit where action = {BackupActions.Write} order by id desc limit 1") : [];
+        var backups =
+            tables.Contains("backup")
+                ? await moment.Query<DateTimeOffset?>($"select at from backup order by at desc limit 1")
+            : tables.Contains("audit")
+                ? await moment.Query<DateTimeOffset?>(
+                    $"select at from audit where action = {BackupActions.Write} order by id desc limit 1"
+                )
+            : [];
         return new UpgradePlan(
-            version, known[^1].Version, [.. steps], !isSqlite && due.TrueForAll(step => step.Oldest <= version), steps.Count == 0 ? 0 : 1 + (touched / RowsASecond), bytes,
-            steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes), isSqlite ? new DriveInfo(database.Folder).AvailableFreeSpace : null,
-            backups.Count > 0 ? backups[0] : null) { Obstacles = await Migrator.ObstaclesAsync(moment, version, due) };
+            version,
+            known[^1].Version,
+            [.. steps],
+            !isSqlite && due.TrueForAll(step => step.Oldest <= version),
+            steps.Count == 0 ? 0 : 1 + (touched / RowsASecond),
+            bytes,
+            steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes),
+            isSqlite ? new DriveInfo(database.Folder).AvailableFreeSpace : null,
+            backups.Count > 0 ? backups[0] : null
+        )
+        {
+            Obstacles = await Migrator.ObstaclesAsync(moment, version, due),
+        };
     }
 
     // Adding a column rewrites nothing on either product.

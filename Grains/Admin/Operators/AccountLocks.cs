@@ -15,6 +15,7 @@ public enum AccountStep
 {
     Look,
     EndSessions,
+
     /// <summary>Also ends the sessions. Tokens and the calendar address stop working until it is unlocked.</summary>
     Lock,
     Unlock,
@@ -24,25 +25,37 @@ public enum AccountStep
 public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>Records the step, also a mere look. Answers the state after it and the sessions that ended.</summary>
-    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(Operator by, string member, AccountStep step) => database.WriteAsync(
-        async (connection, transaction) =>
-        {
-            var now = clock.Now();
-            if (step is AccountStep.Lock or AccountStep.Unlock)
+    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(Operator by, string member, AccountStep step) =>
+        database.WriteAsync(
+            async (connection, transaction) =>
             {
-                // Holds the row that a sign-in also writes: one at the same moment is ended below, or finds the lock.
-                await transaction.Execute(AccountRows.Lock(member, step == AccountStep.Lock ? now : null));
-            }
+                var now = clock.Now();
+                if (step is AccountStep.Lock or AccountStep.Unlock)
+                {
+                    // Holds the row that a sign-in also writes: one at the same moment is ended below, or finds the lock.
+                    await transaction.Execute(AccountRows.Lock(member, step == AccountStep.Lock ? now : null));
+                }
 
-            var ended = step is AccountStep.Lock or AccountStep.EndSessions ? await transaction.Query<string>(AccountRows.EndSessions(member)) : [];
-            var state = await transaction.Query<AccountState>($"""
-                select (select count(*) from session where member = {member} and expires_at > {now}) as sessions,
-                    (select locked_at from credential where member = {member}) as locked_at
-                """);
-            await AuditRows.AppendAsync(database, connection, transaction, [new AuditFact(now, by.Id, LockActions.Of(step), member, "")], CancellationToken.None);
-            return (state[0], ended);
-        },
-        CancellationToken.None);
+                var ended = step is AccountStep.Lock or AccountStep.EndSessions
+                    ? await transaction.Query<string>(AccountRows.EndSessions(member))
+                    : [];
+                var state = await transaction.Query<AccountState>(
+                    $"""
+                    select (select count(*) from session where member = {member} and expires_at > {now}) as sessions,
+                        (select locked_at from credential where member = {member}) as locked_at
+                    """
+                );
+                await AuditRows.AppendAsync(
+                    database,
+                    connection,
+                    transaction,
+                    [new AuditFact(now, by.Id, LockActions.Of(step), member, "")],
+                    CancellationToken.None
+                );
+                return (state[0], ended);
+            },
+            CancellationToken.None
+        );
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
@@ -53,11 +66,12 @@ public static class LockActions
     public const string Lock = "account.lock";
     public const string Unlock = "account.unlock";
 
-    internal static string Of(AccountStep step) => step switch
-    {
-        AccountStep.EndSessions => EndSessions,
-        AccountStep.Lock => Lock,
-        AccountStep.Unlock => Unlock,
-        _ => Look,
-    };
+    internal static string Of(AccountStep step) =>
+        step switch
+        {
+            AccountStep.EndSessions => EndSessions,
+            AccountStep.Lock => Lock,
+            AccountStep.Unlock => Unlock,
+            _ => Look,
+        };
 }

@@ -15,10 +15,21 @@ public sealed record OperatorAddress(Way Channel, string Address);
 /// <param name="Why">As in <see cref="ChannelFigures"/>.</param>
 public sealed record Trial(Miss? Missed, string? Why);
 
-/// <summary>Collects the hub's troubles, and tells each operator of each once, on the first of their channels that works.</summary>
+/// <summary>
+/// Collects the hub's troubles, and tells each operator of each once, on the first of their channels that works.
+/// </summary>
 public sealed partial class Alarms(
-    HubDatabase database, CommandRunner commands, IEnumerable<IWatch> watches, IEnumerable<IChannel> channels, Sms sms, WebPush push,
-    IOptions<InboxOptions> hub, HubCalendar calendar, TimeProvider clock, ILogger<Alarms> log) : IFeature, IDueSource, IDisposable
+    HubDatabase database,
+    CommandRunner commands,
+    IEnumerable<IWatch> watches,
+    IEnumerable<IChannel> channels,
+    Sms sms,
+    WebPush push,
+    IOptions<InboxOptions> hub,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ILogger<Alarms> log
+) : IFeature, IDueSource, IDisposable
 {
     private const string Page = "/admin";
     private const string Usual = "你有一条提醒";
@@ -42,33 +53,65 @@ public sealed partial class Alarms(
             {
                 // One broken check must not hide what the others have found.
                 var name = $"{watch.GetType().Name}, {fault.GetType().Name}";
-                troubles.Add(new Trouble($"watch {name}", $"有一项检查无法运行（{name}）。", $"A check cannot run ({name}).", Page));
+                troubles.Add(
+                    new Trouble(
+                        $"watch {name}",
+                        $"有一项检查无法运行（{name}）。",
+                        $"A check cannot run ({name}).",
+                        Page
+                    )
+                );
             }
         }
 
         return troubles;
     }
 
-    public async Task<IReadOnlyList<OperatorAddress>> AddressesOf(string id, CancellationToken cancellation = default) =>
-        [.. (await database.Query<OperatorAddress>($"select channel, address from operator_address where operator = {id}", cancellation)).OrderBy(static it => it.Channel)];
+    public async Task<IReadOnlyList<OperatorAddress>> AddressesOf(
+        string id,
+        CancellationToken cancellation = default
+    ) =>
+        [
+            .. (
+                await database.Query<OperatorAddress>(
+                    $"select channel, address from operator_address where operator = {id}",
+                    cancellation
+                )
+            ).OrderBy(static it => it.Channel),
+        ];
 
     /// <param name="typed">Empty: the channel no longer reaches the operator.</param>
     public Task<Refusal?> SetAddress(Operator by, Way way, string typed)
     {
-        var changes = new Changes().May($"delete from operator_address where operator = {by.Id} and channel = {way}").Audit(OperatorActions.Address, by.Name, $"{way}");
+        var changes = new Changes()
+            .May($"delete from operator_address where operator = {by.Id} and channel = {way}")
+            .Audit(OperatorActions.Address, by.Name, $"{way}");
         return commands.Run(
             typed.Length == 0 ? changes
-            : Read(way, typed) is { } address ? changes.Must($"insert into operator_address (operator, channel, address) values ({by.Id}, {way}, {address})")
-            : AddressRefusals.Shape,
-            by.Id);
+                : Read(way, typed) is { } address
+                    ? changes.Must(
+                        $"insert into operator_address (operator, channel, address) values ({by.Id}, {way}, {address})"
+                    )
+                : AddressRefusals.Shape,
+            by.Id
+        );
     }
 
     /// <summary>Sends the operator a message as any member would get it.</summary>
-    public async Task<Trial> Try(Operator by, Way way) => (await AddressesOf(by.Id)).FirstOrDefault(it => it.Channel == way) is { } to
-        ? await Send(to, Usual) : new Trial(Miss.Refused, null);
+    public async Task<Trial> Try(Operator by, Way way) =>
+        (await AddressesOf(by.Id)).FirstOrDefault(it => it.Channel == way) is { } to
+            ? await Send(to, Usual)
+            : new Trial(Miss.Refused, null);
 
     /// <summary>The same to the browser that the operator is using. Alarms do not go there.</summary>
-    public async Task<Trial> Try(PushBrowser browser) => new(await push.Try(browser, new MessageCard($"{Usual} · {calendar.TimeOf(clock.Now())}", Page, clock.Now() + Lapses)), null);
+    public async Task<Trial> Try(PushBrowser browser) =>
+        new(
+            await push.Try(
+                browser,
+                new MessageCard($"{Usual} · {calendar.TimeOf(clock.Now())}", Page, clock.Now() + Lapses)
+            ),
+            null
+        );
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -103,30 +146,40 @@ public sealed partial class Alarms(
             return;
         }
 
-        string[] keys = [.. (await Troubles(CancellationToken.None)).Where(static it => it.Rings).Select(static it => it.Key)];
+        string[] keys =
+        [
+            .. (await Troubles(CancellationToken.None)).Where(static it => it.Rings).Select(static it => it.Key),
+        ];
         // A trouble that has passed rings again when it comes back.
         await database.Execute($"delete from alarm where not (trouble in {keys})");
         foreach (var id in operators)
         {
-            var untold = keys.Except(await database.Query<string>($"select trouble from alarm where operator = {id}")).ToList();
+            var untold = keys.Except(await database.Query<string>($"select trouble from alarm where operator = {id}"))
+                .ToList();
             if (untold.Count > 0 && await Ring(id))
             {
                 var told = new Changes();
-                untold.ForEach(key => told.May($"insert into alarm (trouble, operator) values ({key}, {id}) on conflict do nothing"));
+                untold.ForEach(key =>
+                    told.May($"insert into alarm (trouble, operator) values ({key}, {id}) on conflict do nothing")
+                );
                 await commands.Run(told);
             }
         }
     }
 
-    private static string? Read(Way way, string typed) => way switch
-    {
-        Way.Mail => Mail.Read(typed),
-        Way.Sms => Sms.Read(typed),
-        // A list of people, or 企业微信's "@all", would ring others.
-        Way.WeCom or Way.DingTalk or Way.Feishu =>
-            typed.Length <= AddressMost && typed[0] != '@' && typed.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-' or '.' or '@') ? typed : null,
-        _ => null,
-    };
+    private static string? Read(Way way, string typed) =>
+        way switch
+        {
+            Way.Mail => Mail.Read(typed),
+            Way.Sms => Sms.Read(typed),
+            // A list of people, or 企业微信's "@all", would ring others.
+            Way.WeCom or Way.DingTalk or Way.Feishu => typed.Length <= AddressMost
+            && typed[0] != '@'
+            && typed.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-' or '.' or '@')
+                ? typed
+                : null,
+            _ => null,
+        };
 
     private async Task TryRound()
     {
@@ -145,7 +198,10 @@ public sealed partial class Alarms(
         foreach (var to in await AddressesOf(id))
         {
             // An SMS that may have gone out is never repeated.
-            if ((await Send(to, "系统有故障要处理")).Missed is var missed && (missed is null || (to.Channel, missed) is (Way.Sms, Miss.Unsure)))
+            if (
+                (await Send(to, "系统有故障要处理")).Missed is var missed
+                && (missed is null || (to.Channel, missed) is (Way.Sms, Miss.Unsure))
+            )
             {
                 return true;
             }
@@ -160,8 +216,24 @@ public sealed partial class Alarms(
         var time = calendar.TimeOf(now);
         if (to.Channel == Way.Sms)
         {
-            var outcome = !sms.IsOn ? null : await sms.Send(Ids.New("alarm/"), to.Address, sms.Settings.Summons, new { time, link = new Uri(hub.Value.Url, Page) });
-            return new Trial(outcome switch { Outcome.Sent => null, Outcome.Refused => Miss.Refused, null => Miss.Away, _ => Miss.Unsure }, null);
+            var outcome = !sms.IsOn
+                ? null
+                : await sms.Send(
+                    Ids.New("alarm/"),
+                    to.Address,
+                    sms.Settings.Summons,
+                    new { time, link = new Uri(hub.Value.Url, Page) }
+                );
+            return new Trial(
+                outcome switch
+                {
+                    Outcome.Sent => null,
+                    Outcome.Refused => Miss.Refused,
+                    null => Miss.Away,
+                    _ => Miss.Unsure,
+                },
+                null
+            );
         }
 
         if (channels.FirstOrDefault(it => it.Way == to.Channel && it.IsOn) is not { } channel)
@@ -169,10 +241,16 @@ public sealed partial class Alarms(
             return new Trial(Miss.Away, null);
         }
 
-        var delivery = await channel.Send([to.Address], new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true });
+        var delivery = await channel.Send(
+            [to.Address],
+            new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true }
+        );
         return new Trial(delivery.Of(to.Address), delivery.Why);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Operators could not be told of troubles; the next round will try again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Operators could not be told of troubles; the next round will try again"
+    )]
     private partial void LogFailed(Exception fault);
 }

@@ -22,7 +22,14 @@ public sealed class DiskWatch(HubDatabase database) : IFeature, IWatch
         }
 
         var percent = (int)Math.Ceiling(100.0 * used / (used + free));
-        return [new Trouble(
-            "disk", $"数据目录所在的磁盘已用 {percent}%。请扩容，或把旧备份移走。", $"The data folder's disk is {percent}% full. Enlarge it, or move old backups away.", "/admin")];
+        return
+        [
+            new Trouble(
+                "disk",
+                $"数据目录所在的磁盘已用 {percent}%。请扩容，或把旧备份移走。",
+                $"The data folder's disk is {percent}% full. Enlarge it, or move old backups away.",
+                "/admin"
+            ),
+        ];
     }
 }

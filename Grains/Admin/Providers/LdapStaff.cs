@@ -10,10 +10,18 @@ internal static class LdapStaff
     /// <summary>Directories stop at 500 or 1,000 entries an answer.</summary>
     private const int Page = 500;
     private const int InvalidCredentials = 49;
+
     /// <summary>The bit of <c>userAccountControl</c> that disables an account.</summary>
     private const long AccountDisabled = 2;
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private static readonly string[] Always = ["mail", "userAccountControl", "accountExpires", "nsAccountLock", "pwdAccountLockedTime"];
+    private static readonly string[] Always =
+    [
+        "mail",
+        "userAccountControl",
+        "accountExpires",
+        "nsAccountLock",
+        "pwdAccountLockedTime",
+    ];
 
     /// <summary>Blocks until the last page has come.</summary>
     /// <exception cref="IncompleteException">Whatever kept it from the last page.</exception>
@@ -23,7 +31,15 @@ internal static class LdapStaff
         {
             using var server = Connect(settings);
             var paging = new PageResultRequestControl(Page) { IsCritical = false };
-            var search = new SearchRequest(settings.Base, Filter(settings), SearchScope.Subtree, [.. settings.Attributes, .. Always]) { Controls = { paging } };
+            var search = new SearchRequest(
+                settings.Base,
+                Filter(settings),
+                SearchScope.Subtree,
+                [.. settings.Attributes, .. Always]
+            )
+            {
+                Controls = { paging },
+            };
             do
             {
                 var page = (SearchResponse)server.SendRequest(search, Patience);
@@ -38,20 +54,28 @@ internal static class LdapStaff
                 }
 
                 paging.Cookie = page.Controls.OfType<PageResultResponseControl>().FirstOrDefault()?.Cookie ?? [];
-            }
-            while (paging.Cookie.Length > 0);
+            } while (paging.Cookie.Length > 0);
         }
-        catch (Exception fault) when (fault is DirectoryException or DllNotFoundException or TypeInitializationException)
+        catch (Exception fault)
+            when (fault is DirectoryException or DllNotFoundException or TypeInitializationException)
         {
-            throw new IncompleteException(fault switch
-            {
-                TlsOperationException => DirectoryFault.Unreachable,
-                DirectoryOperationException { Response.ResultCode: ResultCode.SizeLimitExceeded or ResultCode.AdminLimitExceeded or ResultCode.TimeLimitExceeded } => DirectoryFault.Limit,
-                LdapException { ErrorCode: InvalidCredentials } => DirectoryFault.Account,
-                DirectoryOperationException => DirectoryFault.Search,
-                DirectoryException => DirectoryFault.Unreachable,
-                _ => DirectoryFault.Library,
-            }, fault);
+            throw new IncompleteException(
+                fault switch
+                {
+                    TlsOperationException => DirectoryFault.Unreachable,
+                    DirectoryOperationException
+                    {
+                        Response.ResultCode: ResultCode.SizeLimitExceeded
+                            or ResultCode.AdminLimitExceeded
+                            or ResultCode.TimeLimitExceeded
+                    } => DirectoryFault.Limit,
+                    LdapException { ErrorCode: InvalidCredentials } => DirectoryFault.Account,
+                    DirectoryOperationException => DirectoryFault.Search,
+                    DirectoryException => DirectoryFault.Unreachable,
+                    _ => DirectoryFault.Library,
+                },
+                fault
+            );
         }
     }
 
@@ -59,17 +83,27 @@ internal static class LdapStaff
         $"(&(objectClass={Escape(settings.Class)})({settings.StaffAttribute}=*){(settings.Group.Length > 0 ? $"(memberOf={Escape(settings.Group)})" : "")})";
 
     /// <summary>RFC 4515: a value never becomes part of the filter's syntax.</summary>
-    private static string Escape(string value) => string.Concat(value.Select(static c => c is '\\' or '*' or '(' or ')' or '\0' ? $"\\{(int)c:x2}" : $"{c}"));
+    private static string Escape(string value) =>
+        string.Concat(value.Select(static c => c is '\\' or '*' or '(' or ')' or '\0' ? $"\\{(int)c:x2}" : $"{c}"));
 
     private static LdapConnection Connect(DirectoryOptions settings)
     {
         var (url, isSecure) = (settings.Url!, settings.Url!.Scheme == "ldaps");
         var server = new LdapConnection(
-            new LdapDirectoryIdentifier(url.IdnHost, url.Port > 0 ? url.Port : 636), new NetworkCredential(settings.User, settings.Password), AuthType.Basic) { Timeout = Patience };
+            new LdapDirectoryIdentifier(url.IdnHost, url.Port > 0 ? url.Port : 636),
+            new NetworkCredential(settings.User, settings.Password),
+            AuthType.Basic
+        )
+        {
+            Timeout = Patience,
+        };
         try
         {
             // A referral would take the password to whatever server it names.
-            (server.SessionOptions.ProtocolVersion, server.SessionOptions.ReferralChasing) = (3, ReferralChasingOptions.None);
+            (server.SessionOptions.ProtocolVersion, server.SessionOptions.ReferralChasing) = (
+                3,
+                ReferralChasingOptions.None
+            );
             server.SessionOptions.SecureSocketLayer = isSecure;
             if (!isSecure && settings.Tls)
             {
@@ -86,13 +120,19 @@ internal static class LdapStaff
         }
     }
 
-    /// <summary>On Linux, StartTLS does not reach the server unless a request has connected before. That one carries no password.</summary>
+    /// <summary>
+    /// On Linux, StartTLS does not reach the server unless a request has connected before. That one carries no
+    /// password.
+    /// </summary>
     private static void StartTls(LdapConnection server)
     {
         server.AutoBind = false;
         try
         {
-            server.SendRequest(new SearchRequest("", "(objectClass=*)", SearchScope.Base, "supportedLDAPVersion"), Patience);
+            server.SendRequest(
+                new SearchRequest("", "(objectClass=*)", SearchScope.Base, "supportedLDAPVersion"),
+                Patience
+            );
         }
         catch (DirectoryOperationException)
         {
@@ -105,16 +145,31 @@ internal static class LdapStaff
     private static Employee Of(SearchResultEntry entry, DirectoryOptions settings, DateTimeOffset now)
     {
         // Each kind of server has its own word for it. A lock after wrong passwords is none of these.
-        var isDisabled = (Number("userAccountControl") & AccountDisabled) != 0
+        var isDisabled =
+            (Number("userAccountControl") & AccountDisabled) != 0
             || (Number("accountExpires") is > 0 and var expires && expires < now.ToFileTime())
             || Text("nsAccountLock").Equals("true", StringComparison.OrdinalIgnoreCase)
             || Text("pwdAccountLockedTime") == "000001010000Z";
         return new Employee(
-            Text(settings.StaffAttribute), isDisabled, Text(settings.NameAttribute), Text(settings.PhoneAttribute), Text("mail"), "",
-            [(Way.WeCom, Text(settings.WeComAttribute)), (Way.DingTalk, Text(settings.DingTalkAttribute)), (Way.Feishu, Text(settings.FeishuAttribute))]);
+            Text(settings.StaffAttribute),
+            isDisabled,
+            Text(settings.NameAttribute),
+            Text(settings.PhoneAttribute),
+            Text("mail"),
+            "",
+            [
+                (Way.WeCom, Text(settings.WeComAttribute)),
+                (Way.DingTalk, Text(settings.DingTalkAttribute)),
+                (Way.Feishu, Text(settings.FeishuAttribute)),
+            ]
+        );
 
-        string Text(string attribute) => attribute.Length > 0 && entry.Attributes[attribute]?.GetValues(typeof(string)) is [string first, ..] ? first : "";
+        string Text(string attribute) =>
+            attribute.Length > 0 && entry.Attributes[attribute]?.GetValues(typeof(string)) is [string first, ..]
+                ? first
+                : "";
 
-        long Number(string attribute) => long.TryParse(Text(attribute), CultureInfo.InvariantCulture, out var number) ? number : 0;
+        long Number(string attribute) =>
+            long.TryParse(Text(attribute), CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
 }

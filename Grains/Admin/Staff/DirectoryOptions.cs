@@ -33,7 +33,9 @@ public sealed partial class DirectoryOptions : IChannelSettings
 
     public string PhoneAttribute { get; set; } = "mobile";
 
-    /// <summary>Holds the user id in 企业微信, if any attribute does. Employees must not be able to change it themselves.</summary>
+    /// <summary>
+    /// Holds the user id in 企业微信, if any attribute does. Employees must not be able to change it themselves.
+    /// </summary>
     public string WeComAttribute { get; set; } = "";
 
     /// <summary>The same for 钉钉.</summary>
@@ -53,7 +55,18 @@ public sealed partial class DirectoryOptions : IChannelSettings
 
     public bool IsOn => Url is not null || File.Length > 0;
 
-    internal string[] Attributes => [.. new[] { StaffAttribute, NameAttribute, PhoneAttribute, WeComAttribute, DingTalkAttribute, FeishuAttribute }.Where(static it => it.Length > 0)];
+    internal string[] Attributes =>
+        [
+            .. new[]
+            {
+                StaffAttribute,
+                NameAttribute,
+                PhoneAttribute,
+                WeComAttribute,
+                DingTalkAttribute,
+                FeishuAttribute,
+            }.Where(static it => it.Length > 0),
+        ];
 
     /// <summary>Lets every entry pass by, and blocks until the last has.</summary>
     /// <returns>How the file was read; null for a server.</returns>
@@ -71,8 +84,15 @@ public sealed partial class DirectoryOptions : IChannelSettings
 
     IEnumerable<string> IChannelSettings.Faults(string name)
     {
-        foreach (var missing in SettingFaults.Missing(
-            name, (nameof(Url), Url is not null), (nameof(User), User.Length > 0), (nameof(Password), Password.Length > 0), (nameof(Base), Base.Length > 0)))
+        foreach (
+            var missing in SettingFaults.Missing(
+                name,
+                (nameof(Url), Url is not null),
+                (nameof(User), User.Length > 0),
+                (nameof(Password), Password.Length > 0),
+                (nameof(Base), Base.Length > 0)
+            )
+        )
         {
             yield return missing;
         }
@@ -92,7 +112,9 @@ public sealed partial class DirectoryOptions : IChannelSettings
             yield return $"{name}:{nameof(Columns)} is written like 卡号=工号;备注=状态";
         }
 
-        foreach (var attribute in Attributes.Append(StaffAttribute).Distinct().Where(static it => !Attribute().IsMatch(it)))
+        foreach (
+            var attribute in Attributes.Append(StaffAttribute).Distinct().Where(static it => !Attribute().IsMatch(it))
+        )
         {
             yield return $"{name}: \"{attribute}\" is not the name of an attribute";
         }
@@ -107,18 +129,25 @@ public enum DirectoryFault
 {
     /// <summary>No connection, no answer in time, or a certificate that is not trusted.</summary>
     Unreachable,
+
     /// <summary>The server refused the account.</summary>
     Account,
+
     /// <summary>The server stopped before the last entry.</summary>
     Limit,
+
     /// <summary>The server refused the search.</summary>
     Search,
+
     /// <summary>The file cannot be read to its end, has no column 工号, or has a line that could be misread.</summary>
     File,
+
     /// <summary>Not one entry has a 工号.</summary>
     Empty,
+
     /// <summary>libldap is not installed.</summary>
     Library,
+
     /// <summary>The hub stopped, or could not store the result.</summary>
     Interrupted,
 }
@@ -126,10 +155,19 @@ public enum DirectoryFault
 /// <summary>Somebody on the staff, held only while a run looks at them.</summary>
 /// <param name="Number">Their registration number, which only a file can have.</param>
 /// <param name="Accounts">Their ids in the messengers.</param>
-internal sealed record Employee(string StaffNumber, bool IsDisabled, string Name, string Phone, string Mail, string Number, (Way Channel, string Address)[] Accounts);
+internal sealed record Employee(
+    string StaffNumber,
+    bool IsDisabled,
+    string Name,
+    string Phone,
+    string Mail,
+    string Number,
+    (Way Channel, string Address)[] Accounts
+);
 
 /// <summary>The directory could not be read to its end.</summary>
-internal sealed class IncompleteException(DirectoryFault fault, Exception? inner = null) : Exception(fault.ToString(), inner)
+internal sealed class IncompleteException(DirectoryFault fault, Exception? inner = null)
+    : Exception(fault.ToString(), inner)
 {
     public DirectoryFault Fault => fault;
 

@@ -7,28 +7,34 @@ public sealed class DirectoryTrial(IOptions<DirectoryOptions> options, TimeProvi
 {
     public bool IsOn => options.Value.IsOn;
 
-    public Task<string?> Try() => Task.Run(() =>
-    {
-        try
+    public Task<string?> Try() =>
+        Task.Run(() =>
         {
-            var any = false;
-            options.Value.Read(clock.Now(), employee => any |= employee.StaffNumber.Length > 0);
-            return any ? null : "not one entry has a 工号";
-        }
-        catch (IncompleteException incomplete)
-        {
-            return Why(incomplete);
-        }
-    });
+            try
+            {
+                var any = false;
+                options.Value.Read(clock.Now(), employee => any |= employee.StaffNumber.Length > 0);
+                return any ? null : "not one entry has a 工号";
+            }
+            catch (IncompleteException incomplete)
+            {
+                return Why(incomplete);
+            }
+        });
 
-    private string Why(IncompleteException incomplete) => incomplete.Fault switch
-    {
-        DirectoryFault.Account => "the server refuses Directory:User or Directory:Password",
-        DirectoryFault.Limit => "the server stops before the last entry; the account needs a higher limit",
-        DirectoryFault.Search => "the server refuses the search below Directory:Base",
-        DirectoryFault.File => $"{options.Value.File} cannot be read"
-            + (incomplete.Reading is { } reading ? $": {string.Join("; ", new PreviewText(reading, chinese: false).Problems())}" : ""),
-        DirectoryFault.Library => "libldap is not installed",
-        _ => "the server does not speak LDAP with TLS, or its certificate is not trusted",
-    };
+    private string Why(IncompleteException incomplete) =>
+        incomplete.Fault switch
+        {
+            DirectoryFault.Account => "the server refuses Directory:User or Directory:Password",
+            DirectoryFault.Limit => "the server stops before the last entry; the account needs a higher limit",
+            DirectoryFault.Search => "the server refuses the search below Directory:Base",
+            DirectoryFault.File => $"{options.Value.File} cannot be read"
+                + (
+                    incomplete.Reading is { } reading
+                        ? $": {string.Join("; ", new PreviewText(reading, chinese: false).Problems())}"
+                        : ""
+                ),
+            DirectoryFault.Library => "libldap is not installed",
+            _ => "the server does not speak LDAP with TLS, or its certificate is not trusted",
+        };
 }

@@ -9,33 +9,69 @@ namespace Grains.Admin;
 
 /// <summary>A member who has left the company and whose relation is still at the branch.</summary>
 [method: ExplicitConstructor]
-public sealed record Leaver(string Member, string Name, [property: JsonIgnore] string Node, string NodeName, DateTimeOffset LeftAt);
+public sealed record Leaver(
+    string Member,
+    string Name,
+    [property: JsonIgnore] string Node,
+    string NodeName,
+    DateTimeOffset LeftAt
+);
 
 /// <summary>The relation stays where it is, as a pensioner's does.</summary>
 public sealed record KeepLeaver(string? RequestId);
 
-/// <summary>Members who have left the company but are still registered at its branch. The branch starts their transfer.</summary>
-public sealed class Leavers(HubDatabase database, CommandRunner commands, IOrganisationStore organisation, TransferService transfers) : IFeature, IDesk
+/// <summary>
+/// Members who have left the company but are still registered at its branch. The branch starts their transfer.
+/// </summary>
+public sealed class Leavers(
+    HubDatabase database,
+    CommandRunner commands,
+    IOrganisationStore organisation,
+    TransferService transfers
+) : IFeature, IDesk
 {
     /// <summary>Those for whom no transfer is under way, the longest gone first.</summary>
-    public Task<IReadOnlyList<Leaver>> Of(Actor officer, CancellationToken cancellation) => database.Query<Leaver>($"""
-        select m.id as member, m.name, m.node, n.name as node_name, l.left_at from leaver l join member m on m.id = l.member join node n on n.id = m.node
-        where l.left_at is not null and l.kept_at is null and m.node = l.node and m.relation = 'Registered' and m.category in ('Full', 'Probationary', 'Disciplined')
-            and not exists (select 1 from transfer_member t where t.member = m.id and t.running = 1) and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-        order by l.left_at, m.name, m.id limit {Paging.Most}
-        """, cancellation);
+    public Task<IReadOnlyList<Leaver>> Of(Actor officer, CancellationToken cancellation) =>
+        database.Query<Leaver>(
+            $"""
+            select m.id as member, m.name, m.node, n.name as node_name, l.left_at from leaver l
+                join member m on m.id = l.member join node n on n.id = m.node
+            where l.left_at is not null and l.kept_at is null and m.node = l.node and m.relation = 'Registered'
+                and m.category in ('Full', 'Probationary', 'Disciplined')
+                and not exists (select 1 from transfer_member t where t.member = m.id and t.running = 1) and m.node in ({DeskScope.Near(
+                DeskScope.NodesOf(officer)
+            )})
+            order by l.left_at, m.name, m.id limit {Paging.Most}
+            """,
+            cancellation
+        );
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Of(officer, cancellation)).Select(static it => new Matter(MatterKind.Leaver, it.Member, null, it.LeftAt, null));
+        (await Of(officer, cancellation)).Select(static it => new Matter(
+            MatterKind.Leaver,
+            it.Member,
+            null,
+            it.LeftAt,
+            null
+        ));
 
     public async Task<Refusal?> Transfer(Actor by, string member, BeginTransfer asked) =>
         await Find(by, member) is { } leaver ? await transfers.Draft(by, leaver, asked) : Rulebook.NotFound;
 
-    public Task<Refusal?> Keep(Actor by, string member, KeepLeaver asked) => commands.Run(by.Member, asked.RequestId, $"keep {member}", async now =>
-        await Find(by, member) is null ? Rulebook.NotFound
-        : new Changes().Must($"update leaver set kept_at = {now} where member = {member}").Audit(DirectoryActions.Keep, member));
+    public Task<Refusal?> Keep(Actor by, string member, KeepLeaver asked) =>
+        commands.Run(by.Member, asked.RequestId, $"keep {member}", async now =>
+            await Find(by, member) is null
+                ? Rulebook.NotFound
+                : new Changes()
+                    .Must($"update leaver set kept_at = {now} where member = {member}")
+                    .Audit(DirectoryActions.Keep, member)
+        );
 
     private async Task<Actor?> Find(Actor by, string member) =>
-        await organisation.Actor(member, default) is { } leaver && Rights.AskPersonnel(by, leaver.Path) is null
-        && await database.First<string>($"select member from leaver where member = {member} and left_at is not null") is not null ? leaver : null;
+        await organisation.Actor(member, default) is { } leaver
+        && Rights.AskPersonnel(by, leaver.Path) is null
+        && await database.First<string>($"select member from leaver where member = {member} and left_at is not null")
+            is not null
+            ? leaver
+            : null;
 }

@@ -4,5 +4,6 @@ public sealed class StaffData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Leaver];
 
-    private static MyDataPart Leaver => new("leaver", "离职记录", ["leaver"], "select left_at, kept_at from leaver where member = @Member");
+    private static MyDataPart Leaver =>
+        new("leaver", "离职记录", ["leaver"], "select left_at, kept_at from leaver where member = @Member");
 }

@@ -6,9 +6,20 @@ namespace Grains.Admin;
 /// <summary>A member as a run sees them.</summary>
 /// <param name="IsMissed">The last complete run found them gone or disabled.</param>
 [method: ExplicitConstructor]
-internal sealed record Listed(string Id, string Number, string Name, string? Phone, string? StaffNumber, bool IsMissed, bool IsAccepted, bool HasLeft);
+internal sealed record Listed(
+    string Id,
+    string Number,
+    string Name,
+    string? Phone,
+    string? StaffNumber,
+    bool IsMissed,
+    bool IsAccepted,
+    bool HasLeft
+);
 
-/// <summary>Holds the directory against the roster as the entries pass by. It keeps nothing of staff who are not on the roster.</summary>
+/// <summary>
+/// Holds the directory against the roster as the entries pass by. It keeps nothing of staff who are not on the roster.
+/// </summary>
 internal sealed class StaffTally
 {
     private const int DoubtPercent = 5;
@@ -17,8 +28,12 @@ internal sealed class StaffTally
 
     private readonly IReadOnlyList<Listed> _roster;
     private readonly Dictionary<string, List<Listed>> _numbered;
-    /// <summary>Members without a 工号, by registration number and by name and phone; null for a key that several have.</summary>
+
+    /// <summary>
+    /// Members without a 工号, by registration number and by name and phone; null for a key that several have.
+    /// </summary>
     private readonly Dictionary<string, Listed?> _unnumbered = new(StringComparer.Ordinal);
+
     /// <summary>Members by their 工号 without leading zeros, which a spreadsheet cuts off.</summary>
     private readonly ILookup<string, Listed> _withoutZeros;
     private readonly HashSet<string> _present = new(StringComparer.Ordinal);
@@ -28,8 +43,13 @@ internal sealed class StaffTally
     public StaffTally(IReadOnlyList<Listed> roster)
     {
         _roster = roster;
-        _numbered = roster.Where(static it => it.StaffNumber is not null).GroupBy(static it => it.StaffNumber!).ToDictionary(static it => it.Key, static it => it.ToList());
-        _withoutZeros = roster.Where(static it => it.StaffNumber?.All(char.IsAsciiDigit) == true).ToLookup(static it => it.StaffNumber!.TrimStart('0'));
+        _numbered = roster
+            .Where(static it => it.StaffNumber is not null)
+            .GroupBy(static it => it.StaffNumber!)
+            .ToDictionary(static it => it.Key, static it => it.ToList());
+        _withoutZeros = roster
+            .Where(static it => it.StaffNumber?.All(char.IsAsciiDigit) == true)
+            .ToLookup(static it => it.StaffNumber!.TrimStart('0'));
         foreach (var member in roster.Where(static it => it.StaffNumber is null))
         {
             _unnumbered[member.Number] = member;
@@ -57,12 +77,22 @@ internal sealed class StaffTally
     /// <summary>Members who were missed, or had left, and are there again.</summary>
     public string[] Back() => [.. _roster.Where(it => it.IsMissed && !IsAbsent(it)).Select(static it => it.Id)];
 
-    /// <summary>Members who get a 工号: one entry fits them, and it fits nobody else. None where zeros were lost.</summary>
-    public List<(string Member, string StaffNumber)> Links() => WithOtherZeros > 0 ? [] :
-    [
-        .. _matches.GroupBy(static it => it.Member).Where(static it => it.Count() == 1).Select(static it => it.First())
-            .GroupBy(static it => it.StaffNumber).Where(static it => it.Count() == 1).Select(static it => it.First()),
-    ];
+    /// <summary>
+    /// Members who get a 工号: one entry fits them, and it fits nobody else. None where zeros were lost.
+    /// </summary>
+    public List<(string Member, string StaffNumber)> Links() =>
+        WithOtherZeros > 0
+            ? []
+            :
+            [
+                .. _matches
+                    .GroupBy(static it => it.Member)
+                    .Where(static it => it.Count() == 1)
+                    .Select(static it => it.First())
+                    .GroupBy(static it => it.StaffNumber)
+                    .Where(static it => it.Count() == 1)
+                    .Select(static it => it.First()),
+            ];
 
     /// <summary>Ids in the messengers of members who have a 工号, or get one now.</summary>
     public IEnumerable<(string Member, Way Channel, string Address)> Accounts()
@@ -71,7 +101,8 @@ internal sealed class StaffTally
         return _accounts.Where(it => !unsure.Contains(it.Member));
     }
 
-    public static bool IsDoubtful(int gone, int people) => gone > DoubtLeast && gone * 100L > (long)people * DoubtPercent;
+    public static bool IsDoubtful(int gone, int people) =>
+        gone > DoubtLeast && gone * 100L > (long)people * DoubtPercent;
 
     public void Take(Employee employee)
     {
@@ -98,7 +129,12 @@ internal sealed class StaffTally
             _present.Add(staffNumber);
             member = holders is [var only] ? only : null;
         }
-        else if (_withoutZeros[staffNumber.TrimStart('0')].Where(it => employee.Name.Length == 0 || IsNamed(it, employee)).ToList() is { Count: > 0 } alike)
+        else if (
+            _withoutZeros[staffNumber.TrimStart('0')]
+                .Where(it => employee.Name.Length == 0 || IsNamed(it, employee))
+                .ToList() is
+            { Count: > 0 } alike
+        )
         {
             WithOtherZeros++;
             _present.UnionWith(alike.Select(static it => it.StaffNumber!));
@@ -111,18 +147,27 @@ internal sealed class StaffTally
 
         if (member is not null)
         {
-            _accounts.AddRange(employee.Accounts.Where(static it => it.Address.Length > 0).Select(it => (member.Id, it.Channel, it.Address)));
+            _accounts.AddRange(
+                employee
+                    .Accounts.Where(static it => it.Address.Length > 0)
+                    .Select(it => (member.Id, it.Channel, it.Address))
+            );
         }
     }
 
     private static bool IsNamed(Listed member, Employee employee) =>
-        RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name && name == RosterWords.ToName(TableText.Tidy(member.Name));
+        RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name
+        && name == RosterWords.ToName(TableText.Tidy(member.Name));
 
     private bool IsAbsent(Listed member) => member.StaffNumber is not null && !_present.Contains(member.StaffNumber);
 
     // In many directories people enter their own phone number, so the name has to fit as well.
-    private Listed? Match(Employee employee) => _unnumbered.Count == 0 ? null
-        : employee.Number.Length > 0 && RegistrationNumber.Parse(employee.Number, out var number) is null ? _unnumbered.GetValueOrDefault(number)
-        : RosterWords.ToTypedPhone(employee.Phone) is { } phone && RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name
-            ? _unnumbered.GetValueOrDefault(RosterBook.PersonKey(name, phone)) : null;
+    private Listed? Match(Employee employee) =>
+        _unnumbered.Count == 0 ? null
+        : employee.Number.Length > 0 && RegistrationNumber.Parse(employee.Number, out var number) is null
+            ? _unnumbered.GetValueOrDefault(number)
+        : RosterWords.ToTypedPhone(employee.Phone) is { } phone
+        && RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name
+            ? _unnumbered.GetValueOrDefault(RosterBook.PersonKey(name, phone))
+        : null;
 }

@@ -5,19 +5,37 @@ using Storage;
 namespace Grains.Cases;
 
 /// <summary>What became of the decision while it was appealed against. The names are stored; never rename one.</summary>
-public enum DecisionState { Holds, Suspended, Annulled }
+public enum DecisionState
+{
+    Holds,
+    Suspended,
+    Annulled,
+}
 
 /// <summary>A row of <c>case_appeal</c>.</summary>
 [method: ExplicitConstructor]
 internal sealed record AppealRow(
-    string File, string Member, DecisionKind Kind, string DecisionId, string Node, DateTimeOffset At, string What, string Reason, string? Decider, string BodyName,
-    string? Explainer, DecisionState State)
+    string File,
+    string Member,
+    DecisionKind Kind,
+    string DecisionId,
+    string Node,
+    DateTimeOffset At,
+    string What,
+    string Reason,
+    string? Decider,
+    string BodyName,
+    string? Explainer,
+    DecisionState State
+)
 {
     public Decision Decision => new(Kind, DecisionId, Node, At, What, Reason, Decider);
 }
 
 /// <summary>申诉 as a kind of case: the decider explains, and the decision follows the outcome.</summary>
-public sealed class AppealKind(HubDatabase database, IOrganisationStore organisation, IEnumerable<IAppealable> features) : IFeature, ICaseKind
+public sealed class AppealKind(HubDatabase database, IOrganisationStore organisation, IEnumerable<IAppealable> features)
+    : IFeature,
+        ICaseKind
 {
     public const string Annulled = "annulled";
     internal const string Decider = "decider";
@@ -25,31 +43,42 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
 
     public CaseKind Kind => CaseKind.Appeal;
 
-    public CaseTerms Terms { get; } = new(Rights.CommitteeRoles)
-    {
-        First = Role.Discipline,
-        BarsLater = true,
-        AcceptWithin = FirstSteps,
-        RaiseWithin = Limit.CalendarDays(30),
-        Outcomes = ["upheld", "changed", Annulled, "sentBack"],
-    };
+    public CaseTerms Terms { get; } =
+        new(Rights.CommitteeRoles)
+        {
+            First = Role.Discipline,
+            BarsLater = true,
+            AcceptWithin = FirstSteps,
+            RaiseWithin = Limit.CalendarDays(30),
+            Outcomes = ["upheld", "changed", Annulled, "sentBack"],
+        };
 
     public async Task<Changes> After(CaseStep taken, CaseFile file)
     {
         switch (taken)
         {
             // Until now the decider has known nothing of the appeal.
-            case CaseStep.Accept when await organisation.Actor((await Find(file.Id))!.Explainer ?? "", default) is { } decider:
-                file.Assign(new CaseParty(Decider, PartyRole.Party, decider.Name) { Member = decider.Member }, FirstSteps);
+            case CaseStep.Accept
+                when await organisation.Actor((await Find(file.Id))!.Explainer ?? "", default) is { } decider:
+                file.Assign(
+                    new CaseParty(Decider, PartyRole.Party, decider.Name) { Member = decider.Member },
+                    FirstSteps
+                );
                 return new Changes();
             // It counts as an explanation only if the filer can reply to it.
-            case CaseStep.Write when file.Me is { Side: Decider, IsAwaited: true } && file.Entries[^1].Readers == Readers.All:
+            case CaseStep.Write
+                when file.Me is { Side: Decider, IsAwaited: true } && file.Entries[^1].Readers == Readers.All:
                 file.Settle(Decider, "explained");
                 return new Changes();
             case CaseStep.Answer:
-                return await Move(file, file.Answers[^1].Outcome == Annulled ? DecisionState.Annulled : DecisionState.Holds);
+                return await Move(
+                    file,
+                    file.Answers[^1].Outcome == Annulled ? DecisionState.Annulled : DecisionState.Holds
+                );
             case CaseStep.Withdraw:
-                return (await Move(file, DecisionState.Holds)).Then(new Changes().Must($"update case_appeal set decision_key = null where file = {file.Id}"));
+                return (await Move(file, DecisionState.Holds)).Then(
+                    new Changes().Must($"update case_appeal set decision_key = null where file = {file.Id}")
+                );
             case CaseStep.Decline or CaseStep.Solved when (await Find(file.Id))!.State == DecisionState.Suspended:
                 return await Move(file, DecisionState.Holds);
             default:
@@ -57,11 +86,18 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
         }
     }
 
-    internal Task<AppealRow?> Find(string id, CancellationToken cancellation = default) => database.First<AppealRow>($"""
-        select file, member, kind, decision_id, node, at, what, reason, decider, body_name, explainer, state from case_appeal where file = {id}
-        """, cancellation);
+    internal Task<AppealRow?> Find(string id, CancellationToken cancellation = default) =>
+        database.First<AppealRow>(
+            $"""
+            select file, member, kind, decision_id, node, at, what, reason, decider, body_name, explainer, state
+                from case_appeal where file = {id}
+            """,
+            cancellation
+        );
 
-    /// <summary>Brings the decision into this state, in the hub too where it was made here. An annulled one never comes back.</summary>
+    /// <summary>
+    /// Brings the decision into this state, in the hub too where it was made here. An annulled one never comes back.
+    /// </summary>
     internal async Task<Changes> Move(CaseFile file, DecisionState next)
     {
         var appeal = (await Find(file.Id))!;
@@ -88,8 +124,17 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
         }
 
         // One that its maker has taken back meanwhile, or that was undone when it was suspended, no longer stands.
-        return (next == DecisionState.Annulled || redo is not null) && (await feature.Against(appeal.Member)).Any(it => it.Key == appeal.Decision.Key)
-            ? changes.Then(await feature.Undo(appeal.Decision, (await organisation.Actor(appeal.Member, default))!, file.By.Actor!, file.Now))
+        return
+            (next == DecisionState.Annulled || redo is not null)
+            && (await feature.Against(appeal.Member)).Any(it => it.Key == appeal.Decision.Key)
+            ? changes.Then(
+                await feature.Undo(
+                    appeal.Decision,
+                    (await organisation.Actor(appeal.Member, default))!,
+                    file.By.Actor!,
+                    file.Now
+                )
+            )
             : changes;
     }
 }

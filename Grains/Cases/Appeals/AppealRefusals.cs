@@ -2,9 +2,22 @@ namespace Grains.Cases;
 
 public static class AppealRefusals
 {
-    public static readonly Refusal Decision = new("appeal.decision", "请选择决定的种类、作出决定的组织和日期，日期不能晚于今天。", "Choose the kind of decision, the body that made it and its date, which cannot be after today.", 400);
+    public static readonly Refusal Decision = new(
+        "appeal.decision",
+        "请选择决定的种类、作出决定的组织和日期，日期不能晚于今天。",
+        "Choose the kind of decision, the body that made it and its date, which cannot be after today.",
+        400
+    );
 
-    public static readonly Refusal Extend = new("appeal.extend", "只能在到期前延期一次；对处分的申诉不能延期。", "The limit can be extended once, before it ends, and never for an appeal against a sanction.");
+    public static readonly Refusal Extend = new(
+        "appeal.extend",
+        "只能在到期前延期一次；对处分的申诉不能延期。",
+        "The limit can be extended once, before it ends, and never for an appeal against a sanction."
+    );
 
-    public static readonly Refusal Annulled = new("appeal.annulled", "原决定已经撤销，不能再恢复。", "The decision has been annulled and cannot be brought back.");
+    public static readonly Refusal Annulled = new(
+        "appeal.annulled",
+        "原决定已经撤销，不能再恢复。",
+        "The decision has been annulled and cannot be brought back."
+    );
 }

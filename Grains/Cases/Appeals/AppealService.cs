@@ -6,7 +6,13 @@ namespace Grains.Cases;
 
 /// <summary>An appeal against a decision of the hub, by its key, or against one that is typed in.</summary>
 /// <param name="Subject">Needed for one that is typed in, as are the grounds in <paramref name="Text"/>.</param>
-public sealed record FileAppeal([Optional] string? RequestId, [Optional] string? Decision, [Optional] TypedDecision? Typed, [Optional] string? Subject, [Optional] string? Text);
+public sealed record FileAppeal(
+    [Optional] string? RequestId,
+    [Optional] string? Decision,
+    [Optional] TypedDecision? Typed,
+    [Optional] string? Subject,
+    [Optional] string? Text
+);
 
 /// <summary>A decision that was made outside the hub.</summary>
 /// <param name="Body">The node that made it: one of <see cref="AppealChoices.Bodies"/>.</param>
@@ -28,12 +34,26 @@ public sealed record DecidingBody(string Id, string Name);
 public sealed record AppealChoices(AppealableDecision[] Decisions, IReadOnlyList<DecidingBody> Bodies);
 
 /// <summary>What an appeal adds to its case.</summary>
-public sealed record AppealView(Decision Decision, string BodyName, DecisionState State, bool MayExtend, bool MaySuspend);
+public sealed record AppealView(
+    Decision Decision,
+    string BodyName,
+    DecisionState State,
+    bool MayExtend,
+    bool MaySuspend
+);
 
 /// <summary>Files appeals, and takes the steps that only they have.</summary>
 public sealed class AppealService(
-    CommandRunner commands, HubDatabase database, CaseService cases, CaseLimits limits, AppealKind appeals, IEnumerable<IAppealable> features, IOrganisationStore organisation,
-    HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    CaseService cases,
+    CaseLimits limits,
+    AppealKind appeals,
+    IEnumerable<IAppealable> features,
+    IOrganisationStore organisation,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private static readonly Limit ForSanctions = Limit.Months(3);
     private static readonly Limit Extension = Limit.CalendarDays(30);
@@ -44,115 +64,230 @@ public sealed class AppealService(
         var (filed, listed) = (await Filed(by), new List<AppealableDecision>());
         foreach (var decision in (await Against(by)).OrderByDescending(static it => it.At))
         {
-            var (id, plan) = (filed.GetValueOrDefault(decision.Key), await Plan(by, decision, new FileAppeal(null, null, null, null, null), clock.Now()));
-            listed.Add(new AppealableDecision(decision, plan.Body.Name, id, id is null ? await cases.Preview(by, plan.Case, cancellation) : null));
+            var (id, plan) = (
+                filed.GetValueOrDefault(decision.Key),
+                await Plan(by, decision, new FileAppeal(null, null, null, null, null), clock.Now())
+            );
+            listed.Add(
+                new AppealableDecision(
+                    decision,
+                    plan.Body.Name,
+                    id,
+                    id is null ? await cases.Preview(by, plan.Case, cancellation) : null
+                )
+            );
         }
 
         return new AppealChoices([.. listed], await Bodies(by));
     }
 
     /// <summary>Who would read the appeal as it is written now.</summary>
-    public async Task<(Refusal?, CaseReadership?)> Preview(Actor by, FileAppeal asked, CancellationToken cancellation = default) =>
+    public async Task<(Refusal?, CaseReadership?)> Preview(
+        Actor by,
+        FileAppeal asked,
+        CancellationToken cancellation = default
+    ) =>
         await Find(by, asked, clock.Now()) is not { } decision ? (Unknown(asked), null)
-        : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership ? (null, readership) : (CaseRefusals.NoDesk, null);
+        : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership
+            ? (null, readership)
+        : (CaseRefusals.NoDesk, null);
 
     /// <summary>Answers the id of the case. A second appeal against the same decision is the first one.</summary>
-    public Task<CommandOutcome> File(Actor by, FileAppeal asked) => commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
-    {
-        if (asked.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
+    public Task<CommandOutcome> File(Actor by, FileAppeal asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
         {
-            return new Changes().Answer(known);
-        }
+            if (asked.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
+            {
+                return new Changes().Answer(known);
+            }
 
-        if (await Find(by, asked, now) is not { } it)
-        {
-            return Unknown(asked);
-        }
+            if (await Find(by, asked, now) is not { } it)
+            {
+                return Unknown(asked);
+            }
 
-        var plan = await Plan(by, it, asked, now);
-        return asked.Decision is null && CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must($"""
-            insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason, decider, body_name, explainer, state)
-            values ({file.Id}, {by.Member}, {asked.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At}, {it.What}, {it.Reason}, {it.Decider}, {plan.Body.Name}, {plan.Explainer},
-                {DecisionState.Holds})
-            """));
-    });
+            var plan = await Plan(by, it, asked, now);
+            return asked.Decision is null && CaseFile.Clean(asked.Text) is null
+                ? CaseRefusals.Text
+                : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must(
+                        $"""
+                        insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason,
+                            decider, body_name, explainer, state)
+                        values ({file.Id}, {by.Member}, {asked.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At},
+                            {it.What}, {it.Reason}, {it.Decider}, {plan.Body.Name}, {plan.Explainer},
+                            {DecisionState.Holds})
+                        """
+                    ));
+        });
 
     public async Task<AppealView?> Read(Actor by, string id, CancellationToken cancellation = default) =>
-        (await cases.Open(CaseCaller.Of(by), id, cancellation), await appeals.Find(id, cancellation)) is ({ } file, { } appeal)
-            ? new AppealView(appeal.Decision, appeal.BodyName, appeal.State, AskExtend(file, appeal) is null, AskSuspend(file, appeal) is null) : null;
+        (await cases.Open(CaseCaller.Of(by), id, cancellation), await appeals.Find(id, cancellation))
+            is ({ } file, { } appeal)
+            ? new AppealView(
+                appeal.Decision,
+                appeal.BodyName,
+                appeal.State,
+                AskExtend(file, appeal) is null,
+                AskSuspend(file, appeal) is null
+            )
+            : null;
 
-    public Task<Refusal?> Extend(Actor by, string id, AppealOrder asked) => Order(by, id, asked, "extend", AskExtend, (file, reason) =>
-    {
-        file.Extend(Extension, reason);
-        return Task.FromResult(new Changes());
-    });
+    public Task<Refusal?> Extend(Actor by, string id, AppealOrder asked) =>
+        Order(by, id, asked, "extend", AskExtend, (file, reason) =>
+        {
+            file.Extend(Extension, reason);
+            return Task.FromResult(new Changes());
+        });
 
     /// <summary>The decision does not hold until the appeal is decided or withdrawn.</summary>
-    public Task<Refusal?> Suspend(Actor by, string id, AppealOrder asked) => Order(by, id, asked, "suspend", AskSuspend, (file, reason) =>
-    {
-        file.Note("suspend", Readers.All, reason);
-        return appeals.Move(file, DecisionState.Suspended);
-    });
+    public Task<Refusal?> Suspend(Actor by, string id, AppealOrder asked) =>
+        Order(by, id, asked, "suspend", AskSuspend, (file, reason) =>
+        {
+            file.Note("suspend", Readers.All, reason);
+            return appeals.Move(file, DecisionState.Suspended);
+        });
 
-    private Task<Refusal?> Order(Actor by, string id, AppealOrder asked, string what, Func<CaseFile, AppealRow, Refusal?> ask, Func<CaseFile, string, Task<Changes>> take) =>
-        cases.Act(CaseCaller.Of(by), id, asked.RequestId, what, async file =>
-            await appeals.Find(id) is not { } appeal ? Rulebook.NotFound
+    private Task<Refusal?> Order(
+        Actor by,
+        string id,
+        AppealOrder asked,
+        string what,
+        Func<CaseFile, AppealRow, Refusal?> ask,
+        Func<CaseFile, string, Task<Changes>> take
+    ) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, what, async file => await appeals.Find(id) is not { } appeal
+                ? Rulebook.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
-            : CaseFile.Clean(asked.Reason) is { } reason ? await take(file, reason) : CaseRefusals.Text);
+            : CaseFile.Clean(asked.Reason) is { } reason ? await take(file, reason)
+            : CaseRefusals.Text);
 
-    private static Refusal? AskExtend(CaseFile file, AppealRow appeal) => AskReview(file)
-        ?? (appeal.Kind == DecisionKind.Sanction || file.IsLate || file.Entries.Any(static it => it.Step == CaseStep.Extend) ? AppealRefusals.Extend : null);
+    private static Refusal? AskExtend(CaseFile file, AppealRow appeal) =>
+        AskReview(file)
+        ?? (
+            appeal.Kind == DecisionKind.Sanction
+            || file.IsLate
+            || file.Entries.Any(static it => it.Step == CaseStep.Extend)
+                ? AppealRefusals.Extend
+                : null
+        );
 
-    private static Refusal? AskSuspend(CaseFile file, AppealRow appeal) => AskReview(file) ?? (appeal.State == DecisionState.Holds ? null : CaseRefusals.MovedOn);
+    private static Refusal? AskSuspend(CaseFile file, AppealRow appeal) =>
+        AskReview(file) ?? (appeal.State == DecisionState.Holds ? null : CaseRefusals.MovedOn);
 
-    private static Refusal? AskReview(CaseFile file) => file.AskHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
+    private static Refusal? AskReview(CaseFile file) =>
+        file.AskHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
 
-    private static Refusal Unknown(FileAppeal asked) => asked.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
+    private static Refusal Unknown(FileAppeal asked) =>
+        asked.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
 
     private async Task<Decision?> Find(Actor by, FileAppeal asked, DateTimeOffset now) =>
         asked.Decision is { } key ? (await Against(by)).FirstOrDefault(it => it.Key == key)
-        : asked.Typed is { Kind: DecisionKind.Sanction or DecisionKind.Appraisal or DecisionKind.Other, Day: { } day } typed && day >= FirstDay && day <= calendar.DateOf(now)
-            && (await Bodies(by)).Any(it => it.Id == typed.Body)
-            ? new Decision(typed.Kind.Value, "", typed.Body!, calendar.At(day, TimeOnly.MinValue), "", "", null) : null;
+        : asked.Typed
+            is { Kind: DecisionKind.Sanction or DecisionKind.Appraisal or DecisionKind.Other, Day: { } day } typed
+        && day >= FirstDay
+        && day <= calendar.DateOf(now)
+        && (await Bodies(by)).Any(it => it.Id == typed.Body)
+            ? new Decision(typed.Kind.Value, "", typed.Body!, calendar.At(day, TimeOnly.MinValue), "", "", null)
+        : null;
 
     /// <summary>The body that decided, who explains for it, and the case for the committee above it.</summary>
-    private async Task<(NodeRow Body, string? Explainer, NewCase Case)> Plan(Actor by, Decision decision, FileAppeal asked, DateTimeOffset now)
+    private async Task<(NodeRow Body, string? Explainer, NewCase Case)> Plan(
+        Actor by,
+        Decision decision,
+        FileAppeal asked,
+        DateTimeOffset now
+    )
     {
         // A group has no committee: what its leader decides is its branch's decision.
         var made = (await organisation.Node(decision.Node, default))!;
-        var line = NodePaths.Upwards(made.Path).Skip(made is { Kind: NodeKind.Group, Parent: not null } ? 1 : 0).ToArray();
-        var posts = await database.Query<(string Member, string Node, Role Role, bool IsHeld)>($"""
+        var line = NodePaths
+            .Upwards(made.Path)
+            .Skip(made is { Kind: NodeKind.Group, Parent: not null } ? 1 : 0)
+            .ToArray();
+        var posts = await database.Query<(string Member, string Node, Role Role, bool IsHeld)>(
+            $"""
             select member, node, role, case when ended_at is null then 1 else 0 end from office
-            where node in {line} and (ended_at is null or (since <= {decision.At} and ended_at >= {decision.At})) order by since, member
-            """);
-        var body = (await organisation.Node(Array.Find(line, node => posts.Any(it => it.Node == node && it.Member == decision.Decider)) ?? line[0], default))!;
-        var committee = posts.Where(it => it.Node == body.Id && it.Member != by.Member && Rights.CommitteeRoles.Contains(it.Role)).OrderBy(static it => it.Role).ToList();
-        var explainer = string.IsNullOrEmpty(decision.Decider) || decision.Decider == by.Member ? committee.Find(static it => it.IsHeld).Member : decision.Decider;
+            where node in {line} and (ended_at is null or (since <= {decision.At} and ended_at >= {decision.At}))
+                order by since, member
+            """
+        );
+        var body = (
+            await organisation.Node(
+                Array.Find(line, node => posts.Any(it => it.Node == node && it.Member == decision.Decider)) ?? line[0],
+                default
+            )
+        )!;
+        var committee = posts
+            .Where(it => it.Node == body.Id && it.Member != by.Member && Rights.CommitteeRoles.Contains(it.Role))
+            .OrderBy(static it => it.Role)
+            .ToList();
+        var explainer =
+            string.IsNullOrEmpty(decision.Decider) || decision.Decider == by.Member
+                ? committee.Find(static it => it.IsHeld).Member
+                : decision.Decider;
 
         // Who sits on the body and also above it does not review their own body. At the root there is nobody but its own officers.
-        var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member)).Append(explainer).OfType<string>()
-            .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member))).Where(it => it != by.Member);
+        var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member))
+            .Append(explainer)
+            .OfType<string>()
+            .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member)))
+            .Where(it => it != by.Member);
         var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
         var subject = asked.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
-        return (body, explainer, new NewCase(CaseKind.Appeal, body.Parent ?? body.Id, limit, subject, asked.Text ?? "", [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)])
-        {
-            Names = asked.Typed?.Names ?? "",
-        });
+        return (
+            body,
+            explainer,
+            new NewCase(
+                CaseKind.Appeal,
+                body.Parent ?? body.Id,
+                limit,
+                subject,
+                asked.Text ?? "",
+                [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
+            )
+            {
+                Names = asked.Typed?.Names ?? "",
+            }
+        );
     }
 
-    private async Task<IEnumerable<Decision>> Against(Actor by) => (await Task.WhenAll(features.Select(it => it.Against(by.Member)))).SelectMany(static it => it);
+    private async Task<IEnumerable<Decision>> Against(Actor by) =>
+        (await Task.WhenAll(features.Select(it => it.Against(by.Member)))).SelectMany(static it => it);
 
     /// <summary>The member's appeals by the keys of their decisions.</summary>
     private async Task<Dictionary<string, string>> Filed(Actor by) =>
-        (await database.Query<(string, string)>($"select decision_key, file from case_appeal where member = {by.Member} and decision_key is not null")).ToDictionary();
+        (
+            await database.Query<(string, string)>(
+                $"select decision_key, file from case_appeal where member = {by.Member} and decision_key is not null"
+            )
+        ).ToDictionary();
 
-    /// <summary>The member's branches of today and of the past, and everything above them. Today's come first, from the branch upwards.</summary>
+    /// <summary>
+    /// The member's branches of today and of the past, and everything above them. Today's come first, from the branch
+    /// upwards.
+    /// </summary>
     private async Task<IReadOnlyList<DecidingBody>> Bodies(Actor by)
     {
-        var paths = await database.Query<string>($"""
-            select n.path from membership s join node n on n.id = s.node where s.member = {by.Member} and s.kind in ({MembershipKind.Home}, {MembershipKind.Card}) order by s.since desc
-            """);
-        string[] ids = [.. paths.Prepend(by.Path).Where(static path => path.StartsWith("/b-", StringComparison.Ordinal)).SelectMany(NodePaths.Upwards).Distinct()];
-        return [.. (await database.Query<DecidingBody>($"select id, name from node where id in {ids} and kind <> {NodeKind.Group}")).OrderBy(it => Array.IndexOf(ids, it.Id))];
+        var paths = await database.Query<string>(
+            $"""
+            select n.path from membership s join node n on n.id = s.node where s.member = {by.Member}
+                and s.kind in ({MembershipKind.Home}, {MembershipKind.Card}) order by s.since desc
+            """
+        );
+        string[] ids =
+        [
+            .. paths
+                .Prepend(by.Path)
+                .Where(static path => path.StartsWith("/b-", StringComparison.Ordinal))
+                .SelectMany(NodePaths.Upwards)
+                .Distinct(),
+        ];
+        return
+        [
+            .. (
+                await database.Query<DecidingBody>(
+                    $"select id, name from node where id in {ids} and kind <> {NodeKind.Group}"
+                )
+            ).OrderBy(it => Array.IndexOf(ids, it.Id)),
+        ];
     }
 }

@@ -9,10 +9,24 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
     private const string Accepted = "accepted";
     private const int VersionsMost = 50;
 
-    /// <summary>It follows from the thread, so a new version leaves no acceptance of an earlier one behind. Null: nothing is proposed.</summary>
-    public static Accord? Of(CaseFile file) => file.Noted(Proposed) is [.., var last] all
-        ? new Accord(all.Length, last.Text, [.. file.Noted(Accepted).Where(it => it.Seq > last.Seq).Prepend(last).Select(static it => it.Side).OfType<string>()])
-        : null;
+    /// <summary>
+    /// It follows from the thread, so a new version leaves no acceptance of an earlier one behind. Null: nothing is
+    /// proposed.
+    /// </summary>
+    public static Accord? Of(CaseFile file) =>
+        file.Noted(Proposed) is [.., var last] all
+            ? new Accord(
+                all.Length,
+                last.Text,
+                [
+                    .. file.Noted(Accepted)
+                        .Where(it => it.Seq > last.Seq)
+                        .Prepend(last)
+                        .Select(static it => it.Side)
+                        .OfType<string>(),
+                ]
+            )
+            : null;
 
     /// <summary>A side that proposes a text has accepted it.</summary>
     public static Refusal? Propose(CaseFile file, string? typed)
@@ -31,7 +45,9 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
         return null;
     }
 
-    /// <summary>The caller's side accepts the version that it has read. When the last side does, the case closes.</summary>
+    /// <summary>
+    /// The caller's side accepts the version that it has read. When the last side does, the case closes.
+    /// </summary>
     public static Refusal? Accept(CaseFile file, int? version)
     {
         if (Of(file) is not { } accord || accord.Version != version || accord.AcceptedBy.Contains(file.Me!.Side))
@@ -40,7 +56,11 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
         }
 
         file.Note(Accepted, Readers.All);
-        if (file.Parties.Where(static it => it.Role <= PartyRole.Party).All(it => it == file.Me || accord.AcceptedBy.Contains(it.Side)))
+        if (
+            file
+                .Parties.Where(static it => it.Role <= PartyRole.Party)
+                .All(it => it == file.Me || accord.AcceptedBy.Contains(it.Side))
+        )
         {
             file.Close(CaseEnding.Agreed);
         }

@@ -8,8 +8,13 @@ namespace Grains.Cases;
 /// starts, and the version of a case lets each clock act once.
 /// </summary>
 public sealed partial class CaseClock(
-    CommandRunner commands, HubDatabase database, CaseStore store, CaseRecount recount, TimeProvider clock, ILogger<CaseClock> log)
-    : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    CaseStore store,
+    CaseRecount recount,
+    TimeProvider clock,
+    ILogger<CaseClock> log
+) : IFeature, IDueSource
 {
     /// <summary>Cases in one commit: on SQLite a message waits for it.</summary>
     private const int Some = 200;
@@ -36,18 +41,20 @@ public sealed partial class CaseClock(
         return Task.CompletedTask;
     }
 
-    /// <summary>Does everything that is due. Where a commit is refused, the rest is still due at the next turn.</summary>
+    /// <summary>
+    /// Does everything that is due. Where a commit is refused, the rest is still due at the next turn.
+    /// </summary>
     public async Task CatchUp()
     {
-        while (await Next())
-        {
-        }
+        while (await Next()) { }
     }
 
     /// <summary>While some cases are committed, the next are read and decided.</summary>
     private async Task<bool> Next()
     {
-        var due = await database.Query<string>($"select id from case_file where wakes_at <= {clock.Now()} order by wakes_at limit {Many}");
+        var due = await database.Query<string>(
+            $"select id from case_file where wakes_at <= {clock.Now()} order by wakes_at limit {Many}"
+        );
         var committed = Task.FromResult<Refusal?>(null);
         // In the order of their ids, the cases of one commit share more pages of every table.
         foreach (var some in due.Order(StringComparer.Ordinal).Chunk(Some))

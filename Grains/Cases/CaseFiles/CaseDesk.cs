@@ -9,7 +9,9 @@ namespace Grains.Cases;
 public sealed record CaseDeskView(CaseSummary[] Items, string? Next, long LateBelow);
 
 /// <summary>Lists of cases. SQL finds the page, and the files say who may see what of it.</summary>
-public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays days, TimeProvider clock) : IFeature, IDesk
+public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays days, TimeProvider clock)
+    : IFeature,
+        IDesk
 {
     /// <summary>Whether the person takes part in the case <c>c</c> or is named in it.</summary>
     public static Sql Involves(Actor actor)
@@ -17,63 +19,126 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         Sql involved = $"c.id in (select p.file from case_party p where p.member = {actor.Member})";
         foreach (var it in Appellation.Of(actor.Name))
         {
-            Sql fits = $"and exists (select 1 from office held where held.member = {actor.Member} and held.role in {Array.ConvertAll(it.Posts, static post => $"{post}")})";
-            involved = $"{involved} or (replace(c.naming, {it.Text}, '') <> c.naming {(it.Posts is [] ? (Sql)$"" : fits)})";
+            Sql fits =
+                $"and exists (select 1 from office held where held.member = {actor.Member} and held.role in {Array.ConvertAll(it.Posts, static post => $"{post}")})";
+            involved =
+                $"{involved} or (replace(c.naming, {it.Text}, '') <> c.naming {(it.Posts is [] ? (Sql)$"" : fits)})";
         }
 
         return $"({involved})";
     }
 
     /// <summary>The cases that the member takes part in: open ones first, then the newest.</summary>
-    public async Task<CaseFile[]> Of(Actor member, bool threads, CancellationToken cancellation = default) => await store.Read(CaseCaller.Of(member), [.. await database.Query<string>($"""
-        select c.id from case_file c where c.id in (select p.file from case_party p where p.member = {member.Member} and p.role <> {PartyRole.Barred})
-        order by case when c.closed_at is null then 0 else 1 end, c.filed_at desc, c.id limit {Paging.Most}
-        """, cancellation)], clock.Now(), threads, cancellation);
+    public async Task<CaseFile[]> Of(Actor member, bool threads, CancellationToken cancellation = default) =>
+        await store.Read(
+            CaseCaller.Of(member),
+            [
+                .. await database.Query<string>(
+                    $"""
+                    select c.id from case_file c where c.id in (select p.file from case_party p
+                        where p.member = {member.Member} and p.role <> {PartyRole.Barred})
+                    order by case when c.closed_at is null then 0 else 1 end, c.filed_at desc, c.id limit {Paging.Most}
+                    """,
+                    cancellation
+                ),
+            ],
+            clock.Now(),
+            threads,
+            cancellation
+        );
 
     /// <summary>Running cases with the earliest deadline first, or the others with the newest first.</summary>
-    public async Task<CaseDeskView> List(Actor officer, bool done, string? after, CancellationToken cancellation = default)
+    public async Task<CaseDeskView> List(
+        Actor officer,
+        bool done,
+        string? after,
+        CancellationToken cancellation = default
+    )
     {
         var now = clock.Now();
         var (files, next) = await Page(officer, done, after, Paging.Default, now, cancellation);
         // All are counted in an index, without reading a row. The few that the officer takes part in are taken off.
-        var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path => database.Query<long>($"""
-            select (select count(*) from node n cross join case_file c where {LateBelow(path)}) - (
-                select count(distinct c.id) from case_party p cross join case_file c cross join node n where p.member = {officer.Member} and c.id = p.file and {LateBelow(path)})
-            """, cancellation));
+        var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path => database.Query<long>(
+                $"""
+                select (select count(*) from node n cross join case_file c where {LateBelow(path)}) - (
+                    select count(distinct c.id) from case_party p cross join case_file c cross join node n where p.member = {officer.Member} and c.id = p.file and {LateBelow(
+                    path
+                )})
+                """,
+                cancellation
+            ));
         return new CaseDeskView([.. files.Select(CaseSummary.Of)], next, late.Sum());
 
-        Sql LateBelow(string path) => $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
+        Sql LateBelow(string path) =>
+            $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var (files, _) = await Page(officer, done: false, null, Paging.Most, now, cancellation);
-        var parts = await database.Query<(string Id, DateTimeOffset Since, DateTimeOffset Due)>($"""
+        var parts = await database.Query<(string Id, DateTimeOffset Since, DateTimeOffset Due)>(
+            $"""
             select c.id, c.filed_at, p.due_at from case_party p join case_file c on c.id = p.file
-            where p.member = {officer.Member} and p.due_at is not null and p.settled_at is null and c.deadline is not null
-            """, cancellation);
-        var seen = parts.Count == 0 ? [] : await store.Read(CaseCaller.Of(officer), [.. parts.Select(static it => it.Id)], now, threads: false, cancellation);
+            where p.member = {officer.Member} and p.due_at is not null and p.settled_at is null
+                and c.deadline is not null
+            """,
+            cancellation
+        );
+        var seen =
+            parts.Count == 0
+                ? []
+                : await store.Read(
+                    CaseCaller.Of(officer),
+                    [.. parts.Select(static it => it.Id)],
+                    now,
+                    threads: false,
+                    cancellation
+                );
         var nextDayEnds = days.EndOf(now, 1);
 
         // The only reminder is on the last working day.
-        Matter MatterOf(string id, DateTimeOffset since, DateTimeOffset due) => new(MatterKind.Case, id, null, since, due) { Quiet = due <= now || due >= nextDayEnds };
+        Matter MatterOf(string id, DateTimeOffset since, DateTimeOffset due) =>
+            new(MatterKind.Case, id, null, since, due) { Quiet = due <= now || due >= nextDayEnds };
         return
         [
-            .. files.Where(static it => !it.IsPaused && it.AskHandle() is null).Select(it => MatterOf(it.Id, it.Row.FiledAt, it.Deadline!.Value)),
-            .. parts.IntersectBy(seen.Select(static it => it.Id), static it => it.Id).Select(it => MatterOf(it.Id, it.Since, it.Due) with { To = CaseRow.PathOf(it.Id) }),
+            .. files
+                .Where(static it => !it.IsPaused && it.AskHandle() is null)
+                .Select(it => MatterOf(it.Id, it.Row.FiledAt, it.Deadline!.Value)),
+            .. parts
+                .IntersectBy(seen.Select(static it => it.Id), static it => it.Id)
+                .Select(it => MatterOf(it.Id, it.Since, it.Due) with { To = CaseRow.PathOf(it.Id) }),
         ];
     }
 
-    private static Refusal? SitsAt(Actor actor, string path) => actor.Offices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role)) ? null : RightRefusals.OfficerOnly;
+    private static Refusal? SitsAt(Actor actor, string path) =>
+        actor.Offices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role))
+            ? null
+            : RightRefusals.OfficerOnly;
 
-    /// <summary>One statement for each post and way of coming to it, so that an index gives each in order, however many cases lie there.</summary>
-    private async Task<(CaseFile[] Files, string? Next)> Page(Actor officer, bool done, string? after, int count, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>
+    /// One statement for each post and way of coming to it, so that an index gives each in order, however many cases
+    /// lie there.
+    /// </summary>
+    private async Task<(CaseFile[] Files, string? Next)> Page(
+        Actor officer,
+        bool done,
+        string? after,
+        int count,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
-        var (at, id) = after?.Split('.') is [var ms, var last] && long.TryParse(ms, out var parsed) ? (parsed, last) : (done ? long.MaxValue : 0, "");
+        var (at, id) =
+            after?.Split('.') is [var ms, var last] && long.TryParse(ms, out var parsed)
+                ? (parsed, last)
+                : (done ? long.MaxValue : 0, "");
         var found = new List<(long At, string Id)>();
         foreach (var post in officer.Offices.GroupBy(static it => it.Node, static it => it.Role))
         {
-            string[] own = [.. store.Kinds.Where(it => it.Terms.Roles.Intersect(post).Any()).Select(static it => $"{it.Kind}")];
+            string[] own =
+            [
+                .. store.Kinds.Where(it => it.Terms.Roles.Intersect(post).Any()).Select(static it => $"{it.Kind}"),
+            ];
             var leads = post.Contains(Role.Secretary);
             Sql lies = $"c.node = {post.Key} and c.kind in {own}";
             Sql cameUp = $"c.above = {post.Key} and ({leads} = 1 or (c.node <> c.above and c.kind in {own}))";
@@ -83,20 +148,43 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             }
         }
 
-        var page = (done ? found.OrderByDescending(static it => it.At).ThenByDescending(static it => it.Id, StringComparer.Ordinal)
-            : found.OrderBy(static it => it.At).ThenBy(static it => it.Id, StringComparer.Ordinal)).Distinct().Take(count + 1).ToArray();
-        return page is [] ? ([], null) : (
-            await store.Read(CaseCaller.Of(officer), [.. page.Take(count).Select(static it => it.Id)], now, threads: false, cancellation),
-            page.Length > count ? $"{page[count - 1].At}.{page[count - 1].Id}" : null);
+        var page = (
+            done
+                ? found
+                    .OrderByDescending(static it => it.At)
+                    .ThenByDescending(static it => it.Id, StringComparer.Ordinal)
+                : found.OrderBy(static it => it.At).ThenBy(static it => it.Id, StringComparer.Ordinal)
+        )
+            .Distinct()
+            .Take(count + 1)
+            .ToArray();
+        return page is []
+            ? ([], null)
+            : (
+                await store.Read(
+                    CaseCaller.Of(officer),
+                    [.. page.Take(count).Select(static it => it.Id)],
+                    now,
+                    threads: false,
+                    cancellation
+                ),
+                page.Length > count ? $"{page[count - 1].At}.{page[count - 1].Id}" : null
+            );
 
-        Sql Running(Sql here) => $"""
-            select c.deadline, c.id from case_file c
-            where {here} and c.deadline is not null and (c.deadline, c.id) > ({at}, {id}) and not {Involves(officer)} order by c.deadline, c.id limit {count + 1}
-            """;
+        Sql Running(Sql here) =>
+            $"""
+                select c.deadline, c.id from case_file c
+                where {here} and c.deadline is not null and (c.deadline, c.id) > ({at}, {id}) and not {Involves(
+                    officer
+                )} order by c.deadline, c.id limit {count + 1}
+                """;
 
-        Sql Done(Sql here) => $"""
-            select c.filed_at, c.id from case_file c
-            where {here} and c.deadline is null and (c.filed_at, c.id) < ({at}, {id}) and not {Involves(officer)} order by c.filed_at desc, c.id desc limit {count + 1}
-            """;
+        Sql Done(Sql here) =>
+            $"""
+                select c.filed_at, c.id from case_file c
+                where {here} and c.deadline is null and (c.filed_at, c.id) < ({at}, {id}) and not {Involves(
+                    officer
+                )} order by c.filed_at desc, c.id desc limit {count + 1}
+                """;
     }
 }

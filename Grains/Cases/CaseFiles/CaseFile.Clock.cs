@@ -1,6 +1,8 @@
 namespace Grains.Cases;
 
-/// <summary>The clocks of a case. Deadlines are stored and only ever moved later, so no change of the calendar shortens one.</summary>
+/// <summary>
+/// The clocks of a case. Deadlines are stored and only ever moved later, so no change of the calendar shortens one.
+/// </summary>
 public sealed partial class CaseFile
 {
     /// <summary>Working days for which a case may pause, all pauses together.</summary>
@@ -10,7 +12,10 @@ public sealed partial class CaseFile
     public const int SilentDays = 10;
 
     /// <summary>What the desk has to meet next; null: it owes nothing.</summary>
-    public DateTimeOffset? Deadline => !Row.IsRunning ? null : Row is { State: CaseState.Filed, AcceptBy: { } first } && first < Row.DueAt ? first : Row.DueAt;
+    public DateTimeOffset? Deadline =>
+        !Row.IsRunning ? null
+        : Row is { State: CaseState.Filed, AcceptBy: { } first } && first < Row.DueAt ? first
+        : Row.DueAt;
 
     /// <summary>The filer was asked something while there was time, and the pauses are not used up.</summary>
     public bool IsPaused => Row.AskedAt is not null;
@@ -18,11 +23,18 @@ public sealed partial class CaseFile
     public bool IsLate => !IsPaused && Deadline <= Now;
 
     /// <summary>Until when the filer can take it up a level directly; null: they cannot.</summary>
-    public DateTimeOffset? RaiseBy => Terms.RaiseWithin is { } limit && !Row.Raised && !Row.IsRunning && Row.Ending is not (CaseEnding.Solved or CaseEnding.Withdrawn)
-        && (Row.AnsweredAt ?? Row.ClosedAt) is { } decided ? _days.EndOf(decided, limit) : null;
+    public DateTimeOffset? RaiseBy =>
+        Terms.RaiseWithin is { } limit
+        && !Row.Raised
+        && !Row.IsRunning
+        && Row.Ending is not (CaseEnding.Solved or CaseEnding.Withdrawn)
+        && (Row.AnsweredAt ?? Row.ClosedAt) is { } decided
+            ? _days.EndOf(decided, limit)
+            : null;
 
     /// <summary>When the clock acts next. Acting changes what this follows from, so it acts once.</summary>
-    internal DateTimeOffset? WakesAt => Row.AskedAt is { } asked ? _days.EndOf(asked, PausedMost - Row.PausedDays)
+    internal DateTimeOffset? WakesAt =>
+        Row.AskedAt is { } asked ? _days.EndOf(asked, PausedMost - Row.PausedDays)
         : Row.IsRunning ? (Row.LateAt is null ? Deadline : null)
         : Row.ClosesAt;
 
@@ -79,7 +91,9 @@ public sealed partial class CaseFile
 
         var until = Now < WakesAt ? Now : WakesAt!.Value.AddTicks(-1);
         var working = Limit.WorkingDays(_days.Between(asked, until));
-        var calendar = Limit.CalendarDays(_days.Calendar.DateOf(until).DayNumber - _days.Calendar.DateOf(asked).DayNumber);
+        var calendar = Limit.CalendarDays(
+            _days.Calendar.DateOf(until).DayNumber - _days.Calendar.DateOf(asked).DayNumber
+        );
         Row = Row with
         {
             AskedAt = null,
@@ -94,15 +108,16 @@ public sealed partial class CaseFile
     }
 
     /// <summary>Gives the case its whole time, from now.</summary>
-    private void Start(CaseState state) => Row = Row with
-    {
-        State = state,
-        AcceptBy = Terms.AcceptWithin is { } limit ? _days.EndOf(Now, limit) : null,
-        DueAt = _days.EndOf(Now, new Limit(Row.LimitCount, Row.LimitUnit)),
-        Ending = null,
-        LateAt = null,
-        AnsweredAt = null,
-        ClosesAt = null,
-        ClosedAt = null,
-    };
+    private void Start(CaseState state) =>
+        Row = Row with
+        {
+            State = state,
+            AcceptBy = Terms.AcceptWithin is { } limit ? _days.EndOf(Now, limit) : null,
+            DueAt = _days.EndOf(Now, new Limit(Row.LimitCount, Row.LimitUnit)),
+            Ending = null,
+            LateAt = null,
+            AnsweredAt = null,
+            ClosesAt = null,
+            ClosedAt = null,
+        };
 }

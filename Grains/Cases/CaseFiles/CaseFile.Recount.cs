@@ -1,10 +1,14 @@
 namespace Grains.Cases;
 
-/// <summary>Holidays that are entered later move a case's deadlines. The thread tells when each clock began and paused.</summary>
+/// <summary>
+/// Holidays that are entered later move a case's deadlines. The thread tells when each clock began and paused.
+/// </summary>
 public sealed partial class CaseFile
 {
     /// <summary>Its next date counts working days in a year whose holidays are still to be entered.</summary>
-    public bool IsProvisional => WakesAt is { } next && _days.IsProvisional(next)
+    public bool IsProvisional =>
+        WakesAt is { } next
+        && _days.IsProvisional(next)
         && (next != Row.DueAt || Row.LimitUnit == LimitUnit.WorkingDays);
 
     /// <param name="partDays">The working days that a part of this case has.</param>
@@ -66,6 +70,7 @@ public sealed partial class CaseFile
         return _days.Recount(deadline, start.At, days + Math.Min(paused, Row.PausedDays));
     }
 
-    private bool EndsPause(CaseEntry entry) => entry.Step is CaseStep.Resume or CaseStep.Answer
+    private bool EndsPause(CaseEntry entry) =>
+        entry.Step is CaseStep.Resume or CaseStep.Answer
         || (entry is { Step: CaseStep.Write, Side: { } side } && Party(side)?.Role == PartyRole.Owner);
 }

@@ -8,11 +8,24 @@ namespace Grains.Cases;
 /// <param name="Readers">Of a text that is written, and of a question: see <see cref="Cases.Readers"/>.</param>
 /// <param name="Responsible">The body to turn to, where the case is declined.</param>
 public sealed record TakeCaseStep(
-    string? RequestId, [property: JsonRequired] CaseStep Step, [Optional] string? Text, [Optional] string? Readers, [Optional] string? Responsible, [Optional] WrittenAnswer? Answer);
+    string? RequestId,
+    [property: JsonRequired] CaseStep Step,
+    [Optional] string? Text,
+    [Optional] string? Readers,
+    [Optional] string? Responsible,
+    [Optional] WrittenAnswer? Answer
+);
 
 /// <summary>What an officer writes of a <see cref="CaseAnswer"/>.</summary>
 /// <param name="Day">For an outcome that promises something: within a year.</param>
-public sealed record WrittenAnswer([Optional] string? Outcome, string? Findings, string? Decision, string? Rule, string? Remedy, DateOnly? Day = null);
+public sealed record WrittenAnswer(
+    [Optional] string? Outcome,
+    string? Findings,
+    string? Decision,
+    string? Rule,
+    string? Remedy,
+    DateOnly? Day = null
+);
 
 /// <summary>The steps that every kind has: who may take which, and what it does.</summary>
 public sealed partial class CaseFile
@@ -24,29 +37,44 @@ public sealed partial class CaseFile
     private const int WrittenMost = 100;
 
     /// <summary>For whom the caller can write.</summary>
-    public string[] Audiences => Me switch
-    {
-        null => [Readers.All, Readers.Desk, .. _parties.Where(static it => it.Role < PartyRole.Follower).Select(static it => it.Side)],
-        { Role: PartyRole.Consulted } me => [me.Side],
-        var me => Terms.Roles is not [] && _parties.Exists(it => it != me && it.Role <= PartyRole.Party) ? [Readers.All, me.Side] : [Readers.All],
-    };
+    public string[] Audiences =>
+        Me switch
+        {
+            null =>
+            [
+                Readers.All,
+                Readers.Desk,
+                .. _parties.Where(static it => it.Role < PartyRole.Follower).Select(static it => it.Side),
+            ],
+            { Role: PartyRole.Consulted } me => [me.Side],
+            var me => Terms.Roles is not [] && _parties.Exists(it => it != me && it.Role <= PartyRole.Party)
+                ? [Readers.All, me.Side]
+                : [Readers.All],
+        };
 
     /// <summary>Null: the caller may take the step now.</summary>
-    public Refusal? Ask(CaseStep step) => step switch
-    {
-        _ when Terms.Without.Contains(step) => CaseRefusals.MovedOn,
-        CaseStep.Write => (Me is null ? AskHandle() : Me.Role == PartyRole.Follower ? CaseRefusals.FilerOnly : null) ?? When(Row.State != CaseState.Closed),
-        CaseStep.Take => AskHandle() ?? When(Row.IsRunning && Handler?.Member != By.Actor!.Member),
-        CaseStep.Release => AskHandle() ?? When(Row.IsRunning && Handler?.Member == By.Actor!.Member),
-        CaseStep.Accept or CaseStep.Decline => AskHandle() ?? When(Row.State == CaseState.Filed),
-        CaseStep.Ask => AskHandle() ?? When(Row.IsRunning && !IsPaused),
-        CaseStep.Answer => AskHandle() ?? When(Row.State == CaseState.Accepted || Row.AnsweredAt is not null),
-        CaseStep.Withdraw => AskOwner() ?? When(Row.IsRunning && _answers.Count == 0) ?? (_parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Terms.Shared : null),
-        CaseStep.Solved => AskOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
-        CaseStep.Unsolved => AskOwner() ?? When(Row.State == CaseState.Answered),
-        CaseStep.Raise => AskOwner() ?? When(Now < RaiseBy),
-        _ => Rulebook.Invalid,
-    };
+    public Refusal? Ask(CaseStep step) =>
+        step switch
+        {
+            _ when Terms.Without.Contains(step) => CaseRefusals.MovedOn,
+            CaseStep.Write => (
+                Me is null ? AskHandle()
+                : Me.Role == PartyRole.Follower ? CaseRefusals.FilerOnly
+                : null
+            ) ?? When(Row.State != CaseState.Closed),
+            CaseStep.Take => AskHandle() ?? When(Row.IsRunning && Handler?.Member != By.Actor!.Member),
+            CaseStep.Release => AskHandle() ?? When(Row.IsRunning && Handler?.Member == By.Actor!.Member),
+            CaseStep.Accept or CaseStep.Decline => AskHandle() ?? When(Row.State == CaseState.Filed),
+            CaseStep.Ask => AskHandle() ?? When(Row.IsRunning && !IsPaused),
+            CaseStep.Answer => AskHandle() ?? When(Row.State == CaseState.Accepted || Row.AnsweredAt is not null),
+            CaseStep.Withdraw => AskOwner()
+                ?? When(Row.IsRunning && _answers.Count == 0)
+                ?? (_parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Terms.Shared : null),
+            CaseStep.Solved => AskOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
+            CaseStep.Unsolved => AskOwner() ?? When(Row.State == CaseState.Answered),
+            CaseStep.Raise => AskOwner() ?? When(Now < RaiseBy),
+            _ => Rulebook.Invalid,
+        };
 
     /// <summary>Takes the step, or says why not. A file that has refused is thrown away.</summary>
     public Refusal? Take(TakeCaseStep asked)
@@ -71,7 +99,9 @@ public sealed partial class CaseFile
             CaseStep.Write => Write(text, asked.Readers),
             CaseStep.Take or CaseStep.Release => Done(() => Add(asked.Step)),
             CaseStep.Accept => Done(Accept),
-            CaseStep.Decline => text.Length > 0 && Clean(asked.Responsible, most: NameMost) is { } body ? Done(() => End(CaseEnding.Declined, asked.Step, text, body)) : CaseRefusals.Decline,
+            CaseStep.Decline => text.Length > 0 && Clean(asked.Responsible, most: NameMost) is { } body
+                ? Done(() => End(CaseEnding.Declined, asked.Step, text, body))
+                : CaseRefusals.Decline,
             CaseStep.Ask => AskFiler(text, asked.Readers ?? Readers.All),
             CaseStep.Answer => Answer(asked.Answer),
             CaseStep.Withdraw => Done(() => End(CaseEnding.Withdrawn, asked.Step, text)),
@@ -101,7 +131,10 @@ public sealed partial class CaseFile
             return CaseRefusals.Readers;
         }
 
-        if (_entries.Count(it => it.Step == CaseStep.Write && it.Side == Me?.Side && it.Author == By.Actor?.Member) >= WrittenMost)
+        if (
+            _entries.Count(it => it.Step == CaseStep.Write && it.Side == Me?.Side && it.Author == By.Actor?.Member)
+            >= WrittenMost
+        )
         {
             return CaseRefusals.Full;
         }
@@ -132,22 +165,55 @@ public sealed partial class CaseFile
     private Refusal? Answer(WrittenAnswer? written)
     {
         var outcome = written?.Outcome ?? "";
-        if (written is null || !(Terms.Outcomes is [] ? outcome is "" : Terms.Outcomes.Contains(outcome))
-            || (Clean(written.Findings), Clean(written.Decision), Clean(written.Rule), Clean(written.Remedy)) is not ({ } findings, { } decision, { } rule, { } remedy))
+        if (
+            written is null
+            || !(Terms.Outcomes is [] ? outcome is "" : Terms.Outcomes.Contains(outcome))
+            || (Clean(written.Findings), Clean(written.Decision), Clean(written.Rule), Clean(written.Remedy))
+                is not
+                ({ } findings, { } decision, { } rule, { } remedy)
+        )
         {
             return CaseRefusals.Answer;
         }
 
         var today = _days.Calendar.DateOf(Now);
-        if (outcome == Terms.Promise && !(Row.State != CaseState.Closed && written.Day >= today && written.Day <= today.AddYears(1)))
+        if (
+            outcome == Terms.Promise
+            && !(Row.State != CaseState.Closed && written.Day >= today && written.Day <= today.AddYears(1))
+        )
         {
             return CaseRefusals.Promise;
         }
 
         var officer = Officers.First(it => it.Member == By.Actor!.Member);
-        _answers.Add(new CaseAnswer(Id, _answers.Count + 1, Now, outcome, findings, decision, rule, remedy, officer.Member, officer.Name, NameOf(officer.Node)));
+        _answers.Add(
+            new CaseAnswer(
+                Id,
+                _answers.Count + 1,
+                Now,
+                outcome,
+                findings,
+                decision,
+                rule,
+                remedy,
+                officer.Member,
+                officer.Name,
+                NameOf(officer.Node)
+            )
+        );
         Resume();
-        Row = Row.State == CaseState.Closed ? Row with { AnsweredAt = Now } : Row with { State = CaseState.Answered, AnsweredAt = Now, ClosesAt = _days.EndOf(Now, SilentDays) };
+        Row =
+            Row.State == CaseState.Closed
+                ? Row with
+                {
+                    AnsweredAt = Now,
+                }
+                : Row with
+                {
+                    State = CaseState.Answered,
+                    AnsweredAt = Now,
+                    ClosesAt = _days.EndOf(Now, SilentDays),
+                };
         Add(CaseStep.Answer, word: $"{_answers.Count}");
         if (outcome == Terms.Promise)
         {
@@ -158,7 +224,9 @@ public sealed partial class CaseFile
         return null;
     }
 
-    /// <summary>Opens the case again the first time and sends it up the next. After that it is closed as it is.</summary>
+    /// <summary>
+    /// Opens the case again the first time and sends it up the next. After that it is closed as it is.
+    /// </summary>
     private void Unsolved(string text)
     {
         Add(CaseStep.Unsolved, text);
@@ -173,10 +241,18 @@ public sealed partial class CaseFile
         }
     }
 
-    /// <summary>Whoever has decided the case does not review it. False: nobody else is left, and nothing has changed.</summary>
+    /// <summary>
+    /// Whoever has decided the case does not review it. False: nobody else is left, and nothing has changed.
+    /// </summary>
     private bool Raise(string text)
     {
-        CaseParty[] deciders = [.. _entries.Where(static it => it.Step is CaseStep.Answer or CaseStep.Decline).Select(static it => CaseParty.Barred(it.Author!)).Distinct()];
+        CaseParty[] deciders =
+        [
+            .. _entries
+                .Where(static it => it.Step is CaseStep.Answer or CaseStep.Decline)
+                .Select(static it => CaseParty.Barred(it.Author!))
+                .Distinct(),
+        ];
         _parties.AddRange(deciders);
         if (!SeatAt(LineAbove(), null))
         {

@@ -14,9 +14,22 @@ public sealed partial class CaseFile
     private readonly CaseLines _lines;
     private readonly WorkingDays _days;
 
-    internal CaseFile(StoredCase stored, CaseLines lines, CaseTerms terms, WorkingDays days, CaseCaller by, DateTimeOffset now)
+    internal CaseFile(
+        StoredCase stored,
+        CaseLines lines,
+        CaseTerms terms,
+        WorkingDays days,
+        CaseCaller by,
+        DateTimeOffset now
+    )
     {
-        (Stored, Row, _parties, _entries, _answers) = (stored, stored.Row, [.. stored.Parties], [.. stored.Entries], [.. stored.Answers]);
+        (Stored, Row, _parties, _entries, _answers) = (
+            stored,
+            stored.Row,
+            [.. stored.Parties],
+            [.. stored.Entries],
+            [.. stored.Answers]
+        );
         (_lines, Terms, _days, By, Now) = (lines, terms, days, by, now);
         OfficersBefore = Officers;
     }
@@ -40,7 +53,12 @@ public sealed partial class CaseFile
     public IReadOnlyList<CaseAnswer> Answers => _answers;
 
     /// <summary>The caller as a party; null for the desk, the hub and strangers.</summary>
-    public CaseParty? Me => _parties.Where(it => it.Role != PartyRole.Barred && (By.Actor is { } actor ? it.Member == actor.Member : it.Side == By.Side)).MinBy(static it => it.Role);
+    public CaseParty? Me =>
+        _parties
+            .Where(it =>
+                it.Role != PartyRole.Barred && (By.Actor is { } actor ? it.Member == actor.Member : it.Side == By.Side)
+            )
+            .MinBy(static it => it.Role);
 
     internal StoredCase Stored { get; }
 
@@ -51,13 +69,25 @@ public sealed partial class CaseFile
 
     /// <summary>Cleaned as in rooms; null where it is too long, or empty although it is needed.</summary>
     public static string? Clean(string? typed, bool needed = true, int most = TextMost) =>
-        PlainText.Clean(typed, lines: most == TextMost) is var text && PlainText.CodePoints(text) <= most && (text.Length > 0 || !needed) ? text : null;
+        PlainText.Clean(typed, lines: most == TextMost) is var text
+        && PlainText.CodePoints(text) <= most
+        && (text.Length > 0 || !needed)
+            ? text
+            : null;
 
     public CaseParty? Party(string side) => _parties.Find(it => it.Side == side);
 
     /// <summary>Whether the caller reads the entry.</summary>
-    public bool Reads(CaseEntry entry) => Me is { } me ? IsFor(me, entry)
-        : IsVisible && (!Terms.Confides || entry.Readers == Readers.All || By.Actor is null || IsConfided(entry, By.Actor.Member));
+    public bool Reads(CaseEntry entry) =>
+        Me is { } me
+            ? IsFor(me, entry)
+            : IsVisible
+                && (
+                    !Terms.Confides
+                    || entry.Readers == Readers.All
+                    || By.Actor is null
+                    || IsConfided(entry, By.Actor.Member)
+                );
 
     /// <summary>Adds a party, or replaces the one of its side.</summary>
     public void Join(CaseParty party)
@@ -73,7 +103,9 @@ public sealed partial class CaseFile
     /// <summary>The steps of the kind's own that have this word.</summary>
     public CaseEntry[] Noted(string word) => [.. _entries.Where(it => it.Step == CaseStep.Own && it.Word == word)];
 
-    /// <summary>Gives a party a part with a clock of its own. Parts run side by side, and a settled one can be assigned again.</summary>
+    /// <summary>
+    /// Gives a party a part with a clock of its own. Parts run side by side, and a settled one can be assigned again.
+    /// </summary>
     /// <param name="text">Written for that party alone.</param>
     public void Assign(CaseParty party, Limit limit, string text = "")
     {
@@ -92,19 +124,26 @@ public sealed partial class CaseFile
     public void Quote(IEnumerable<string> lines)
     {
         var decision = _answers[^1].Decision;
-        _answers[^1] = _answers[^1] with { Decision = string.Join('\n', lines.Where(it => !decision.Contains(it, StringComparison.Ordinal)).Prepend(decision)) };
+        _answers[^1] = _answers[^1] with
+        {
+            Decision = string.Join(
+                '\n',
+                lines.Where(it => !decision.Contains(it, StringComparison.Ordinal)).Prepend(decision)
+            ),
+        };
     }
 
     public void Close(CaseEnding ending, string text = "") => End(ending, CaseStep.Close, text, $"{ending}");
 
-    internal static bool IsFor(CaseParty party, CaseEntry entry) => party.Role switch
-    {
-        PartyRole.Barred => false,
-        _ when entry.Readers == party.Side || entry.Side == party.Side => true,
-        PartyRole.Consulted => false,
-        PartyRole.Follower => entry.Step == CaseStep.Answer,
-        _ => entry.Readers == Readers.All,
-    };
+    internal static bool IsFor(CaseParty party, CaseEntry entry) =>
+        party.Role switch
+        {
+            PartyRole.Barred => false,
+            _ when entry.Readers == party.Side || entry.Side == party.Side => true,
+            PartyRole.Consulted => false,
+            PartyRole.Follower => entry.Step == CaseStep.Answer,
+            _ => entry.Readers == Readers.All,
+        };
 
     internal string NameOf(string node) => _lines.NameOf(node);
 
@@ -115,7 +154,20 @@ public sealed partial class CaseFile
     }
 
     private void Add(CaseStep step, string text = "", string readers = Readers.All, string word = "") =>
-        _entries.Add(new CaseEntry(Id, _entries.Count + 1, Now, step, word, Me?.Side, By.Actor?.Member, By.Actor?.Name ?? By.Name ?? Me?.Name ?? "", readers, text));
+        _entries.Add(
+            new CaseEntry(
+                Id,
+                _entries.Count + 1,
+                Now,
+                step,
+                word,
+                Me?.Side,
+                By.Actor?.Member,
+                By.Actor?.Name ?? By.Name ?? Me?.Name ?? "",
+                readers,
+                text
+            )
+        );
 }
 
 /// <summary>A case as it was read. Version 0 is one that is being filed.</summary>

@@ -4,13 +4,26 @@ using Storage;
 namespace Grains.Cases;
 
 /// <summary>Limits of cases that are policy. The names are stored; never rename one.</summary>
-public enum CaseLimit { Appeal, Service, ServicePart, Mediation }
+public enum CaseLimit
+{
+    Appeal,
+    Service,
+    ServicePart,
+    Mediation,
+}
 
 /// <summary>A new version of a limit, for the cases that are filed from <paramref name="Starts"/> on.</summary>
 public sealed record SetCaseLimit(string? RequestId, CaseLimit? Name, int Days, DateOnly? Starts, string? Source);
 
 [method: ExplicitConstructor]
-public sealed record CaseLimitVersion(CaseLimit Name, int Version, int Days, DateOnly Starts, string Source, string SetByName);
+public sealed record CaseLimitVersion(
+    CaseLimit Name,
+    int Version,
+    int Days,
+    DateOnly Starts,
+    string Source,
+    string SetByName
+);
 
 /// <summary>A limit as it holds today, and its versions with the newest first.</summary>
 public sealed record CaseLimitView(CaseLimit Name, Limit Today, CaseLimitVersion[] Versions);
@@ -27,30 +40,62 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
 
     public async Task<CaseLimitView[]> All(DateTimeOffset now, CancellationToken cancellation = default)
     {
-        var versions = (await database.Query<CaseLimitVersion>($"""
-            select l.name, l.version, l.days, l.starts, l.source, m.name as set_by_name from case_limit l join member m on m.id = l.set_by order by l.version desc
-            """, cancellation)).ToLookup(static it => it.Name);
+        var versions = (
+            await database.Query<CaseLimitVersion>(
+                $"""
+                select l.name, l.version, l.days, l.starts, l.source, m.name as set_by_name from case_limit l
+                    join member m on m.id = l.set_by order by l.version desc
+                """,
+                cancellation
+            )
+        ).ToLookup(static it => it.Name);
         return Array.ConvertAll(Enum.GetValues<CaseLimit>(), name => new CaseLimitView(
-            name, versions[name].FirstOrDefault(it => it.Starts <= calendar.DateOf(now)) is { } set ? Standard(name) with { Count = set.Days } : Standard(name), [.. versions[name]]));
+            name,
+            versions[name].FirstOrDefault(it => it.Starts <= calendar.DateOf(now)) is { } set
+                ? Standard(name) with
+                {
+                    Count = set.Days,
+                }
+                : Standard(name),
+            [.. versions[name]]
+        ));
     }
 
-    public Task<Refusal?> Set(Actor by, SetCaseLimit asked) => commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", now =>
-    {
-        var (today, source) = (calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
-        var isComplete = asked is { Name: { } name, Days: >= 1 and <= DaysMost } && Enum.IsDefined(name) && asked.Starts > today && asked.Starts <= today.AddYears(2) && source is not null;
-        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : CaseRefusals.LimitValues) ?? new Changes()
-            .Audit(CaseActions.Limit, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node, $"{asked.Name} {asked.Days}")
-            .Must($"""
-                insert into case_limit (name, version, days, starts, source, set_by, set_at)
-                select {asked.Name}, coalesce(max(version), 0) + 1, {asked.Days}, {asked.Starts}, {source}, {by.Member}, {now} from case_limit where name = {asked.Name}
-                """));
-    });
+    public Task<Refusal?> Set(Actor by, SetCaseLimit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"case limit {asked.Name}", now =>
+        {
+            var (today, source) = (calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
+            var isComplete =
+                asked is { Name: { } name, Days: >= 1 and <= DaysMost }
+                && Enum.IsDefined(name)
+                && asked.Starts > today
+                && asked.Starts <= today.AddYears(2)
+                && source is not null;
+            return Task.FromResult(
+                Rights.AskPolicy(by)
+                    ?? (isComplete ? null : CaseRefusals.LimitValues)
+                    ?? new Changes()
+                        .Audit(
+                            CaseActions.Limit,
+                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            $"{asked.Name} {asked.Days}"
+                        )
+                        .Must(
+                            $"""
+                            insert into case_limit (name, version, days, starts, source, set_by, set_at)
+                            select {asked.Name}, coalesce(max(version), 0) + 1, {asked.Days}, {asked.Starts}, {source},
+                                {by.Member}, {now} from case_limit where name = {asked.Name}
+                            """
+                        )
+            );
+        });
 
-    private static Limit Standard(CaseLimit name) => name switch
-    {
-        CaseLimit.Appeal => Limit.CalendarDays(60),
-        CaseLimit.Service => Limit.WorkingDays(3),
-        CaseLimit.ServicePart => Limit.WorkingDays(2),
-        _ => Limit.CalendarDays(90),
-    };
+    private static Limit Standard(CaseLimit name) =>
+        name switch
+        {
+            CaseLimit.Appeal => Limit.CalendarDays(60),
+            CaseLimit.Service => Limit.WorkingDays(3),
+            CaseLimit.ServicePart => Limit.WorkingDays(2),
+            _ => Limit.CalendarDays(90),
+        };
 }

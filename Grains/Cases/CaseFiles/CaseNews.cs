@@ -1,6 +1,8 @@
 namespace Grains.Cases;
 
-/// <summary>Who learns of the steps that were taken in files, and how. Nobody learns of a step that they cannot read.</summary>
+/// <summary>
+/// Who learns of the steps that were taken in files, and how. Nobody learns of a step that they cannot read.
+/// </summary>
 internal static class CaseNews
 {
     /// <summary>A word of the protocol. Id: the case.</summary>
@@ -19,9 +21,17 @@ internal static class CaseNews
         }
 
         // After an outage thousands of cases come to the same few officers, who are told once.
-        notices.AddRange(files.SelectMany(static it => it.Officers.Concat(it.OfficersBefore)).DistinctBy(static it => (it.Member, it.Node))
-            .Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node))));
-        foreach (var (member, file) in files.SelectMany(file => Alerted(file).Select(member => (member, file))).DistinctBy(static it => it.member))
+        notices.AddRange(
+            files
+                .SelectMany(static it => it.Officers.Concat(it.OfficersBefore))
+                .DistinctBy(static it => (it.Member, it.Node))
+                .Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node)))
+        );
+        foreach (
+            var (member, file) in files
+                .SelectMany(file => Alerted(file).Select(member => (member, file)))
+                .DistinctBy(static it => it.member)
+        )
         {
             changes.May(Word.Reply(member, file.Id, file.Now));
         }
@@ -29,7 +39,10 @@ internal static class CaseNews
         return changes.TellEach([.. notices]);
     }
 
-    /// <summary>The subject of a line decides where it is kept. It is the desk and never the filer, whose own secretary would read it.</summary>
+    /// <summary>
+    /// The subject of a line decides where it is kept. It is the desk and never the filer, whose own secretary would
+    /// read it.
+    /// </summary>
     private static void Audit(Changes changes, CaseFile file, CaseEntry[] steps)
     {
         foreach (var entry in steps.Where(it => file.Terms.Roles is not [] && it.Step != CaseStep.Write))
@@ -58,7 +71,13 @@ internal static class CaseNews
                 notices.Add(new MemberNotice(party.Member!, new Notice(Notice, file.Id)));
             }
 
-            if (party.Member != file.By.Actor?.Member && read.Any(static it => it.Step is not (CaseStep.Take or CaseStep.Release or CaseStep.Resume or CaseStep.Late or CaseStep.Close)))
+            if (
+                party.Member != file.By.Actor?.Member
+                && read.Any(static it =>
+                    it.Step
+                        is not (CaseStep.Take or CaseStep.Release or CaseStep.Resume or CaseStep.Late or CaseStep.Close)
+                )
+            )
             {
                 changes.May(Word.Reply(party.Member!, file.Id, file.Now));
             }
@@ -67,9 +86,13 @@ internal static class CaseNews
         return notices;
     }
 
-    /// <summary>Officers whose phone may ring: the level above when a case comes up to it, and who has a case when a party acts in it.</summary>
+    /// <summary>
+    /// Officers whose phone may ring: the level above when a case comes up to it, and who has a case when a party acts
+    /// in it.
+    /// </summary>
     private static IEnumerable<string> Alerted(CaseFile file) =>
-        file.Row.LateAt is not null && file.Stored.Row.LateAt is null ? file.OfficersAbove.Take(1).Select(static it => it.Member)
+        file.Row.LateAt is not null && file.Stored.Row.LateAt is null
+            ? file.OfficersAbove.Take(1).Select(static it => it.Member)
         : file.Me is not null && file.Row.State != CaseState.Closed && file.Handler is { } handler ? [handler.Member]
         : [];
 }

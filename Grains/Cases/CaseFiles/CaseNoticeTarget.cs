@@ -13,11 +13,14 @@ public sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 
     public Sql Title(string member, DateTimeOffset now) => $"select '' from case_file c where c.id = i.place";
 
-    public string? Link(string place, string line, Urgency urgency) => place.StartsWith(Prefix, StringComparison.Ordinal) ? CaseRow.PathOf(place) : null;
+    public string? Link(string place, string line, Urgency urgency) =>
+        place.StartsWith(Prefix, StringComparison.Ordinal) ? CaseRow.PathOf(place) : null;
 
-    private static Sql IsInCase => $"""
-        exists (select 1 from case_party p where p.file = i.place and p.member = i.member and p.role <> 'Barred')
-        or ({NoticeCondition.HoldsPost} and exists (
-            select 1 from case_file c where c.id = i.place and c.closed_at is null and coalesce(c.answered_at, 0) <= i.at))
-        """;
+    private static Sql IsInCase =>
+        $"""
+            exists (select 1 from case_party p where p.file = i.place and p.member = i.member and p.role <> 'Barred')
+            or ({NoticeCondition.HoldsPost} and exists (
+                select 1 from case_file c where c.id = i.place and c.closed_at is null
+                    and coalesce(c.answered_at, 0) <= i.at))
+            """;
 }

@@ -4,25 +4,37 @@ using Dapper;
 namespace Grains.Cases;
 
 /// <summary>The names of these three are stored; never rename one.</summary>
-public enum CaseState { Filed, Accepted, Answered, Closed }
+public enum CaseState
+{
+    Filed,
+    Accepted,
+    Answered,
+    Closed,
+}
 
 /// <summary>Why a case is closed. Closed is not solved.</summary>
 public enum CaseEnding
 {
     /// <summary>已解决, which only the filer can say.</summary>
     Solved,
+
     /// <summary>没解决, with no level left to go to.</summary>
     Unsolved,
+
     /// <summary>未反馈</summary>
     Silent,
     Declined,
     Withdrawn,
+
     /// <summary>Its time ran out.</summary>
     Lapsed,
+
     /// <summary>The parties have accepted the same outcome.</summary>
     Agreed,
+
     /// <summary>It goes on in another case.</summary>
     Merged,
+
     /// <summary>For another reason of its kind.</summary>
     Ended,
 }
@@ -38,6 +50,7 @@ public enum CaseStep
     Release,
     Accept,
     Decline,
+
     /// <summary>Asks the filer something, which pauses the clock.</summary>
     Ask,
     Answer,
@@ -46,6 +59,7 @@ public enum CaseStep
     Withdraw,
     Solved,
     Unsolved,
+
     /// <summary>Takes it up a level.</summary>
     Raise,
 
@@ -53,15 +67,19 @@ public enum CaseStep
     /// <summary>The pauses are used up.</summary>
     Resume,
     Late,
+
     /// <summary>Also by a kind. The entry's word is the <see cref="CaseEnding"/>.</summary>
     Close,
 
     // The kinds
     Extend,
+
     /// <summary>A party is given a part with a deadline. The entry's word is its side.</summary>
     Assign,
+
     /// <summary>A part is answered or dropped. The entry's word is its side, a space and the outcome.</summary>
     Settle,
+
     /// <summary>Something that only its kind knows, named by the entry's word.</summary>
     Own,
 }
@@ -71,9 +89,32 @@ public enum CaseStep
 /// <param name="Raised">The filer has sent it up a level, which they can do once.</param>
 [method: ExplicitConstructor]
 public sealed record CaseRow(
-    string Id, CaseKind Kind, string Subject, string Filer, string Naming, string Node, string? Above, string? Officer, DateTimeOffset? TakenAt, CaseState State,
-    CaseEnding? Ending, DateTimeOffset FiledAt, int LimitCount, LimitUnit LimitUnit, DateTimeOffset? AcceptBy, DateTimeOffset DueAt, DateTimeOffset? LateAt,
-    DateTimeOffset? AskedAt, int PausedDays, DateTimeOffset? AnsweredAt, DateTimeOffset? ClosesAt, DateTimeOffset? ClosedAt, bool Reopened, bool Raised, long Version)
+    string Id,
+    CaseKind Kind,
+    string Subject,
+    string Filer,
+    string Naming,
+    string Node,
+    string? Above,
+    string? Officer,
+    DateTimeOffset? TakenAt,
+    CaseState State,
+    CaseEnding? Ending,
+    DateTimeOffset FiledAt,
+    int LimitCount,
+    LimitUnit LimitUnit,
+    DateTimeOffset? AcceptBy,
+    DateTimeOffset DueAt,
+    DateTimeOffset? LateAt,
+    DateTimeOffset? AskedAt,
+    int PausedDays,
+    DateTimeOffset? AnsweredAt,
+    DateTimeOffset? ClosesAt,
+    DateTimeOffset? ClosedAt,
+    bool Reopened,
+    bool Raised,
+    long Version
+)
 {
     internal const string Prefix = "cs-";
 
@@ -90,9 +131,22 @@ public sealed record CaseRow(
 /// <param name="Author">The member who wrote it, if one did.</param>
 /// <param name="Readers">See <see cref="Cases.Readers"/>.</param>
 [method: ExplicitConstructor]
-public sealed record CaseEntry(string File, int Seq, DateTimeOffset At, CaseStep Step, string Word, string? Side, string? Author, string AuthorName, string Readers, string Text);
+public sealed record CaseEntry(
+    string File,
+    int Seq,
+    DateTimeOffset At,
+    CaseStep Step,
+    string Word,
+    string? Side,
+    string? Author,
+    string AuthorName,
+    string Readers,
+    string Text
+);
 
-/// <summary>Who reads a text: one of these two, or the name of one side. The desk reads all three, and authors read their own.</summary>
+/// <summary>
+/// Who reads a text: one of these two, or the name of one side. The desk reads all three, and authors read their own.
+/// </summary>
 public static class Readers
 {
     /// <summary>Owners and parties.</summary>
@@ -106,8 +160,18 @@ public static class Readers
 /// <param name="Remedy">What the filer can do next.</param>
 [method: ExplicitConstructor]
 public sealed record CaseAnswer(
-    [property: JsonIgnore] string File, int Version, DateTimeOffset At, string Outcome, string Findings, string Decision, string Rule, string Remedy,
-    [property: JsonIgnore] string Officer, string OfficerName, string NodeName)
+    [property: JsonIgnore] string File,
+    int Version,
+    DateTimeOffset At,
+    string Outcome,
+    string Findings,
+    string Decision,
+    string Rule,
+    string Remedy,
+    [property: JsonIgnore] string Officer,
+    string OfficerName,
+    string NodeName
+)
 {
     /// <summary>By when it promises something, as yyyy-MM-dd. It is stored in the thread, which followers don't read.</summary>
     public string? Day { get; init; }

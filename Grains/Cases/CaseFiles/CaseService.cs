@@ -3,10 +3,19 @@ using Storage;
 namespace Grains.Cases;
 
 /// <summary>A case as its kind hands it to the engine.</summary>
-/// <param name="Node">Where it is to be handled. It goes to the nearest desk from there upwards at which somebody is uninvolved.</param>
+/// <param name="Node">
+/// Where it is to be handled. It goes to the nearest desk from there upwards at which somebody is uninvolved.
+/// </param>
 /// <param name="Limit">For the answer. Where that is policy, <see cref="CaseLimits"/> knows it.</param>
 /// <param name="Subject">Read by every party but the consulted. The engine cleans it and the text.</param>
-public sealed record NewCase(CaseKind Kind, string Node, Limit Limit, string Subject, string Text, params CaseParty[] Parties)
+public sealed record NewCase(
+    CaseKind Kind,
+    string Node,
+    Limit Limit,
+    string Subject,
+    string Text,
+    params CaseParty[] Parties
+)
 {
     /// <summary>Of the text.</summary>
     public string Readers { get; init; } = Cases.Readers.All;
@@ -27,7 +36,8 @@ public sealed record CaseReader(string Name, Role Role);
 public sealed record CodeHolder(string Id, CaseCaller By);
 
 /// <summary>The engine's commands: see <see cref="ICaseKind"/> for how a feature builds on them.</summary>
-public sealed class CaseService(CommandRunner commands, HubDatabase database, CaseStore store, TimeProvider clock) : IFeature
+public sealed class CaseService(CommandRunner commands, HubDatabase database, CaseStore store, TimeProvider clock)
+    : IFeature
 {
     /// <summary>The case as the caller has it before them; null where it is unknown or not for them.</summary>
     public async Task<CaseFile?> Open(CaseCaller by, string id, CancellationToken cancellation = default) =>
@@ -35,40 +45,68 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
 
     /// <summary>Null: the code opens none.</summary>
     public async Task<CodeHolder?> ByCode(string code, CancellationToken cancellation = default) =>
-        await database.First<(string File, string Side)?>($"select file, side from case_party where secret = {CaseCaller.SecretOf(code)}", cancellation) is var (id, side)
-            ? new CodeHolder(id, CaseCaller.For(side)) : null;
+        await database.First<(string File, string Side)?>(
+            $"select file, side from case_party where secret = {CaseCaller.SecretOf(code)}",
+            cancellation
+        )
+            is var (id, side)
+            ? new CodeHolder(id, CaseCaller.For(side))
+            : null;
 
-    /// <summary>Whether the member may have seen a code of the case: they have acted in it for the desk, or hold a post there.</summary>
-    public async Task<bool> HandsOutCodes(string member, string id, CancellationToken cancellation = default) => await database.First<string>($"""
-        select c.id from case_file c where c.id = {id} and (exists (select 1 from case_entry e where e.file = c.id and e.author = {member} and e.side is null)
-            or exists (select 1 from office o where o.node = c.node and o.member = {member} and o.ended_at is null))
-        """, cancellation) is not null;
+    /// <summary>
+    /// Whether the member may have seen a code of the case: they have acted in it for the desk, or hold a post there.
+    /// </summary>
+    public async Task<bool> HandsOutCodes(string member, string id, CancellationToken cancellation = default) =>
+        await database.First<string>(
+            $"""
+            select c.id from case_file c where c.id = {id} and (exists (select 1 from case_entry e where e.file = c.id
+                and e.author = {member} and e.side is null)
+                or exists (select 1 from office o where o.node = c.node and o.member = {member} and o.ended_at is null))
+            """,
+            cancellation
+        )
+            is not null;
 
     /// <summary>The holder of a code takes one that the counter has not seen.</summary>
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of the new code.</param>
-    public Task<Refusal?> ReplaceCode(CaseCaller by, string id, string? request, string secret) => Act(by, id, request, "code", async file =>
-    {
-        if (await database.First<string>($"select file from case_party where secret = {secret}") is not null)
+    public Task<Refusal?> ReplaceCode(CaseCaller by, string id, string? request, string secret) =>
+        Act(by, id, request, "code", async file =>
         {
-            return Rulebook.Conflict;
-        }
+            if (await database.First<string>($"select file from case_party where secret = {secret}") is not null)
+            {
+                return Rulebook.Conflict;
+            }
 
-        file.Join(file.Me! with { Secret = secret });
-        file.Note("newCode", file.Me!.Side);
-        return new Changes();
-    });
+            file.Join(file.Me! with { Secret = secret });
+            file.Note("newCode", file.Me!.Side);
+            return new Changes();
+        });
 
     /// <summary>Null: nobody could handle it.</summary>
     public async Task<CaseReadership?> Preview(Actor by, NewCase filing, CancellationToken cancellation = default) =>
         await store.Draft(CaseCaller.Of(by), Cleaned(filing), clock.Now(), cancellation) is { } file
-            ? new CaseReadership(file.NameOf(file.Row.Node), CaseView.ReadersOf(file), file.Row.DueAt) : null;
+            ? new CaseReadership(file.NameOf(file.Row.Node), CaseView.ReadersOf(file), file.Row.DueAt)
+            : null;
 
     /// <summary>Files a case, as part of the kind's own command. The command answers the id of the case.</summary>
     /// <param name="more">Goes on in the new file, and answers the kind's own statements.</param>
-    public async Task<Changes> File(CaseCaller by, NewCase filing, DateTimeOffset now, Func<CaseFile, Changes>? more = null)
+    public async Task<Changes> File(
+        CaseCaller by,
+        NewCase filing,
+        DateTimeOffset now,
+        Func<CaseFile, Changes>? more = null
+    )
     {
-        if ((CaseFile.Clean(filing.Subject, most: CaseFile.NameMost) is null ? CaseRefusals.Subject
-            : CaseFile.Clean(filing.Text, needed: false) is null || CaseFile.Clean(filing.Names, needed: false) is null ? CaseRefusals.Text : null) is { } refusal)
+        if (
+            (
+                CaseFile.Clean(filing.Subject, most: CaseFile.NameMost) is null ? CaseRefusals.Subject
+                : CaseFile.Clean(filing.Text, needed: false) is null
+                || CaseFile.Clean(filing.Names, needed: false) is null
+                    ? CaseRefusals.Text
+                : null
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -78,21 +116,40 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
             return CaseRefusals.NoDesk;
         }
 
-        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.OpenMost ? CaseRefusals.CasesOpen : Commit(file, more?.Invoke(file) ?? new Changes()).Answer(file.Id);
+        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.OpenMost
+            ? CaseRefusals.CasesOpen
+            : Commit(file, more?.Invoke(file) ?? new Changes()).Answer(file.Id);
     }
 
     /// <summary>One of the engine's own steps.</summary>
     public Task<Refusal?> Take(CaseCaller by, string id, TakeCaseStep asked) =>
-        Act(by, id, asked.RequestId, $"{asked.Step}", async file => file.Take(asked) ?? await store[file.Row.Kind].After(asked.Step, file));
+        Act(by, id, asked.RequestId, $"{asked.Step}", async file =>
+            file.Take(asked) ?? await store[file.Row.Kind].After(asked.Step, file)
+        );
 
     /// <summary>A command on one case. It is decided again where somebody else was first.</summary>
     /// <param name="what">Names the command, so that its request id is not taken for another's.</param>
-    /// <param name="decide">Checks the kind and the caller's rights, goes on in the file, and answers a refusal or the kind's own statements.</param>
-    public Task<Refusal?> Act(CaseCaller by, string id, string? request, string what, Func<CaseFile, Task<Changes>> decide) =>
-        commands.Run(by.Actor?.Member ?? "", request, $"case {id} {what}", now => Change(by, id, now, decide));
+    /// <param name="decide">
+    /// Checks the kind and the caller's rights, goes on in the file, and answers a refusal or the kind's own
+    /// statements.
+    /// </param>
+    public Task<Refusal?> Act(
+        CaseCaller by,
+        string id,
+        string? request,
+        string what,
+        Func<CaseFile, Task<Changes>> decide
+    ) => commands.Run(by.Actor?.Member ?? "", request, $"case {id} {what}", now => Change(by, id, now, decide));
 
-    /// <summary>As <see cref="Act"/>, as part of another command: one over two cases, or one of the hub's own.</summary>
-    public async Task<Changes> Change(CaseCaller by, string id, DateTimeOffset now, Func<CaseFile, Task<Changes>> decide)
+    /// <summary>
+    /// As <see cref="Act"/>, as part of another command: one over two cases, or one of the hub's own.
+    /// </summary>
+    public async Task<Changes> Change(
+        CaseCaller by,
+        string id,
+        DateTimeOffset now,
+        Func<CaseFile, Task<Changes>> decide
+    )
     {
         if (await store.Read(by, [id], now, threads: true, default) is not [var file])
         {
@@ -115,5 +172,10 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     private static Changes Commit(CaseFile file, Changes own) => own.Refusal ?? CaseNews.Commit(file).Then(own);
 
     private static NewCase Cleaned(NewCase filing) =>
-        filing with { Subject = PlainText.Clean(filing.Subject), Text = PlainText.Clean(filing.Text, lines: true), Names = PlainText.Clean(filing.Names, lines: true) };
+        filing with
+        {
+            Subject = PlainText.Clean(filing.Subject),
+            Text = PlainText.Clean(filing.Text, lines: true),
+            Names = PlainText.Clean(filing.Names, lines: true),
+        };
 }

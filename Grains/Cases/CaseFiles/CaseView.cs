@@ -3,7 +3,14 @@ namespace Grains.Cases;
 /// <summary>A party as the reader may know them.</summary>
 /// <param name="Name">Empty where it is kept from the reader.</param>
 /// <param name="DueAt">Of their part, if they have one.</param>
-public sealed record CasePartyView(string Side, PartyRole Role, string Name, DateTimeOffset? DueAt, DateTimeOffset? SettledAt, string? Outcome);
+public sealed record CasePartyView(
+    string Side,
+    PartyRole Role,
+    string Name,
+    DateTimeOffset? DueAt,
+    DateTimeOffset? SettledAt,
+    string? Outcome
+);
 
 /// <summary>A case in a list.</summary>
 /// <param name="Officer">Who has it; absent while it lies at the desk.</param>
@@ -12,8 +19,21 @@ public sealed record CasePartyView(string Side, PartyRole Role, string Name, Dat
 /// <param name="IsMine">The next step is the reader's.</param>
 /// <param name="Parts">Those who have a part, with their clocks.</param>
 public sealed record CaseSummary(
-    string Id, CaseKind Kind, string Subject, CaseState State, CaseEnding? Ending, string NodeName, string? AboveName, string? Officer, DateTimeOffset FiledAt,
-    DateTimeOffset? NextAt, bool IsPaused, bool IsLate, bool IsMine, CasePartyView[] Parts)
+    string Id,
+    CaseKind Kind,
+    string Subject,
+    CaseState State,
+    CaseEnding? Ending,
+    string NodeName,
+    string? AboveName,
+    string? Officer,
+    DateTimeOffset FiledAt,
+    DateTimeOffset? NextAt,
+    bool IsPaused,
+    bool IsLate,
+    bool IsMine,
+    CasePartyView[] Parts
+)
 {
     /// <summary>The holidays of that year are not entered yet, so the next date may move to a later day.</summary>
     public bool? IsProvisional { get; init; }
@@ -21,12 +41,26 @@ public sealed record CaseSummary(
     public static CaseSummary Of(CaseFile file)
     {
         var (row, me) = (file.Row, file.Me);
-        var isMine = me is null ? row.IsRunning && !file.IsPaused && file.AskHandle() is null
-            : (me.IsAwaited && row.IsRunning) || (me.Role == PartyRole.Owner && (file.IsPaused || row.State == CaseState.Answered));
+        var isMine = me is null
+            ? row.IsRunning && !file.IsPaused && file.AskHandle() is null
+            : (me.IsAwaited && row.IsRunning)
+                || (me.Role == PartyRole.Owner && (file.IsPaused || row.State == CaseState.Answered));
         return new CaseSummary(
-            row.Id, row.Kind, me?.Role == PartyRole.Consulted ? "" : row.Subject, row.State, row.Ending, file.NameOf(row.Node), row.Above is null ? null : file.NameOf(row.Above),
-            file.Handler?.Name, row.FiledAt, file.IsPaused ? file.WakesAt : file.Deadline ?? row.ClosesAt, file.IsPaused, file.IsLate, isMine,
-            [.. CaseView.PartiesOf(file).Where(static it => it.DueAt is not null)])
+            row.Id,
+            row.Kind,
+            me?.Role == PartyRole.Consulted ? "" : row.Subject,
+            row.State,
+            row.Ending,
+            file.NameOf(row.Node),
+            row.Above is null ? null : file.NameOf(row.Above),
+            file.Handler?.Name,
+            row.FiledAt,
+            file.IsPaused ? file.WakesAt : file.Deadline ?? row.ClosesAt,
+            file.IsPaused,
+            file.IsLate,
+            isMine,
+            [.. CaseView.PartiesOf(file).Where(static it => it.DueAt is not null)]
+        )
         {
             IsProvisional = file.IsProvisional ? true : null,
         };
@@ -35,7 +69,16 @@ public sealed record CaseSummary(
 
 /// <summary>A line of the thread. It has no number, because a gap would tell of a text for somebody else.</summary>
 /// <param name="Author">Empty for the hub, and where the name is kept from the reader.</param>
-public sealed record CaseEntryView(DateTimeOffset At, CaseStep Step, string Word, string? Side, string Author, bool IsOwn, string Readers, string Text);
+public sealed record CaseEntryView(
+    DateTimeOffset At,
+    CaseStep Step,
+    string Word,
+    string? Side,
+    string Author,
+    bool IsOwn,
+    string Readers,
+    string Text
+);
 
 /// <summary>A case as one reader may know it.</summary>
 /// <param name="Side">The reader's; absent at the desk.</param>
@@ -45,29 +88,82 @@ public sealed record CaseEntryView(DateTimeOffset At, CaseStep Step, string Word
 /// <param name="Officers">Who reads the case by virtue of a post.</param>
 /// <param name="Answers">Every version, the first one first.</param>
 public sealed record CaseView(
-    CaseSummary Summary, string? Side, DateTimeOffset DueAt, DateTimeOffset? RaiseBy, bool Reopened, bool Raised, CaseStep[] May, string[] Audiences, string[] Outcomes,
-    CaseReader[] Officers, CasePartyView[] Parties, CaseAnswer[] Answers, CaseEntryView[] Entries)
+    CaseSummary Summary,
+    string? Side,
+    DateTimeOffset DueAt,
+    DateTimeOffset? RaiseBy,
+    bool Reopened,
+    bool Raised,
+    CaseStep[] May,
+    string[] Audiences,
+    string[] Outcomes,
+    CaseReader[] Officers,
+    CasePartyView[] Parties,
+    CaseAnswer[] Answers,
+    CaseEntryView[] Entries
+)
 {
-    public static CaseView Of(CaseFile file) => new(
-        CaseSummary.Of(file), file.Me?.Side, file.Row.DueAt, file.RaiseBy, file.Row.Reopened, file.Row.Raised, [.. Enum.GetValues<CaseStep>().Where(step => file.Ask(step) is null)],
-        file.Audiences, file.Terms.Outcomes, ReadersOf(file), [.. PartiesOf(file)], file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers.Select(it => WithDay(file, it))],
-        [.. file.Entries.Where(file.Reads).Select(it => EntryOf(file, it))]);
+    public static CaseView Of(CaseFile file) =>
+        new(
+            CaseSummary.Of(file),
+            file.Me?.Side,
+            file.Row.DueAt,
+            file.RaiseBy,
+            file.Row.Reopened,
+            file.Row.Raised,
+            [.. Enum.GetValues<CaseStep>().Where(step => file.Ask(step) is null)],
+            file.Audiences,
+            file.Terms.Outcomes,
+            ReadersOf(file),
+            [.. PartiesOf(file)],
+            file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers.Select(it => WithDay(file, it))],
+            [.. file.Entries.Where(file.Reads).Select(it => EntryOf(file, it))]
+        );
 
-    internal static CaseReader[] ReadersOf(CaseFile file) => [.. file.Officers.DistinctBy(static it => it.Member).Select(static it => new CaseReader(it.Name, it.Role))];
+    internal static CaseReader[] ReadersOf(CaseFile file) =>
+        [.. file.Officers.DistinctBy(static it => it.Member).Select(static it => new CaseReader(it.Name, it.Role))];
 
-    internal static IEnumerable<CasePartyView> PartiesOf(CaseFile file) => file.Parties
-        .Where(it => it == file.Me || (it.Role < PartyRole.Follower && file.Me?.Role is null or <= PartyRole.Party))
-        .OrderBy(static it => it.Role)
-        .Select(it => new CasePartyView(it.Side, it.Role, Knows(file, it) ? it.Name : "", it.DueAt, it.SettledAt, it.Outcome));
+    internal static IEnumerable<CasePartyView> PartiesOf(CaseFile file) =>
+        file
+            .Parties.Where(it =>
+                it == file.Me || (it.Role < PartyRole.Follower && file.Me?.Role is null or <= PartyRole.Party)
+            )
+            .OrderBy(static it => it.Role)
+            .Select(it => new CasePartyView(
+                it.Side,
+                it.Role,
+                Knows(file, it) ? it.Name : "",
+                it.DueAt,
+                it.SettledAt,
+                it.Outcome
+            ));
 
-    private static CaseAnswer WithDay(CaseFile file, CaseAnswer answer) => answer.Outcome != file.Terms.Promise ? answer : answer with
-    {
-        Day = file.Noted(CaseFile.Promised).ElementAtOrDefault(file.Answers.Count(it => it.Outcome == answer.Outcome && it.Version < answer.Version))?.Text,
-    };
+    private static CaseAnswer WithDay(CaseFile file, CaseAnswer answer) =>
+        answer.Outcome != file.Terms.Promise
+            ? answer
+            : answer with
+            {
+                Day = file.Noted(CaseFile.Promised)
+                    .ElementAtOrDefault(
+                        file.Answers.Count(it => it.Outcome == answer.Outcome && it.Version < answer.Version)
+                    )
+                    ?.Text,
+            };
 
-    private static CaseEntryView EntryOf(CaseFile file, CaseEntry entry) => new(
-        entry.At, entry.Step, entry.Word, entry.Side, entry.Side is null || Knows(file, file.Party(entry.Side)!) ? entry.AuthorName : "",
-        file.Me is { } me ? entry.Side == me.Side : entry.Author is not null && entry.Author == file.By.Actor?.Member, entry.Readers, entry.Text);
+    private static CaseEntryView EntryOf(CaseFile file, CaseEntry entry) =>
+        new(
+            entry.At,
+            entry.Step,
+            entry.Word,
+            entry.Side,
+            entry.Side is null || Knows(file, file.Party(entry.Side)!) ? entry.AuthorName : "",
+            file.Me is { } me
+                ? entry.Side == me.Side
+                : entry.Author is not null && entry.Author == file.By.Actor?.Member,
+            entry.Readers,
+            entry.Text
+        );
 
-    private static bool Knows(CaseFile file, CaseParty party) => file.Me is not { } me || me == party || (me.Role <= PartyRole.Party && !party.IsUnnamed);
+    private static bool Knows(CaseFile file, CaseParty party) =>
+        file.Me is not { } me || me == party || (me.Role <= PartyRole.Party && !party.IsUnnamed);
 }

@@ -1,7 +1,15 @@
 namespace Grains.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum CaseKind { Appeal, Service, Mediation, Suggestion, Joint, NoShow }
+public enum CaseKind
+{
+    Appeal,
+    Service,
+    Mediation,
+    Suggestion,
+    Joint,
+    NoShow,
+}
 
 /// <summary>
 /// A kind of case. The engine finds it by this mark, and runs its steps, clocks, desks and readers. A feature adds:
@@ -29,7 +37,9 @@ public interface ICaseKind
 }
 
 /// <summary>In what the cases of one kind differ from others.</summary>
-/// <param name="Roles">The posts that make up a desk. None: the parties are among themselves, and nothing is audited.</param>
+/// <param name="Roles">
+/// The posts that make up a desk. None: the parties are among themselves, and nothing is audited.
+/// </param>
 public sealed record CaseTerms(Role[] Roles)
 {
     /// <summary>Where an uninvolved officer holds this post at the desk, the case is theirs from the start.</summary>
@@ -38,13 +48,19 @@ public sealed record CaseTerms(Role[] Roles)
     /// <summary>For accepting or declining, where that has a limit of its own.</summary>
     public Limit? AcceptWithin { get; init; }
 
-    /// <summary>For taking an answer or a declined case up a level directly. Null: only the second 没解决 does that.</summary>
+    /// <summary>
+    /// For taking an answer or a declined case up a level directly. Null: only the second 没解决 does that.
+    /// </summary>
     public Limit? RaiseWithin { get; init; }
 
-    /// <summary>An answer comes to one of these. They are stored, and the client has words for them. None: it is text alone.</summary>
+    /// <summary>
+    /// An answer comes to one of these. They are stored, and the client has words for them. None: it is text alone.
+    /// </summary>
     public string[] Outcomes { get; init; } = [];
 
-    /// <summary>The outcome that promises something by a day. The case stays on the desk, with that day as its deadline.</summary>
+    /// <summary>
+    /// The outcome that promises something by a day. The case stays on the desk, with that day as its deadline.
+    /// </summary>
     public string? Promise { get; init; }
 
     /// <summary>Why one of several owners can't withdraw it. Null: any of them can.</summary>
@@ -53,12 +69,20 @@ public sealed record CaseTerms(Role[] Roles)
     /// <summary>Steps of the engine that nobody can ask for in this kind.</summary>
     public CaseStep[] Without { get; init; } = [];
 
-    /// <summary>An officer whom the filer names later loses the case, like one named at filing. Elsewhere a name is mostly a greeting.</summary>
+    /// <summary>
+    /// An officer whom the filer names later loses the case, like one named at filing. Elsewhere a name is mostly a
+    /// greeting.
+    /// </summary>
     public bool BarsLater { get; init; }
 
-    /// <summary>What is not for all is read only by the officer who has the case. A colleague may be a side that nobody has named.</summary>
+    /// <summary>
+    /// What is not for all is read only by the officer who has the case. A colleague may be a side that nobody has
+    /// named.
+    /// </summary>
     public bool Confides { get; init; }
 
-    /// <summary>At its deadline it closes as <see cref="CaseEnding.Lapsed"/>, and does not go to the level above.</summary>
+    /// <summary>
+    /// At its deadline it closes as <see cref="CaseEnding.Lapsed"/>, and does not go to the level above.
+    /// </summary>
     public bool Lapses { get; init; }
 }

@@ -1,7 +1,8 @@
 namespace Grains.Cases;
 
 /// <summary>Gives a report's key to those who are to hold it, and takes it from everybody else.</summary>
-public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock)
+    : IFeature
 {
     internal DateOnly Today => calendar.DateOf(clock.Now());
 
@@ -10,7 +11,9 @@ public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubC
     {
         if (seating.Desk != it.Desk)
         {
-            it.File.Register.Add(new RegisterLine(DeskAct.MoveUp, null, Today, null, await finder.NameOf(seating.Desk)));
+            it.File.Register.Add(
+                new RegisterLine(DeskAct.MoveUp, null, Today, null, await finder.NameOf(seating.Desk))
+            );
         }
 
         if (!Give(it, seating))
@@ -19,7 +22,10 @@ public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubC
         }
 
         // What nobody may read any more does not end, and must not be kept for ever either.
-        it.DestroyOn = it.IsOver ? it.DestroyOn : seating.Holders is [] ? await DestructionDay() : null;
+        it.DestroyOn =
+            it.IsOver ? it.DestroyOn
+            : seating.Holders is [] ? await DestructionDay()
+            : null;
         return true;
     }
 
@@ -31,7 +37,12 @@ public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubC
         it.Holders =
         [
             .. seating.Holders.Select(reader => new Holder(
-                reader.Member, reader.Node, reader.Home, before.Find(held => held.Member == reader.Member)?.Wrapped ?? Seals.Wrap(reader.PublicKey, it.Key, it.Id))),
+                reader.Member,
+                reader.Node,
+                reader.Home,
+                before.Find(held => held.Member == reader.Member)?.Wrapped
+                    ?? Seals.Wrap(reader.PublicKey, it.Key, it.Id)
+            )),
         ];
         return desk != it.Desk || !before.ToHashSet().SetEquals(it.Holders);
     }

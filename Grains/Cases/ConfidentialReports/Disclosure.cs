@@ -8,16 +8,34 @@ public enum DisclosureState
 {
     Filed,
     Accepted,
+
     /// <summary>The checks are over, and the reporter has yet to learn what came of it.</summary>
     Ended,
     Answered,
     Declined,
+
     /// <summary>To a body outside the hub.</summary>
     PassedOn,
 }
 
 /// <summary>What a reader does with a report, as its register calls it. The names are stored.</summary>
-public enum DeskAct { Open, Picture, Look, Write, Accept, Decline, PassOn, End, Answer, Sheet, Print, HandOver, TakeOver, MoveUp }
+public enum DeskAct
+{
+    Open,
+    Picture,
+    Look,
+    Write,
+    Accept,
+    Decline,
+    PassOn,
+    End,
+    Answer,
+    Sheet,
+    Print,
+    HandOver,
+    TakeOver,
+    MoveUp,
+}
 
 /// <summary>A text between the reporter and the desk.</summary>
 /// <param name="Act">What the desk did with it; absent for the reporter's own.</param>
@@ -37,12 +55,16 @@ internal sealed record SealedPicture(string Id, bool Waiting);
 /// <param name="Unit">Null where the hub does not know the unit.</param>
 internal sealed record Accused(string? Unit, string UnitName, string[] Names)
 {
-    /// <summary>What the reporter wrote. A name in it bars nobody's organisation, but its bearer does not read the report.</summary>
+    /// <summary>
+    /// What the reporter wrote. A name in it bars nobody's organisation, but its bearer does not read the report.
+    /// </summary>
     [JsonIgnore]
     public string Said { get; init; } = "";
 }
 
-/// <summary>Everything that is said in and about a report. It is stored as one seal, so that no row tells how much happened.</summary>
+/// <summary>
+/// Everything that is said in and about a report. It is stored as one seal, so that no row tells how much happened.
+/// </summary>
 internal sealed class Dossier
 {
     public required Accused Accused { get; init; }
@@ -57,7 +79,10 @@ internal sealed class Dossier
     public List<DisclosureText> Texts { get; set; } = [];
     public List<SealedPicture> Pictures { get; set; } = [];
     public List<RegisterLine> Register { get; init; } = [];
-    /// <summary>The commands that were done. The table of all other commands would time them to the millisecond.</summary>
+
+    /// <summary>
+    /// The commands that were done. The table of all other commands would time them to the millisecond.
+    /// </summary>
     public HashSet<string> Requests { get; init; } = [];
 }
 
@@ -80,11 +105,18 @@ internal sealed class Disclosure
     public DateOnly? DestroyOn { get; set; }
     public List<Holder> Holders { get; set; } = [];
 
-    /// <summary>An addition counts from its hour, or a reader who loses the report would learn when it was written.</summary>
-    public Accused Named => File.Accused with
-    {
-        Said = string.Join('\n', File.Texts.Where(static (it, nth) => it.Act is null && (nth == 0 || !it.Waiting)).Select(static it => it.Text)),
-    };
+    /// <summary>
+    /// An addition counts from its hour, or a reader who loses the report would learn when it was written.
+    /// </summary>
+    public Accused Named =>
+        File.Accused with
+        {
+            Said = string.Join(
+                '\n',
+                File.Texts.Where(static (it, nth) => it.Act is null && (nth == 0 || !it.Waiting))
+                    .Select(static it => it.Text)
+            ),
+        };
 
     /// <summary>What readers call it. It is random, so it tells neither the order nor the number of reports.</summary>
     public string Label => Id[..6].ToUpperInvariant();

@@ -8,7 +8,14 @@ namespace Grains.Cases;
 /// <param name="Names">Up to 5, as typed.</param>
 /// <param name="Reporter">The real name, for who wants to give it.</param>
 public sealed record FileDisclosure(
-    string? Receipt, [Optional] string? Unit, string? UnitName, [Optional] string?[]? Names, string? Text, [Optional] string? Reporter, [Optional] string? Contact)
+    string? Receipt,
+    [Optional] string? Unit,
+    string? UnitName,
+    [Optional] string?[]? Names,
+    string? Text,
+    [Optional] string? Reporter,
+    [Optional] string? Contact
+)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(FileDisclosure);
@@ -17,56 +24,96 @@ public sealed record FileDisclosure(
 /// <summary>A report as its receipt shows it. It names no desk and no reader, which would tell who holds which post.</summary>
 /// <param name="Due">The last day for what the desk has to tell next.</param>
 /// <param name="NoReader">Nobody in the hub may read it any more.</param>
-public sealed record OwnDisclosure(DisclosureState State, DateOnly Day, DateOnly? Due, bool NoReader, int Pictures, DisclosureText[] Texts);
+public sealed record OwnDisclosure(
+    DisclosureState State,
+    DateOnly Day,
+    DateOnly? Due,
+    bool NoReader,
+    int Pictures,
+    DisclosureText[] Texts
+);
 
 /// <summary>The reporter's side. It knows no member, session or address: a receipt is all there is.</summary>
-public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds, DeskFinder finder, Custody custody, WorkingDays days) : IFeature
+public sealed class DisclosureBox(
+    DisclosureStore store,
+    DisclosureRounds rounds,
+    DeskFinder finder,
+    Custody custody,
+    WorkingDays days
+) : IFeature
 {
     public async Task<Refusal?> File(string receipt, FileDisclosure asked)
     {
-        string[] names = [.. (asked.Names ?? []).Select(static it => PlainText.Clean(it)).Where(static it => it.Length > 0)];
-        var (unitName, reporter, contact) = (PlainText.Clean(asked.UnitName), PlainText.Clean(asked.Reporter), PlainText.Clean(asked.Contact));
+        string[] names =
+        [
+            .. (asked.Names ?? []).Select(static it => PlainText.Clean(it)).Where(static it => it.Length > 0),
+        ];
+        var (unitName, reporter, contact) = (
+            PlainText.Clean(asked.UnitName),
+            PlainText.Clean(asked.Reporter),
+            PlainText.Clean(asked.Contact)
+        );
         if (DisclosureRules.Text(asked.Text) is not { } text)
         {
             return DisclosureRefusals.Text;
         }
 
         // A name that several units have does not say which one is meant.
-        var unit = asked.Unit is { } chosen ? await finder.Unit(chosen) : await finder.Called(unitName) is [var only] ? only : null;
-        if ((unit is null && unitName.Length == 0) || names.Length > DisclosureRules.NamesMost
-            || names.Concat([unitName, reporter, contact]).Any(static it => PlainText.CodePoints(it) > DisclosureRules.LineMost))
+        var unit =
+            asked.Unit is { } chosen ? await finder.Unit(chosen)
+            : await finder.Called(unitName) is [var only] ? only
+            : null;
+        if (
+            (unit is null && unitName.Length == 0)
+            || names.Length > DisclosureRules.NamesMost
+            || names
+                .Concat([unitName, reporter, contact])
+                .Any(static it => PlainText.CodePoints(it) > DisclosureRules.LineMost)
+        )
         {
             return DisclosureRefusals.Whom;
         }
 
         var accused = new Accused(unit?.Id, unit is null ? unitName : $"{unit.Above} {unit.Name}".Trim(), names);
-        return await rounds.ForNext<Refusal?>(async (transaction, day) =>
-        {
-            if (await store.ByReceipt(receipt) is not null)
+        return await rounds.ForNext<Refusal?>(
+            async (transaction, day) =>
             {
+                if (await store.ByReceipt(receipt) is not null)
+                {
+                    return null;
+                }
+
+                if (await finder.First(accused with { Said = text }) is not { } seating)
+                {
+                    return DisclosureRefusals.NoReader;
+                }
+
+                var key = Seals.NewKey();
+                var file = new Dossier
+                {
+                    Accused = accused,
+                    Day = day,
+                    Reporter = reporter,
+                    Contact = contact,
+                    Texts = [new(null, text, day, Waiting: true, null)],
+                    PassOnBy = DisclosureRules.LastDay(days, day, DisclosureRules.PassOnDays),
+                    DecideBy = DisclosureRules.LastDay(days, day, DisclosureRules.DecideDays),
+                };
+                // Somebody has to look at it in time to pass it on.
+                var it = new Disclosure
+                {
+                    Id = DisclosureStore.IdOf(receipt),
+                    Key = key,
+                    ReceiptSeal = DisclosureStore.SealFor(receipt, key),
+                    File = file,
+                    Desk = seating.Desk,
+                    Due = file.PassOnBy,
+                };
+                Custody.Give(it, seating);
+                await rounds.Queue(transaction, it);
                 return null;
             }
-
-            if (await finder.First(accused with { Said = text }) is not { } seating)
-            {
-                return DisclosureRefusals.NoReader;
-            }
-
-            var key = Seals.NewKey();
-            var file = new Dossier
-            {
-                Accused = accused, Day = day, Reporter = reporter, Contact = contact, Texts = [new(null, text, day, Waiting: true, null)],
-                PassOnBy = DisclosureRules.LastDay(days, day, DisclosureRules.PassOnDays), DecideBy = DisclosureRules.LastDay(days, day, DisclosureRules.DecideDays),
-            };
-            // Somebody has to look at it in time to pass it on.
-            var it = new Disclosure
-            {
-                Id = DisclosureStore.IdOf(receipt), Key = key, ReceiptSeal = DisclosureStore.SealFor(receipt, key), File = file, Desk = seating.Desk, Due = file.PassOnBy,
-            };
-            Custody.Give(it, seating);
-            await rounds.Queue(transaction, it);
-            return null;
-        });
+        );
     }
 
     public async Task<bool> Knows(string receipt) => await store.ByReceipt(receipt) is not null;
@@ -96,59 +143,78 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
         }
 
         var file = it.File;
-        var due = file.State switch { DisclosureState.Filed => file.DecideBy, DisclosureState.Ended => file.AnswerBy, _ => null };
+        var due = file.State switch
+        {
+            DisclosureState.Filed => file.DecideBy,
+            DisclosureState.Ended => file.AnswerBy,
+            _ => null,
+        };
         return new OwnDisclosure(file.State, it.Day, due, seating.Holders is [], file.Pictures.Count, [.. file.Texts]);
     }
 
     public Task<Refusal?> Add(string receipt, string? request, string? typed) => Change(receipt, (_, it, day) =>
-    {
-        var refusal = request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
-            : DisclosureRules.Text(typed) is null ? DisclosureRefusals.Text
-            : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost ? DisclosureRefusals.Full
-            : null;
-        it.File.Texts.Add(new DisclosureText(null, DisclosureRules.Text(typed) ?? "", day, Waiting: true, null));
-        return Task.FromResult((refusal, refusal is null && it.File.Requests.Add($"reporter {request}")));
-    });
+        {
+            var refusal =
+                request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
+                : DisclosureRules.Text(typed) is null ? DisclosureRefusals.Text
+                : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost
+                    ? DisclosureRefusals.Full
+                : null;
+            it.File.Texts.Add(new DisclosureText(null, DisclosureRules.Text(typed) ?? "", day, Waiting: true, null));
+            return Task.FromResult((refusal, refusal is null && it.File.Requests.Add($"reporter {request}")));
+        });
 
     /// <param name="jpeg">Drawn anew, without metadata. The same picture twice is one.</param>
     public Task<Refusal?> AddPicture(string receipt, byte[] jpeg) => Change(receipt, async (transaction, it, _) =>
-    {
-        // Named by the report's key, so that nobody without it can match a known photo.
-        var id = Seals.NameOf(HMACSHA256.HashData(Seals.Derive(it.Key, "picture id"), jpeg));
-        if (it.File.Pictures.Exists(picture => picture.Id == id))
         {
-            return (null, false);
-        }
+            // Named by the report's key, so that nobody without it can match a known photo.
+            var id = Seals.NameOf(HMACSHA256.HashData(Seals.Derive(it.Key, "picture id"), jpeg));
+            if (it.File.Pictures.Exists(picture => picture.Id == id))
+            {
+                return (null, false);
+            }
 
-        if ((it.File.Pictures.Count >= DisclosureRules.PicturesMost ? DisclosureRefusals.Pictures
-            : await store.PicturesWaiting() >= DisclosureRules.PicturesWaitingMost ? DisclosureRefusals.Crowded : null) is { } refusal)
-        {
-            return (refusal, false);
-        }
+            if (
+                (
+                    it.File.Pictures.Count >= DisclosureRules.PicturesMost ? DisclosureRefusals.Pictures
+                    : await store.PicturesWaiting() >= DisclosureRules.PicturesWaitingMost ? DisclosureRefusals.Crowded
+                    : null
+                ) is
+                { } refusal
+            )
+            {
+                return (refusal, false);
+            }
 
-        it.File.Pictures.Add(new SealedPicture(id, Waiting: true));
-        await DisclosureStore.AddPicture(transaction, it, id, jpeg);
-        return (null, true);
-    });
+            it.File.Pictures.Add(new SealedPicture(id, Waiting: true));
+            await DisclosureStore.AddPicture(transaction, it, id, jpeg);
+            return (null, true);
+        });
 
     /// <summary>There are readers for it, but none of them has its key.</summary>
     private static bool IsStranded(Disclosure it, Seating seating) =>
-        seating.Holders is not [] && !seating.Holders.Any(reader => it.Holders.Exists(held => held.Member == reader.Member));
+        seating.Holders is not []
+        && !seating.Holders.Any(reader => it.Holders.Exists(held => held.Member == reader.Member));
 
-    private Task<Refusal?> Change(string receipt, Func<DbTransaction, Disclosure, DateOnly, Task<(Refusal? Refusal, bool Changed)>> change) =>
-        rounds.ForNext(async (transaction, day) =>
-        {
-            if (await store.ByReceipt(receipt) is not { } it)
+    private Task<Refusal?> Change(
+        string receipt,
+        Func<DbTransaction, Disclosure, DateOnly, Task<(Refusal? Refusal, bool Changed)>> change
+    ) =>
+        rounds.ForNext(
+            async (transaction, day) =>
             {
-                return Rulebook.NotFound;
-            }
+                if (await store.ByReceipt(receipt) is not { } it)
+                {
+                    return Rulebook.NotFound;
+                }
 
-            var (refusal, changed) = await change(transaction, it, day);
-            if (changed)
-            {
-                await rounds.Queue(transaction, it);
-            }
+                var (refusal, changed) = await change(transaction, it, day);
+                if (changed)
+                {
+                    await rounds.Queue(transaction, it);
+                }
 
-            return refusal;
-        });
+                return refusal;
+            }
+        );
 }

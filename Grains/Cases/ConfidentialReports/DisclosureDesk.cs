@@ -2,18 +2,41 @@ using Storage;
 
 namespace Grains.Cases;
 
-/// <summary>The readers' side (举报办理). Whatever a reader asks for, the barred part and the desk are worked out again first.</summary>
-public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, DisclosureRounds rounds, DeskFinder finder, Custody custody, WorkingDays days) : IFeature
+/// <summary>
+/// The readers' side (举报办理). Whatever a reader asks for, the barred part and the desk are worked out again first.
+/// </summary>
+public sealed class DisclosureDesk(
+    HubDatabase database,
+    DisclosureStore store,
+    DisclosureRounds rounds,
+    DeskFinder finder,
+    Custody custody,
+    WorkingDays days
+) : IFeature
 {
     private const int NamesakesMost = 20;
 
     public async Task<DisclosureList> List(OpenReaderKey by)
     {
         var member = by.Actor.Member;
-        var (own, below, newcomers) = (new List<DisclosureLine>(), new List<DisclosureLine>(), new List<ReportReader>());
+        var (own, below, newcomers) = (
+            new List<DisclosureLine>(),
+            new List<DisclosureLine>(),
+            new List<ReportReader>()
+        );
         foreach (var (it, seating) in await CheckAll(by))
         {
-            var line = new DisclosureLine(it.Id, it.Label, await finder.NameOf(it.Desk), it.Day, it.File.State, it.Due, it.Due < custody.Today, it.Unread, null);
+            var line = new DisclosureLine(
+                it.Id,
+                it.Label,
+                await finder.NameOf(it.Desk),
+                it.Day,
+                it.File.State,
+                it.Due,
+                it.Due < custody.Today,
+                it.Unread,
+                null
+            );
             if (it.IsReadBy(member))
             {
                 own.Add(line);
@@ -26,84 +49,137 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         }
 
         return new DisclosureList(
-            Sorted(own), Sorted(below), [.. newcomers.CountBy(static it => (it.Member, it.Name)).Select(static it => new NewReader(it.Key.Member, it.Key.Name, it.Value))]);
+            Sorted(own),
+            Sorted(below),
+            [
+                .. newcomers
+                    .CountBy(static it => (it.Member, it.Name))
+                    .Select(static it => new NewReader(it.Key.Member, it.Key.Name, it.Value)),
+            ]
+        );
 
         static DisclosureLine[] Sorted(List<DisclosureLine> lines) =>
-            [.. lines.OrderBy(static it => it.Due ?? DateOnly.MaxValue).ThenByDescending(static it => it.Unread).ThenBy(static it => it.State).ThenByDescending(static it => it.Day)];
+            [
+                .. lines
+                    .OrderBy(static it => it.Due ?? DateOnly.MaxValue)
+                    .ThenByDescending(static it => it.Unread)
+                    .ThenBy(static it => it.State)
+                    .ThenByDescending(static it => it.Day),
+            ];
     }
 
-    public Task<(Refusal?, DisclosureView?)> Open(OpenReaderKey by, string id) => Work<DisclosureView>(by, id, (it, _) =>
-    {
-        custody.Note(it, DeskAct.Open, by.Actor.Name);
-        it.Unread = false;
-        it.Due = it.File.State == DisclosureState.Filed ? it.File.DecideBy : it.Due;
-        return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.Of(it)));
-    });
-
-    public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey by, string id, string? picture) => Work<byte[]>(by, id, async (it, _) =>
-    {
-        var nth = it.File.Pictures.FindIndex(known => known.Id == picture && !known.Waiting);
-        if (nth < 0)
+    public Task<(Refusal?, DisclosureView?)> Open(OpenReaderKey by, string id) =>
+        Work<DisclosureView>(by, id, (it, _) =>
         {
-            return (Rulebook.NotFound, null);
-        }
+            custody.Note(it, DeskAct.Open, by.Actor.Name);
+            it.Unread = false;
+            it.Due = it.File.State == DisclosureState.Filed ? it.File.DecideBy : it.Due;
+            return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.Of(it)));
+        });
 
-        custody.Note(it, DeskAct.Picture, by.Actor.Name, $"{nth + 1}");
-        return (null, await store.Picture(it, picture!));
-    });
-
-    /// <summary>Looks at the people below the desk who have a name that stands in the report. No other name can be asked for.</summary>
-    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(OpenReaderKey by, string id, string? name) => Work<IReadOnlyList<CheckedPerson>>(by, id, async (it, _) =>
-    {
-        if (name is not { Length: > 0 } || !it.File.Accused.Names.Append(it.File.Reporter).Contains(name))
+    public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey by, string id, string? picture) =>
+        Work<byte[]>(by, id, async (it, _) =>
         {
-            return (Rulebook.NotFound, null);
-        }
+            var nth = it.File.Pictures.FindIndex(known => known.Id == picture && !known.Waiting);
+            if (nth < 0)
+            {
+                return (Rulebook.NotFound, null);
+            }
 
-        // The desk above is not to learn the reporter's name from the register.
-        custody.Note(it, DeskAct.Look, by.Actor.Name, it.File.Accused.Names.Contains(name) ? name : null);
-        var path = await finder.PathOf(it.Desk);
-        return (null, await database.Query<CheckedPerson>($"""
-            select m.name, n.name as branch, m.category, m.joined_on as joined, m.phone from member m join node n on n.id = m.node
-            where m.name = {name} and substr(n.path, 1, length({path})) = {path} order by n.name, m.id limit {NamesakesMost}
-            """));
-    });
+            custody.Note(it, DeskAct.Picture, by.Actor.Name, $"{nth + 1}");
+            return (null, await store.Picture(it, picture!));
+        });
 
-    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) => step is not { RequestId: { } request, Act: { } act } || !RequestId.IsValid(request)
-        ? Rulebook.Invalid
-        : (await Work<string>(by, id, async (it, _) => (it.File.Requests.Add($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, ""))).Item1;
+    /// <summary>
+    /// Looks at the people below the desk who have a name that stands in the report. No other name can be asked for.
+    /// </summary>
+    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(OpenReaderKey by, string id, string? name) =>
+        Work<IReadOnlyList<CheckedPerson>>(by, id, async (it, _) =>
+        {
+            if (name is not { Length: > 0 } || !it.File.Accused.Names.Append(it.File.Reporter).Contains(name))
+            {
+                return (Rulebook.NotFound, null);
+            }
+
+            // The desk above is not to learn the reporter's name from the register.
+            custody.Note(it, DeskAct.Look, by.Actor.Name, it.File.Accused.Names.Contains(name) ? name : null);
+            var path = await finder.PathOf(it.Desk);
+            return (
+                null,
+                await database.Query<CheckedPerson>(
+                    $"""
+                    select m.name, n.name as branch, m.category, m.joined_on as joined, m.phone from member m
+                        join node n on n.id = m.node
+                    where m.name = {name} and substr(n.path, 1, length({path})) = {path}
+                        order by n.name, m.id limit {NamesakesMost}
+                    """
+                )
+            );
+        });
+
+    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) =>
+        step is not { RequestId: { } request, Act: { } act } || !RequestId.IsValid(request)
+            ? Rulebook.Invalid
+            : (
+                await Work<string>(by, id, async (it, _) =>
+                    (it.File.Requests.Add($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, "")
+                )
+            ).Item1;
 
     /// <summary>The desk above takes a report whose deadline has passed.</summary>
-    public async Task<Refusal?> TakeOver(OpenReaderKey by, string id) => (await Work<string>(
-        by, id, async (it, _) =>
-        {
-            if (it.IsReadBy(by.Actor.Member))
-            {
-                return (null, "");
-            }
+    public async Task<Refusal?> TakeOver(OpenReaderKey by, string id) =>
+        (
+            await Work<string>(
+                by,
+                id,
+                async (it, _) =>
+                {
+                    if (it.IsReadBy(by.Actor.Member))
+                    {
+                        return (null, "");
+                    }
 
-            if (!(it.Due < custody.Today) || await finder.At(it.Named, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node) is not { } seating)
-            {
-                return (DisclosureRefusals.State, null);
-            }
+                    if (
+                        !(it.Due < custody.Today)
+                        || await finder.At(it.Named, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node)
+                            is not { } seating
+                    )
+                    {
+                        return (DisclosureRefusals.State, null);
+                    }
 
-            custody.Note(it, DeskAct.TakeOver, by.Actor.Name);
-            Custody.Give(it, seating);
-            return (null, "");
-        },
-        above: true)).Item1;
+                    custody.Note(it, DeskAct.TakeOver, by.Actor.Name);
+                    Custody.Give(it, seating);
+                    return (null, "");
+                },
+                above: true
+            )
+        ).Item1;
 
-    /// <summary>Gives a new colleague every report that they may read. It takes a person, who can ask them whether the new key is theirs.</summary>
+    /// <summary>
+    /// Gives a new colleague every report that they may read. It takes a person, who can ask them whether the new key
+    /// is theirs.
+    /// </summary>
     public async Task HandOver(OpenReaderKey by, string? member)
     {
-        foreach (var (report, _) in (await CheckAll(by)).Where(it => it.Seating.Newcomers.Any(reader => reader.Member == member)))
+        foreach (
+            var (report, _) in (await CheckAll(by)).Where(it =>
+                it.Seating.Newcomers.Any(reader => reader.Member == member)
+            )
+        )
         {
             await Work<string>(by, report.Id, (it, seating) =>
             {
                 if (seating.Newcomers.FirstOrDefault(reader => reader.Member == member) is { } colleague)
                 {
                     custody.Note(it, DeskAct.HandOver, by.Actor.Name, colleague.Name);
-                    Custody.Give(it, seating with { Holders = [colleague, .. seating.Holders.Where(reader => reader.Member != member)] });
+                    Custody.Give(
+                        it,
+                        seating with
+                        {
+                            Holders = [colleague, .. seating.Holders.Where(reader => reader.Member != member)],
+                        }
+                    );
                 }
 
                 return Task.FromResult<(Refusal?, string?)>((null, ""));
@@ -123,7 +199,9 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
                 var seating = await finder.Check(it);
                 if (await custody.Follow(it, seating))
                 {
-                    await Work<string>(by, id, static (_, _) => Task.FromResult<(Refusal?, string?)>((Rulebook.NotFound, null)));
+                    await Work<string>(by, id, static (_, _) =>
+                        Task.FromResult<(Refusal?, string?)>((Rulebook.NotFound, null))
+                    );
                 }
 
                 all.Add((it, seating));
@@ -133,8 +211,16 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         return all;
     }
 
-    /// <summary>Nothing is shown before its line of the register is stored. What the check has changed is stored even after a refusal.</summary>
-    private async Task<(Refusal?, T?)> Work<T>(OpenReaderKey by, string id, Func<Disclosure, Seating, Task<(Refusal? Refusal, T? Value)>> work, bool above = false)
+    /// <summary>
+    /// Nothing is shown before its line of the register is stored. What the check has changed is stored even after a
+    /// refusal.
+    /// </summary>
+    private async Task<(Refusal?, T?)> Work<T>(
+        OpenReaderKey by,
+        string id,
+        Func<Disclosure, Seating, Task<(Refusal? Refusal, T? Value)>> work,
+        bool above = false
+    )
         where T : class
     {
         await rounds.CatchUp();
@@ -151,7 +237,10 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
                 await DisclosureStore.Save(transaction, it);
             }
 
-            var outcome = it.IsReadBy(by.Actor.Member) || (above && it.IsOverseenBy(by.Actor.Member)) ? await work(it, seating) : (Rulebook.NotFound, null);
+            var outcome =
+                it.IsReadBy(by.Actor.Member) || (above && it.IsOverseenBy(by.Actor.Member))
+                    ? await work(it, seating)
+                    : (Rulebook.NotFound, null);
             if (outcome.Refusal is null)
             {
                 await DisclosureStore.Save(transaction, it);
@@ -165,14 +254,21 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     {
         var (file, text, today) = (it.File, DisclosureRules.Text(step.Text), custody.Today);
         string? body = null;
-        if (text is null && (act is DeskAct.Write or DeskAct.Decline or DeskAct.Answer or DeskAct.Sheet || !string.IsNullOrWhiteSpace(step.Text)))
+        if (
+            text is null
+            && (
+                act is DeskAct.Write or DeskAct.Decline or DeskAct.Answer or DeskAct.Sheet
+                || !string.IsNullOrWhiteSpace(step.Text)
+            )
+        )
         {
             return DisclosureRefusals.Text;
         }
 
         switch (act, file.State)
         {
-            case (DeskAct.Write, _) when file.Texts.Count(static said => said.Act == DeskAct.Write) >= DisclosureRules.TextsMost:
+            case (DeskAct.Write, _)
+                when file.Texts.Count(static said => said.Act == DeskAct.Write) >= DisclosureRules.TextsMost:
                 return DisclosureRefusals.Full;
             case (DeskAct.Sheet, _) when DisclosureRules.GivesAway(text!, file):
                 return DisclosureRefusals.Quoted;
@@ -190,7 +286,8 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
                 (file.State, it.DestroyOn) = (DisclosureState.Ended, await custody.DestructionDay());
                 it.Due = file.AnswerBy = DisclosureRules.LastDay(days, today, DisclosureRules.AnswerDays);
                 break;
-            case (DeskAct.Decline, DisclosureState.Filed) or (DeskAct.Answer, DisclosureState.Accepted or DisclosureState.Ended):
+            case (DeskAct.Decline, DisclosureState.Filed)
+            or (DeskAct.Answer, DisclosureState.Accepted or DisclosureState.Ended):
                 await Close(it, act == DeskAct.Decline ? DisclosureState.Declined : DisclosureState.Answered);
                 break;
             case (DeskAct.PassOn, DisclosureState.Filed or DisclosureState.Accepted):
@@ -239,7 +336,8 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
             }
         }
 
-        var refusal = PlainText.CodePoints(body) is 0 or > DisclosureRules.LineMost ? Rulebook.Invalid
+        var refusal =
+            PlainText.CodePoints(body) is 0 or > DisclosureRules.LineMost ? Rulebook.Invalid
             : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
             : it.File.Sheet.Length == 0 ? DisclosureRefusals.Sheet
             : null;

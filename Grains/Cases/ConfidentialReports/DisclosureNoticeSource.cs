@@ -1,6 +1,8 @@
 namespace Grains.Cases;
 
-/// <summary>How many reports wait for a 纪检委员. The notice has no time of its own, and stays until they are opened.</summary>
+/// <summary>
+/// How many reports wait for a 纪检委员. The notice has no time of its own, and stays until they are opened.
+/// </summary>
 public sealed class DisclosureNoticeSource(DisclosureMatters disclosures) : IFeature, INoticeSource
 {
     public bool KnowsUnread => true;
@@ -8,6 +10,8 @@ public sealed class DisclosureNoticeSource(DisclosureMatters disclosures) : IFea
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var count = await disclosures.Unread(request.By, request.Now, cancellation);
-        return count > 0 ? [new NoticeView(NoticeKind.Sealed, "sealed", "", "", request.Now) { New = true, Title = $"{count}" }] : [];
+        return count > 0
+            ? [new NoticeView(NoticeKind.Sealed, "sealed", "", "", request.Now) { New = true, Title = $"{count}" }]
+            : [];
     }
 }

@@ -12,7 +12,15 @@ public sealed record DisclosurePolicy(long Version, int Hours, int Years, string
 
 /// <summary>Changes the policy from a later day on. Reports that have ended keep their date, so nobody can have one destroyed early.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
-public sealed record SetDisclosurePolicy(string? RequestId, long Version, int Hours, int Years, string? Reason, string? Source, DateOnly Since);
+public sealed record SetDisclosurePolicy(
+    string? RequestId,
+    long Version,
+    int Hours,
+    int Years,
+    string? Reason,
+    string? Source,
+    DateOnly Since
+);
 
 /// <summary>Keeps every version of the policy on reports.</summary>
 public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
@@ -22,20 +30,33 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
     private static readonly DisclosurePolicy Default = new(0, Hours: 1, Years: 2, "", "", DateOnly.MinValue);
 
     public async Task<DisclosurePolicy> On(DateOnly day) =>
-        await database.First<DisclosurePolicy>($"select * from disclosure_policy where since <= {day} order by version desc limit 1") ?? Default;
+        await database.First<DisclosurePolicy>(
+            $"select * from disclosure_policy where since <= {day} order by version desc limit 1"
+        ) ?? Default;
 
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<DisclosurePolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetDisclosurePolicy asked) => commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now =>
-        Rights.AskPolicy(by) is { } refusal ? refusal
-        : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.Hours < 1 || DayHours % asked.Hours != 0 || asked.Years is < 1 or > YearsMost || asked.Since <= calendar.DateOf(now) ? DisclosureRefusals.Policy
-        : asked.Version != (await Latest()).Version ? DisclosureRefusals.Changed
-        : new Changes().Audit(DisclosureActions.Policy, "disclosure-policy", $"version {asked.Version + 1}").Must($"""
-            insert into disclosure_policy (version, hours, years, reason, source, since)
-            values ({asked.Version + 1}, {asked.Hours}, {asked.Years}, {reason}, {source}, {asked.Since})
-            """));
+    public Task<Refusal?> Set(Actor by, SetDisclosurePolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now => Rights.AskPolicy(by)
+                is { } refusal
+                ? refusal
+            : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source
+                ? Rulebook.PolicyReason
+            : asked.Hours < 1
+            || DayHours % asked.Hours != 0
+            || asked.Years is < 1 or > YearsMost
+            || asked.Since <= calendar.DateOf(now)
+                ? DisclosureRefusals.Policy
+            : asked.Version != (await Latest()).Version ? DisclosureRefusals.Changed
+            : new Changes()
+                .Audit(DisclosureActions.Policy, "disclosure-policy", $"version {asked.Version + 1}")
+                .Must(
+                    $"""
+                    insert into disclosure_policy (version, hours, years, reason, source, since)
+                    values ({asked.Version + 1}, {asked.Hours}, {asked.Years}, {reason}, {source}, {asked.Since})
+                    """
+                ));
 }
 
 /// <summary>What the audit calls that which is done here. Nothing about a single report is ever in it.</summary>

@@ -11,8 +11,13 @@ public sealed record QuarterCount(string Quarter, long? Count);
 /// The full hour: what waits reaches its desk, and what has been kept long enough is destroyed. It runs the same statements whether
 /// or not there is anything to do. It is no <c>IExpiring</c>, because operators see how much of those is due.
 /// </summary>
-public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IDueSource
+public sealed class DisclosureRounds(
+    HubDatabase database,
+    DisclosureStore store,
+    DisclosurePolicies policies,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     private const int QuartersShown = 8;
     private long _minute;
@@ -39,10 +44,12 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
         for (var i = 0; i < counts.Length; i++)
         {
             quarter = quarter.Previous;
-            var count = await database.First<long>($"""
+            var count = await database.First<long>(
+                $"""
                 select (select count(*) from disclosure where quarter = {quarter.Id})
                     + coalesce((select destroyed from disclosure_quarter where quarter = {quarter.Id}), 0)
-                """);
+                """
+            );
             counts[i] = new QuarterCount(quarter.Id, count < DisclosureRules.CountedFrom ? null : count);
         }
 
@@ -64,16 +71,25 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
         }
     }
 
-    /// <summary>After each round every reader's open pages look again, whether or not anything came: calls of grains are counted.</summary>
+    /// <summary>
+    /// After each round every reader's open pages look again, whether or not anything came: calls of grains are
+    /// counted.
+    /// </summary>
     private async Task TickAndTell(IGrainFactory grains)
     {
         await Tick();
         if (await Next() is var next && next != _told)
         {
-            var readers = await database.Query<(string Member, string Node)>($"""
-                select o.member, o.node from disclosure_reader r join office o on o.member = r.member where o.role = {Role.Discipline} and {DeskFinder.Runs(clock.Now())}
-                """);
-            grains.TellEach(readers.Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node))));
+            var readers = await database.Query<(string Member, string Node)>(
+                $"""
+                select o.member, o.node from disclosure_reader r join office o on o.member = r.member where o.role = {Role.Discipline} and {DeskFinder.Runs(
+                    clock.Now()
+                )}
+                """
+            );
+            grains.TellEach(
+                readers.Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node)))
+            );
             _told = next;
         }
     }
@@ -81,13 +97,18 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
     /// <summary>Holds the round that is due, so that nobody depends on how soon the clock comes by.</summary>
     internal async Task CatchUp()
     {
-        if (await IsDue(clock.Now()) && await store.Alone(async transaction => await IsDue(clock.Now()) && await Hold(transaction, clock.Now())))
+        if (
+            await IsDue(clock.Now())
+            && await store.Alone(async transaction => await IsDue(clock.Now()) && await Hold(transaction, clock.Now()))
+        )
         {
             await store.EmptyLog();
         }
     }
 
-    /// <summary>Changes something for the reporter. <paramref name="work"/> gets the day of the hour at which it will arrive.</summary>
+    /// <summary>
+    /// Changes something for the reporter. <paramref name="work"/> gets the day of the hour at which it will arrive.
+    /// </summary>
     internal async Task<T> ForNext<T>(Func<DbTransaction, DateOnly, Task<T>> work)
     {
         while (true)
@@ -95,7 +116,10 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
             await CatchUp();
             // Where the hour has struck meanwhile, this must not go out with its round.
             var (done, result) = await store.Alone(async transaction =>
-                await IsDue(clock.Now()) ? (false, default(T)) : (true, await work(transaction, calendar.DateOf(await Next()))));
+                await IsDue(clock.Now())
+                    ? (false, default(T))
+                    : (true, await work(transaction, calendar.DateOf(await Next())))
+            );
             if (done)
             {
                 return result!;
@@ -114,18 +138,25 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
     private Task<DateTimeOffset> Next() => database.First<DateTimeOffset>($"select next from disclosure_round");
 
     // More than a day ahead: the clock was set back.
-    private async Task<bool> IsDue(DateTimeOffset now) => await Next() is var next && (next <= now || next > now.AddDays(1));
+    private async Task<bool> IsDue(DateTimeOffset now) =>
+        await Next() is var next && (next <= now || next > now.AddDays(1));
 
     private async Task<bool> Hold(DbTransaction transaction, DateTimeOffset now)
     {
         var today = calendar.DateOf(now);
         Sql expired = $"select id from disclosure where destroy_on <= {today}";
-        foreach (var quarter in (await database.Query<string>($"select quarter from disclosure where destroy_on <= {today}")).CountBy(static it => it))
+        foreach (
+            var quarter in (
+                await database.Query<string>($"select quarter from disclosure where destroy_on <= {today}")
+            ).CountBy(static it => it)
+        )
         {
-            await transaction.Execute($"""
+            await transaction.Execute(
+                $"""
                 insert into disclosure_quarter (quarter, destroyed) values ({quarter.Key}, {quarter.Value})
                 on conflict (quarter) do update set destroyed = disclosure_quarter.destroyed + excluded.destroyed
-                """);
+                """
+            );
         }
 
         await transaction.Execute($"delete from disclosure_key where disclosure in ({expired})");
@@ -134,7 +165,9 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
         await transaction.Execute($"update disclosure set arrived = 1, unread = 1, waiting = 0 where waiting = 1");
         await store.Shuffle(transaction, all: true);
         await transaction.Execute($"update disclosure_picture set waiting = 0 where waiting = 1");
-        await transaction.Execute($"update disclosure_round set next = {DisclosureRules.NextRound(now, (await policies.On(today)).Hours, calendar)}");
+        await transaction.Execute(
+            $"update disclosure_round set next = {DisclosureRules.NextRound(now, (await policies.On(today)).Hours, calendar)}"
+        );
         return true;
     }
 }

@@ -6,18 +6,24 @@ public static class DisclosureRules
     public const int NamesMost = 5;
     public const int LineMost = 100;
     public const int TextMost = 4_000;
+
     /// <summary>Of each side, so that neither can use up the other's.</summary>
     public const int TextsMost = 100;
     public const int PicturesMost = 20;
     public const int PictureBytes = 10 * 1024 * 1024;
-    /// <summary>In the whole hub until the next full hour. A flood then fills no disk, and texts still get through.</summary>
+
+    /// <summary>
+    /// In the whole hub until the next full hour. A flood then fills no disk, and texts still get through.
+    /// </summary>
     public const int PicturesWaitingMost = 400;
     public const int PassOnDays = 5;
     public const int DecideDays = 15;
     public const int AnswerDays = 15;
     public const int CountedFrom = 5;
+
     /// <summary>15 Chinese characters or 45 letters in a row are a quotation.</summary>
-    private const int QuotedWeight = 45, ChineseWeight = 3;
+    private const int QuotedWeight = 45,
+        ChineseWeight = 3;
 
     /// <summary>The next full hour, or the next of every <paramref name="hours"/> from midnight.</summary>
     public static DateTimeOffset NextRound(DateTimeOffset now, int hours, HubCalendar calendar)
@@ -31,21 +37,33 @@ public static class DisclosureRules
         days.Calendar.DateOf(days.EndOf(days.Calendar.At(from, TimeOnly.MinValue), count)).AddDays(-1);
 
     /// <summary>Null where it is empty or too long.</summary>
-    internal static string? Text(string? typed) => PlainText.Clean(typed, lines: true) is { Length: > 0 } text && PlainText.CodePoints(text) <= TextMost ? text : null;
+    internal static string? Text(string? typed) =>
+        PlainText.Clean(typed, lines: true) is { Length: > 0 } text && PlainText.CodePoints(text) <= TextMost
+            ? text
+            : null;
 
     /// <summary>Whether a fact sheet would give the reporter away, by their name or by their own words.</summary>
     internal static bool GivesAway(string sheet, Dossier file)
     {
         var text = Folded.Of(sheet);
-        if (new[] { file.Reporter, file.Contact }.Select(Folded.Of).Any(it => it.Length > 1 && text.Contains(it, StringComparison.Ordinal)))
+        if (
+            new[] { file.Reporter, file.Contact }
+                .Select(Folded.Of)
+                .Any(it => it.Length > 1 && text.Contains(it, StringComparison.Ordinal))
+        )
         {
             return true;
         }
 
         // The name of a unit can be as long as a sentence.
-        var rest = Folded.Of(file.Accused.UnitName) is { Length: > 0 } unit ? text.Replace(unit, "|", StringComparison.Ordinal) : text;
+        var rest = Folded.Of(file.Accused.UnitName) is { Length: > 0 } unit
+            ? text.Replace(unit, "|", StringComparison.Ordinal)
+            : text;
         var own = Runs(rest).ToHashSet();
-        return file.Texts.Where(static it => it is { Act: null, Waiting: false }).SelectMany(static it => Runs(Folded.Of(it.Text))).Any(own.Contains);
+        return file
+            .Texts.Where(static it => it is { Act: null, Waiting: false })
+            .SelectMany(static it => Runs(Folded.Of(it.Text)))
+            .Any(own.Contains);
     }
 
     private static IEnumerable<string> Runs(string text)

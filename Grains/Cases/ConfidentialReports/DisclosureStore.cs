@@ -17,7 +17,11 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
     /// <summary>In a flood, each report would otherwise copy all the others.</summary>
     private const int ShuffledMost = 200;
 
-    private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() }, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Json = new()
+    {
+        Converters = { new JsonStringEnumConverter() },
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     // Those who wait for the database's lock would each hold a connection that the one inside needs for reading.
     private readonly SemaphoreSlim _turn = new(1, 1);
@@ -36,7 +40,11 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
                 async (_, transaction) =>
                 {
                     // SQLite would leave a deleted key in its free pages. The number is "box" in ASCII.
-                    await (IsSqlite ? transaction.Execute($"pragma secure_delete = on") : transaction.Execute($"select pg_advisory_xact_lock(6451064)"));
+                    await (
+                        IsSqlite
+                            ? transaction.Execute($"pragma secure_delete = on")
+                            : transaction.Execute($"select pg_advisory_xact_lock(6451064)")
+                    );
                     try
                     {
                         return await work(transaction);
@@ -46,7 +54,8 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
                         await (IsSqlite ? transaction.Execute($"pragma secure_delete = off") : Task.CompletedTask);
                     }
                 },
-                CancellationToken.None);
+                CancellationToken.None
+            );
         }
         finally
         {
@@ -56,45 +65,71 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
     internal static string IdOf(string receipt) => Seals.NameOf(Seals.Derive(receipt, "report id"));
 
-    internal static byte[] SealFor(string receipt, byte[] key) => Seals.Seal(Seals.Derive(receipt, "report key"), key, IdOf(receipt));
+    internal static byte[] SealFor(string receipt, byte[] key) =>
+        Seals.Seal(Seals.Derive(receipt, "report key"), key, IdOf(receipt));
 
-    internal Task<Disclosure?> ByReceipt(string receipt) => Load(IdOf(receipt), row => Seals.Open(Seals.Derive(receipt, "report key"), row.ReceiptSeal, row.Id));
+    internal Task<Disclosure?> ByReceipt(string receipt) =>
+        Load(IdOf(receipt), row => Seals.Open(Seals.Derive(receipt, "report key"), row.ReceiptSeal, row.Id));
 
     /// <summary>Null alike for what is not there, has not arrived, or is not wrapped for this reader.</summary>
     internal async Task<Disclosure?> ByReader(string id, string member, ECDiffieHellman pair) =>
-        await database.First<Holder>($"""
+        await database.First<Holder>(
+            $"""
             select k.member, k.node, k.home, k.wrapped from disclosure_key k join disclosure d on d.id = k.disclosure
             where k.disclosure = {id} and k.member = {member} and d.arrived = 1
-            """) is { } holder ? await Load(id, _ => Seals.Unwrap(pair, holder.Wrapped, id)) : null;
+            """
+        )
+            is { } holder
+            ? await Load(id, _ => Seals.Unwrap(pair, holder.Wrapped, id))
+            : null;
 
-    internal Task<IReadOnlyList<string>> HeldBy(string member) => database.Query<string>($"""
-        select d.id from disclosure_key k join disclosure d on d.id = k.disclosure where k.member = {member} and d.arrived = 1 order by d.id
-        """);
+    internal Task<IReadOnlyList<string>> HeldBy(string member) =>
+        database.Query<string>(
+            $"""
+            select d.id from disclosure_key k join disclosure d on d.id = k.disclosure where k.member = {member}
+                and d.arrived = 1 order by d.id
+            """
+        );
 
     internal static async Task Save(DbTransaction transaction, Disclosure it)
     {
         var file = Seals.SealPadded(it.Key, JsonSerializer.SerializeToUtf8Bytes(it.File, Json), it.Id);
         await transaction.Execute($"delete from disclosure where id = {it.Id}");
         await transaction.Execute($"delete from disclosure_key where disclosure = {it.Id}");
-        await transaction.Execute($"""
+        await transaction.Execute(
+            $"""
             insert into disclosure (id, desk, quarter, arrived, waiting, unread, due, destroy_on, receipt_seal, file)
-            values ({it.Id}, {it.Desk}, {Period.Of(Cycle.Quarter, it.Day).Id}, {it.Arrived}, {it.Waiting}, {it.Unread}, {it.Due}, {it.DestroyOn}, {it.ReceiptSeal}, {file})
-            """);
+            values ({it.Id}, {it.Desk}, {Period.Of(
+                Cycle.Quarter,
+                it.Day
+            ).Id}, {it.Arrived}, {it.Waiting}, {it.Unread}, {it.Due}, {it.DestroyOn}, {it.ReceiptSeal}, {file})
+            """
+        );
         foreach (var holder in it.Holders)
         {
-            await transaction.Execute($"""
-                insert into disclosure_key (disclosure, member, node, home, wrapped) values ({it.Id}, {holder.Member}, {holder.Node}, {holder.Home}, {holder.Wrapped})
-                """);
+            await transaction.Execute(
+                $"""
+                insert into disclosure_key (disclosure, member, node, home, wrapped)
+                    values ({it.Id}, {holder.Member}, {holder.Node}, {holder.Home}, {holder.Wrapped})
+                """
+            );
         }
     }
 
     internal static Task AddPicture(DbTransaction transaction, Disclosure it, string id, byte[] jpeg) =>
-        transaction.Execute($"insert into disclosure_picture (id, disclosure, waiting, seal) values ({id}, {it.Id}, 1, {Seals.SealPadded(it.Key, jpeg, id)})");
+        transaction.Execute(
+            $"insert into disclosure_picture (id, disclosure, waiting, seal) values ({id}, {it.Id}, 1, {Seals.SealPadded(it.Key, jpeg, id)})"
+        );
 
     internal async Task<byte[]> Picture(Disclosure it, string id) =>
-        Seals.OpenPadded(it.Key, (await database.First<PictureRow>($"select seal from disclosure_picture where id = {id}"))!.Seal, id);
+        Seals.OpenPadded(
+            it.Key,
+            (await database.First<PictureRow>($"select seal from disclosure_picture where id = {id}"))!.Seal,
+            id
+        );
 
-    internal Task<long> PicturesWaiting() => database.First<long>($"select count(*) from disclosure_picture where waiting = 1");
+    internal Task<long> PicturesWaiting() =>
+        database.First<long>($"select count(*) from disclosure_picture where waiting = 1");
 
     /// <summary>
     /// PostgreSQL keeps rows in the order in which they came, each with the number of its transaction, and the audit's rows put a
@@ -103,24 +138,41 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
     /// <param name="all">Also every report that is still open, which hides the hour at which it arrived.</param>
     internal async Task Shuffle(DbTransaction transaction, bool all)
     {
-        if (IsSqlite || (!all && await database.First<long>($"select count(*) from disclosure where waiting = 1") > ShuffledMost))
+        if (
+            IsSqlite
+            || (!all && await database.First<long>($"select count(*) from disclosure where waiting = 1") > ShuffledMost)
+        )
         {
             return;
         }
 
-        Sql which = $"select id from disclosure where waiting = 1 or ({all} = 1 and (unread = 1 or destroy_on is null))";
-        await transaction.Execute($"with gone as (delete from disclosure where id in ({which}) returning *) insert into disclosure select * from gone order by id");
-        await transaction.Execute($"""
-            with gone as (delete from disclosure_key where disclosure in ({which}) returning *) insert into disclosure_key select * from gone order by disclosure, member
-            """);
+        Sql which =
+            $"select id from disclosure where waiting = 1 or ({all} = 1 and (unread = 1 or destroy_on is null))";
+        await transaction.Execute(
+            $"with gone as (delete from disclosure where id in ({which}) returning *) insert into disclosure select * from gone order by id"
+        );
+        await transaction.Execute(
+            $"""
+            with gone as (delete from disclosure_key
+                where disclosure in ({which}) returning *) insert into disclosure_key select * from gone
+                order by disclosure, member
+            """
+        );
         // Pictures are too large to be copied each time. They change places once, when they arrive.
         await transaction.Execute($"update disclosure_picture set waiting = waiting where disclosure in ({which})");
-        await transaction.Execute($"""
-            with gone as (delete from disclosure_picture where waiting = 1 and {all} = 1 returning *) insert into disclosure_picture select * from gone order by id
-            """);
+        await transaction.Execute(
+            $"""
+            with gone as (delete from disclosure_picture
+                where waiting = 1 and {all} = 1 returning *) insert into disclosure_picture select * from gone
+                order by id
+            """
+        );
     }
 
-    /// <summary>SQLite's log holds commits in their order, and deleted keys. Where a long reading is in the way, the next turn empties it.</summary>
+    /// <summary>
+    /// SQLite's log holds commits in their order, and deleted keys. Where a long reading is in the way, the next turn
+    /// empties it.
+    /// </summary>
     internal async Task EmptyLog()
     {
         if (IsSqlite)
@@ -140,8 +192,13 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
     private async Task<Disclosure?> Load(string id, Func<Row, byte[]?> keyOf)
     {
-        if (await database.First<Row>($"select id, desk, arrived, waiting, unread, due, destroy_on, receipt_seal, file from disclosure where id = {id}") is not { } row
-            || keyOf(row) is not { } key)
+        if (
+            await database.First<Row>(
+                $"select id, desk, arrived, waiting, unread, due, destroy_on, receipt_seal, file from disclosure where id = {id}"
+            )
+                is not { } row
+            || keyOf(row) is not { } key
+        )
         {
             return null;
         }
@@ -156,14 +213,37 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
         return new Disclosure
         {
-            Id = id, Key = key, ReceiptSeal = row.ReceiptSeal, File = file, Desk = row.Desk, Arrived = row.Arrived, Waiting = row.Waiting,
-            Unread = row.Unread, Due = row.Due, DestroyOn = row.DestroyOn,
-            Holders = [.. await database.Query<Holder>($"select member, node, home, wrapped from disclosure_key where disclosure = {id}")],
+            Id = id,
+            Key = key,
+            ReceiptSeal = row.ReceiptSeal,
+            File = file,
+            Desk = row.Desk,
+            Arrived = row.Arrived,
+            Waiting = row.Waiting,
+            Unread = row.Unread,
+            Due = row.Due,
+            DestroyOn = row.DestroyOn,
+            Holders =
+            [
+                .. await database.Query<Holder>(
+                    $"select member, node, home, wrapped from disclosure_key where disclosure = {id}"
+                ),
+            ],
         };
     }
 
     [method: ExplicitConstructor]
-    private sealed record Row(string Id, string Desk, bool Arrived, bool Waiting, bool Unread, DateOnly? Due, DateOnly? DestroyOn, byte[] ReceiptSeal, byte[] File);
+    private sealed record Row(
+        string Id,
+        string Desk,
+        bool Arrived,
+        bool Waiting,
+        bool Unread,
+        DateOnly? Due,
+        DateOnly? DestroyOn,
+        byte[] ReceiptSeal,
+        byte[] File
+    );
 
     [method: ExplicitConstructor]
     private sealed record PictureRow(byte[] Seal);

@@ -5,7 +5,17 @@ namespace Grains.Cases;
 /// <summary>A report on a reader's list. It says nothing of the content, because reading that goes into the register.</summary>
 /// <param name="Due">The last day for the next step.</param>
 /// <param name="Register">Only for the desk above, which reads this and nothing else.</param>
-public sealed record DisclosureLine(string Id, string Label, string Desk, DateOnly Day, DisclosureState State, DateOnly? Due, bool Late, bool Unread, RegisterLine[]? Register);
+public sealed record DisclosureLine(
+    string Id,
+    string Label,
+    string Desk,
+    DateOnly Day,
+    DisclosureState State,
+    DateOnly? Due,
+    bool Late,
+    bool Unread,
+    RegisterLine[]? Register
+);
 
 /// <summary>A new reader of the desk, and how many earlier reports can be handed over to them.</summary>
 public sealed record NewReader(string Member, string Name, int Reports);
@@ -17,14 +27,43 @@ public sealed record DisclosureList(DisclosureLine[] Own, DisclosureLine[] Below
 /// <summary>A report as its desk reads it.</summary>
 /// <param name="Reporter">Empty where the report is anonymous.</param>
 public sealed record DisclosureView(
-    string Id, string Label, DisclosureState State, DateOnly Day, string Unit, string[] Names, string Reporter, string Contact, DisclosureText[] Texts, string[] Pictures,
-    string Sheet, DateOnly PassOnBy, DateOnly DecideBy, DateOnly? AnswerBy, DateOnly? DestroyOn, RegisterLine[] Register)
+    string Id,
+    string Label,
+    DisclosureState State,
+    DateOnly Day,
+    string Unit,
+    string[] Names,
+    string Reporter,
+    string Contact,
+    DisclosureText[] Texts,
+    string[] Pictures,
+    string Sheet,
+    DateOnly PassOnBy,
+    DateOnly DecideBy,
+    DateOnly? AnswerBy,
+    DateOnly? DestroyOn,
+    RegisterLine[] Register
+)
 {
-    internal static DisclosureView Of(Disclosure it) => new(
-        it.Id, it.Label, it.File.State, it.Day, it.File.Accused.UnitName, it.File.Accused.Names, it.File.Reporter, it.File.Contact,
-        [.. it.File.Texts.Where(static text => !text.Waiting)],
-        [.. it.File.Pictures.Where(static picture => !picture.Waiting).Select(static picture => picture.Id)],
-        it.File.Sheet, it.File.PassOnBy, it.File.DecideBy, it.File.AnswerBy, it.DestroyOn, [.. it.File.Register]);
+    internal static DisclosureView Of(Disclosure it) =>
+        new(
+            it.Id,
+            it.Label,
+            it.File.State,
+            it.Day,
+            it.File.Accused.UnitName,
+            it.File.Accused.Names,
+            it.File.Reporter,
+            it.File.Contact,
+            [.. it.File.Texts.Where(static text => !text.Waiting)],
+            [.. it.File.Pictures.Where(static picture => !picture.Waiting).Select(static picture => picture.Id)],
+            it.File.Sheet,
+            it.File.PassOnBy,
+            it.File.DecideBy,
+            it.File.AnswerBy,
+            it.DestroyOn,
+            [.. it.File.Register]
+        );
 }
 
 /// <summary>Somebody of a name that stands in a report.</summary>
@@ -35,7 +74,13 @@ public sealed record CheckedPerson(string Name, string Branch, Category Category
 /// <param name="Text">For the reporter, or the fact sheet.</param>
 /// <param name="Node">The body in the hub that a report is passed on to.</param>
 /// <param name="Body">Or the name of one outside, which gets the fact sheet.</param>
-public sealed record DeskStep(string? RequestId, DeskAct? Act, [Optional] string? Text, [Optional] string? Node, [Optional] string? Body)
+public sealed record DeskStep(
+    string? RequestId,
+    DeskAct? Act,
+    [Optional] string? Text,
+    [Optional] string? Node,
+    [Optional] string? Body
+)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(DeskStep);

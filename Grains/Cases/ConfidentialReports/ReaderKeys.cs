@@ -26,7 +26,12 @@ public sealed class OpenReaderKey(Actor actor, ECDiffieHellman pair) : IDisposab
 }
 
 /// <summary>The key pairs of readers. Nothing that the hub stores opens one.</summary>
-public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOptions<PasswordHasherOptions> hashing, TimeProvider clock) : IFeature
+public sealed class ReaderKeys(
+    HubDatabase database,
+    DisclosureStore store,
+    IOptions<PasswordHasherOptions> hashing,
+    TimeProvider clock
+) : IFeature
 {
     public static readonly TimeSpan Idle = TimeSpan.FromMinutes(15);
 
@@ -39,10 +44,19 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
 
     public async Task<bool> Has(string member) => await Find(member) is not null;
 
-    /// <summary>Makes the reader's key pair, or puts a new passphrase and recovery code on the one that <paramref name="proof"/> opens.</summary>
+    /// <summary>
+    /// Makes the reader's key pair, or puts a new passphrase and recovery code on the one that <paramref name="proof"/>
+    /// opens.
+    /// </summary>
     /// <param name="proof">The old passphrase or the recovery code.</param>
     /// <param name="anew">Both are lost: a new pair, which opens no earlier report.</param>
-    public async Task<(Refusal?, Unlocked?)> Set(string member, string session, string passphrase, string? proof, bool anew)
+    public async Task<(Refusal?, Unlocked?)> Set(
+        string member,
+        string session,
+        string passphrase,
+        string? proof,
+        bool anew
+    )
     {
         var old = await Find(member);
         var kept = old is null || anew ? null : ByRecovery(old, proof ?? "") ?? ByPassphrase(old, proof ?? "");
@@ -58,7 +72,11 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         }
 
         using var pair = kept is null ? Seals.NewPair() : Import(kept);
-        var (secret, salt, iterations) = (pair.ExportPkcs8PrivateKey(), Seals.NewKey(), hashing.Value.IterationCount * Dearer);
+        var (secret, salt, iterations) = (
+            pair.ExportPkcs8PrivateKey(),
+            Seals.NewKey(),
+            hashing.Value.IterationCount * Dearer
+        );
         var code = RandomNumberGenerator.GetString(Signs, CodeLength);
         var byPassphrase = Seals.Seal(Seals.Stretch(PlainText.HalfWidth(passphrase), salt, iterations), secret, member);
         var stored = await store.Alone(async transaction =>
@@ -70,25 +88,49 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
 
             await transaction.Execute($"delete from disclosure_key where member = {member} and {kept is null} = 1");
             await transaction.Execute($"delete from disclosure_reader where member = {member}");
-            return await transaction.Execute($"""
-                insert into disclosure_reader (member, public_key, salt, iterations, passphrase_secret, recovery_seal)
-                values ({member}, {pair.ExportSubjectPublicKeyInfo()}, {salt}, {iterations}, {byPassphrase}, {Seals.Seal(Seals.Derive(code, "recovery"), secret, member)})
-                """) > 0;
+            return await transaction.Execute(
+                    $"""
+                    insert into disclosure_reader (member, public_key, salt, iterations, passphrase_secret,
+                        recovery_seal)
+                    values ({member}, {pair.ExportSubjectPublicKeyInfo()}, {salt}, {iterations}, {byPassphrase}, {Seals.Seal(
+                        Seals.Derive(code, "recovery"),
+                        secret,
+                        member
+                    )})
+                    """
+                ) > 0;
         });
-        return stored ? (null, new Unlocked(await Begin(session, secret, salt), string.Join('-', code.Chunk(5).Select(static it => new string(it))))) : (DisclosureRefusals.Changed, null);
+        return stored
+            ? (
+                null,
+                new Unlocked(
+                    await Begin(session, secret, salt),
+                    string.Join('-', code.Chunk(5).Select(static it => new string(it)))
+                )
+            )
+            : (DisclosureRefusals.Changed, null);
     }
 
     /// <summary>Null: the passphrase is wrong.</summary>
     public async Task<Unlocked?> Unlock(string member, string session, string passphrase) =>
-        await Find(member) is { } row && ByPassphrase(row, passphrase) is { } secret ? new Unlocked(await Begin(session, secret, row.Salt), null) : null;
+        await Find(member) is { } row && ByPassphrase(row, passphrase) is { } secret
+            ? new Unlocked(await Begin(session, secret, row.Salt), null)
+            : null;
 
     /// <summary>Null: locked, or idle for 15 minutes. Otherwise those minutes begin anew.</summary>
     public async Task<OpenReaderKey?> Resume(Actor by, string session, string? token)
     {
         var now = clock.Now();
-        if (await database.First<SessionRow>($"""
-            select s.seal, r.salt from disclosure_session s, disclosure_reader r where s.session = {session} and s.until > {now} and r.member = {by.Member}
-            """) is not { } row || Seals.Open(Seals.Derive($"{token}.", "unlock"), row.Seal, Purpose(session, row.Salt)) is not { } secret)
+        if (
+            await database.First<SessionRow>(
+                $"""
+                select s.seal, r.salt from disclosure_session s, disclosure_reader r where s.session = {session}
+                    and s.until > {now} and r.member = {by.Member}
+                """
+            )
+                is not { } row
+            || Seals.Open(Seals.Derive($"{token}.", "unlock"), row.Seal, Purpose(session, row.Salt)) is not { } secret
+        )
         {
             return null;
         }
@@ -97,16 +139,25 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         return new OpenReaderKey(by, Import(secret));
     }
 
-    public Task Lock(string session) => store.Alone(transaction => transaction.Execute($"delete from disclosure_session where session = {session}"));
+    public Task Lock(string session) =>
+        store.Alone(transaction => transaction.Execute($"delete from disclosure_session where session = {session}"));
 
     private async Task<string> Begin(string session, byte[] secret, byte[] salt)
     {
         var token = Convert.ToHexStringLower(Seals.NewKey());
-        await store.Alone(transaction => transaction.Execute($"""
-            insert into disclosure_session (session, seal, until)
-            values ({session}, {Seals.Seal(Seals.Derive($"{token}.", "unlock"), secret, Purpose(session, salt))}, {clock.Now() + Idle})
-            on conflict (session) do update set seal = excluded.seal, until = excluded.until
-            """));
+        await store.Alone(transaction =>
+            transaction.Execute(
+                $"""
+                insert into disclosure_session (session, seal, until)
+                values ({session}, {Seals.Seal(
+                    Seals.Derive($"{token}.", "unlock"),
+                    secret,
+                    Purpose(session, salt)
+                )}, {clock.Now() + Idle})
+                on conflict (session) do update set seal = excluded.seal, until = excluded.until
+                """
+            )
+        );
         return token;
     }
 
@@ -114,10 +165,16 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
     private static string Purpose(string session, byte[] salt) => session + Convert.ToHexString(salt);
 
     private static byte[]? ByPassphrase(KeyRow row, string passphrase) =>
-        Seals.Open(Seals.Stretch(PlainText.HalfWidth(passphrase), row.Salt, row.Iterations), row.PassphraseSecret, row.Member);
+        Seals.Open(
+            Seals.Stretch(PlainText.HalfWidth(passphrase), row.Salt, row.Iterations),
+            row.PassphraseSecret,
+            row.Member
+        );
 
     private static byte[]? ByRecovery(KeyRow row, string typed) =>
-        Folded.Of(typed).ToUpperInvariant() is { Length: CodeLength } code ? Seals.Open(Seals.Derive(code, "recovery"), row.RecoverySeal, row.Member) : null;
+        Folded.Of(typed).ToUpperInvariant() is { Length: CodeLength } code
+            ? Seals.Open(Seals.Derive(code, "recovery"), row.RecoverySeal, row.Member)
+            : null;
 
     private static ECDiffieHellman Import(byte[] secret)
     {
@@ -127,10 +184,18 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
     }
 
     private Task<KeyRow?> Find(string member) =>
-        database.First<KeyRow>($"select member, salt, iterations, passphrase_secret, recovery_seal from disclosure_reader where member = {member}");
+        database.First<KeyRow>(
+            $"select member, salt, iterations, passphrase_secret, recovery_seal from disclosure_reader where member = {member}"
+        );
 
     [method: ExplicitConstructor]
-    private sealed record KeyRow(string Member, byte[] Salt, int Iterations, byte[] PassphraseSecret, byte[] RecoverySeal);
+    private sealed record KeyRow(
+        string Member,
+        byte[] Salt,
+        int Iterations,
+        byte[] PassphraseSecret,
+        byte[] RecoverySeal
+    );
 
     [method: ExplicitConstructor]
     private sealed record SessionRow(byte[] Seal, byte[] Salt);

@@ -14,8 +14,10 @@ internal static class Seals
     public const int KeyBytes = 32;
     private const int NonceBytes = 12;
     private const int TagBytes = 16;
+
     /// <summary>A public key of P-256 as SubjectPublicKeyInfo.</summary>
     private const int PublicBytes = 91;
+
     /// <summary>Enough for the longest text, so that all new reports are equally large.</summary>
     private const int PaddedLeast = 32 * 1024;
 
@@ -24,7 +26,8 @@ internal static class Seals
     public static ECDiffieHellman NewPair() => ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
 
     /// <summary>For secrets that nobody can guess. A passphrase goes through <see cref="Stretch"/>.</summary>
-    public static byte[] Derive(byte[] secret, string purpose) => HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, KeyBytes, info: Encoding.UTF8.GetBytes(purpose));
+    public static byte[] Derive(byte[] secret, string purpose) =>
+        HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, KeyBytes, info: Encoding.UTF8.GetBytes(purpose));
 
     public static byte[] Derive(string code, string purpose) => Derive(Encoding.UTF8.GetBytes(code), purpose);
 
@@ -32,14 +35,26 @@ internal static class Seals
     public static string NameOf(byte[] derived) => Convert.ToHexStringLower(derived.AsSpan(0, KeyBytes / 2));
 
     public static byte[] Stretch(string passphrase, byte[] salt, int iterations) =>
-        Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(passphrase), salt, iterations, HashAlgorithmName.SHA512, KeyBytes);
+        Rfc2898DeriveBytes.Pbkdf2(
+            Encoding.UTF8.GetBytes(passphrase),
+            salt,
+            iterations,
+            HashAlgorithmName.SHA512,
+            KeyBytes
+        );
 
     public static byte[] Seal(byte[] key, byte[] plain, string purpose)
     {
         var seal = new byte[NonceBytes + TagBytes + plain.Length];
         RandomNumberGenerator.Fill(seal.AsSpan(0, NonceBytes));
         using var aes = new AesGcm(key, TagBytes);
-        aes.Encrypt(seal.AsSpan(0, NonceBytes), plain, seal.AsSpan(NonceBytes + TagBytes), seal.AsSpan(NonceBytes, TagBytes), Encoding.UTF8.GetBytes(purpose));
+        aes.Encrypt(
+            seal.AsSpan(0, NonceBytes),
+            plain,
+            seal.AsSpan(NonceBytes + TagBytes),
+            seal.AsSpan(NonceBytes, TagBytes),
+            Encoding.UTF8.GetBytes(purpose)
+        );
         return seal;
     }
 
@@ -50,7 +65,13 @@ internal static class Seals
         using var aes = new AesGcm(key, TagBytes);
         try
         {
-            aes.Decrypt(seal.AsSpan(0, NonceBytes), seal.AsSpan(NonceBytes + TagBytes), seal.AsSpan(NonceBytes, TagBytes), plain, Encoding.UTF8.GetBytes(purpose));
+            aes.Decrypt(
+                seal.AsSpan(0, NonceBytes),
+                seal.AsSpan(NonceBytes + TagBytes),
+                seal.AsSpan(NonceBytes, TagBytes),
+                plain,
+                Encoding.UTF8.GetBytes(purpose)
+            );
             return plain;
         }
         catch (AuthenticationTagMismatchException)
@@ -59,7 +80,9 @@ internal static class Seals
         }
     }
 
-    /// <summary>Fills up to a power of two first: the exact length would match a picture to its copy in a room.</summary>
+    /// <summary>
+    /// Fills up to a power of two first: the exact length would match a picture to its copy in a room.
+    /// </summary>
     public static byte[] SealPadded(byte[] key, byte[] plain, string purpose)
     {
         var padded = new byte[Math.Max(PaddedLeast, BitOperations.RoundUpToPowerOf2((uint)plain.Length + sizeof(int)))];
@@ -68,9 +91,10 @@ internal static class Seals
         return Seal(key, padded, purpose);
     }
 
-    public static byte[] OpenPadded(byte[] key, byte[] seal, string purpose) => Open(key, seal, purpose) is { } padded
-        ? padded.AsSpan(sizeof(int), BinaryPrimitives.ReadInt32BigEndian(padded)).ToArray()
-        : throw new CryptographicException("The seal was changed.");
+    public static byte[] OpenPadded(byte[] key, byte[] seal, string purpose) =>
+        Open(key, seal, purpose) is { } padded
+            ? padded.AsSpan(sizeof(int), BinaryPrimitives.ReadInt32BigEndian(padded)).ToArray()
+            : throw new CryptographicException("The seal was changed.");
 
     /// <summary>Only the owner of the public key gets it back: the pair that wraps it is thrown away.</summary>
     public static byte[] Wrap(byte[] publicKey, byte[] key, string purpose)
@@ -88,6 +112,12 @@ internal static class Seals
         using var other = ECDiffieHellman.Create();
         other.ImportSubjectPublicKeyInfo(publicKey, out _);
         using var half = other.PublicKey;
-        return HKDF.DeriveKey(HashAlgorithmName.SHA256, own.DeriveRawSecretAgreement(half), KeyBytes, salt, [.. "wrap"u8]);
+        return HKDF.DeriveKey(
+            HashAlgorithmName.SHA256,
+            own.DeriveRawSecretAgreement(half),
+            KeyBytes,
+            salt,
+            [.. "wrap"u8]
+        );
     }
 }

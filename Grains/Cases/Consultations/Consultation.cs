@@ -8,6 +8,7 @@ public enum ConsultationState
 {
     /// <summary>Nobody has it in hand.</summary>
     Waiting,
+
     /// <summary>An officer has it in hand.</summary>
     Taken,
     Closed,
@@ -18,109 +19,193 @@ public enum ConsultationTopic
 {
     /// <summary>组织关系</summary>
     Relation,
+
     /// <summary>组织生活</summary>
     Activities,
+
     /// <summary>党费</summary>
     Dues,
+
     /// <summary>发展党员</summary>
     Development,
+
     /// <summary>困难帮扶</summary>
     Care,
+
     /// <summary>其他</summary>
     Other,
 }
 
 /// <summary>Which side of a consultation somebody is on.</summary>
-public enum ConsultationSide { Member, Officer }
+public enum ConsultationSide
+{
+    Member,
+    Officer,
+}
 
 /// <summary>A private thread between a member and the committee of the member's branch, as it stands.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-row")]
 public sealed record Consultation
 {
     /// <summary><c>q-</c> + 22 base64url characters, chosen by the member's device, so that a retry opens it once.</summary>
-    [Id(0)] public string Id { get; init; } = "";
+    [Id(0)]
+    public string Id { get; init; } = "";
+
     /// <summary>The desk: the node whose committee answers. It stays the desk for life (ADR 8).</summary>
-    [Id(1)] public string Node { get; init; } = "";
-    [Id(2)] public string NodeName { get; init; } = "";
-    [Id(3)] public ConsultationTopic Topic { get; init; }
-    [Id(4)] public string Subject { get; init; } = "";
-    [Id(5)] public ConsultationState State { get; init; }
-    [Id(6)] public string Member { get; init; } = "";
-    [Id(7)] public string MemberName { get; init; } = "";
+    [Id(1)]
+    public string Node { get; init; } = "";
+
+    [Id(2)]
+    public string NodeName { get; init; } = "";
+
+    [Id(3)]
+    public ConsultationTopic Topic { get; init; }
+
+    [Id(4)]
+    public string Subject { get; init; } = "";
+
+    [Id(5)]
+    public ConsultationState State { get; init; }
+
+    [Id(6)]
+    public string Member { get; init; } = "";
+
+    [Id(7)]
+    public string MemberName { get; init; } = "";
+
     /// <summary>Who has it in hand; null while nobody does.</summary>
-    [Id(8)] public string? Officer { get; init; }
-    [Id(9)] public string? OfficerName { get; init; }
-    [Id(10)] public DateTimeOffset OpenedAt { get; init; }
+    [Id(8)]
+    public string? Officer { get; init; }
+
+    [Id(9)]
+    public string? OfficerName { get; init; }
+
+    [Id(10)]
+    public DateTimeOffset OpenedAt { get; init; }
+
     /// <summary>Since when the member waits for an answer: the clock on the waiting list; null while answered or closed.</summary>
-    [Id(11)] public DateTimeOffset? WaitingSince { get; init; }
+    [Id(11)]
+    public DateTimeOffset? WaitingSince { get; init; }
+
     /// <summary>The first answer of all: what the branch's figures count.</summary>
-    [Id(12)] public DateTimeOffset? FirstReplyAt { get; init; }
-    [Id(13)] public DateTimeOffset? ClosedAt { get; init; }
+    [Id(12)]
+    public DateTimeOffset? FirstReplyAt { get; init; }
+
+    [Id(13)]
+    public DateTimeOffset? ClosedAt { get; init; }
+
     /// <summary>What the member said after the closing.</summary>
-    [Id(14)] public bool? Helped { get; init; }
+    [Id(14)]
+    public bool? Helped { get; init; }
+
     /// <summary>Seq of the last entry.</summary>
-    [Id(15)] public long Head { get; init; }
+    [Id(15)]
+    public long Head { get; init; }
+
     /// <summary>How far the reader has read, and how far the other side has.</summary>
-    [Id(16)] public long Read { get; init; }
-    [Id(17)] public long OtherRead { get; init; }
+    [Id(16)]
+    public long Read { get; init; }
+
+    [Id(17)]
+    public long OtherRead { get; init; }
+
     /// <summary>The member belongs to another branch now: nothing new can be said here.</summary>
-    [Id(18)] public bool Moved { get; init; }
+    [Id(18)]
+    public bool Moved { get; init; }
+
     /// <summary>What the reader is to it.</summary>
-    [Id(19)] public ConsultationSide As { get; init; }
+    [Id(19)]
+    public ConsultationSide As { get; init; }
+
     /// <summary>Only the activation that took it last may write.</summary>
-    [Id(20), JsonIgnore] public long Fence { get; init; }
-    [Id(21), JsonIgnore] public ReadMark[] Marks { get; init; } = [];
+    [Id(20), JsonIgnore]
+    public long Fence { get; init; }
+
+    [Id(21), JsonIgnore]
+    public ReadMark[] Marks { get; init; } = [];
+
     /// <summary>Since when its officer has it in hand.</summary>
-    [Id(22), JsonIgnore] public DateTimeOffset? TakenAt { get; init; }
-    [Id(23)] internal WaitStage Stage { get; init; }
+    [Id(22), JsonIgnore]
+    public DateTimeOffset? TakenAt { get; init; }
+
+    [Id(23)]
+    internal WaitStage Stage { get; init; }
+
     /// <summary>When its clock acts next.</summary>
-    [Id(24), JsonIgnore] public DateTimeOffset? WakesAt { get; init; }
+    [Id(24), JsonIgnore]
+    public DateTimeOffset? WakesAt { get; init; }
+
     /// <summary>The consultation in which the member has asked the committee above, too. This desk does not learn of it.</summary>
-    [Id(25)] public string? Above { get; init; }
+    [Id(25)]
+    public string? Above { get; init; }
+
     /// <summary>The one that had no reply in time, where this is that second question.</summary>
-    [Id(26), JsonIgnore] public string? Below { get; init; }
+    [Id(26), JsonIgnore]
+    public string? Below { get; init; }
+
     /// <summary>For the member, once the limit has passed: whether they have chosen between waiting and asking above.</summary>
-    [Id(27)] public bool? HasChosen { get; init; }
+    [Id(27)]
+    public bool? HasChosen { get; init; }
 
     /// <summary>As one of its parties sees it.</summary>
-    public Consultation For(string reader) => this with
-    {
-        Read = Marks.FirstOrDefault(m => m.Member == reader)?.Seq ?? 0,
-        OtherRead = Marks.Where(m => m.Member == Member != (reader == Member)).Select(static m => m.Seq).DefaultIfEmpty().Max(),
-        As = reader == Member ? ConsultationSide.Member : ConsultationSide.Officer,
-        Above = reader == Member ? Above : null,
-        HasChosen = reader == Member && WaitingSince is not null && Stage >= WaitStage.Overdue ? Stage == WaitStage.Chosen : null,
-    };
+    public Consultation For(string reader) =>
+        this with
+        {
+            Read = Marks.FirstOrDefault(m => m.Member == reader)?.Seq ?? 0,
+            OtherRead = Marks
+                .Where(m => m.Member == Member != (reader == Member))
+                .Select(static m => m.Seq)
+                .DefaultIfEmpty()
+                .Max(),
+            As = reader == Member ? ConsultationSide.Member : ConsultationSide.Officer,
+            Above = reader == Member ? Above : null,
+            HasChosen =
+                reader == Member && WaitingSince is not null && Stage >= WaitStage.Overdue
+                    ? Stage == WaitStage.Chosen
+                    : null,
+        };
 }
 
 /// <summary>How far somebody has read. One mark a person; it only moves forward.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-mark")]
 [method: ExplicitConstructor]
-public sealed record ReadMark([property: Id(0)] string Member, [property: Id(1)] long Seq, [property: Id(2)] DateTimeOffset At);
+public sealed record ReadMark(
+    [property: Id(0)] string Member,
+    [property: Id(1)] long Seq,
+    [property: Id(2)] DateTimeOffset At
+);
 
 /// <summary>Kinds of entry. The names are stored and sent in camelCase; never rename one.</summary>
 public enum ConsultationEntryKind
 {
     Opened,
+
     /// <summary>Text, a picture, or both.</summary>
     Message,
+
     /// <summary>An officer took it in hand.</summary>
     Taken,
     HandedOver,
     Closed,
     Reopened,
+
     /// <summary>The member said whether it helped.</summary>
     Rated,
+
     /// <summary>It went back to the list, from the officer who had not replied.</summary>
     Returned,
+
     /// <summary>An officer suggests making it a request to the service desk.</summary>
     Referred,
+
     /// <summary>The member has done so, which closes it.</summary>
     Converted,
 }
 
 /// <summary>One entry of a consultation's log: dense from 1, never changed, never gone.</summary>
-/// <param name="ClientId">The sender's own id of the message (≤64 ASCII characters), unique per author and consultation.</param>
+/// <param name="ClientId">
+/// The sender's own id of the message (≤64 ASCII characters), unique per author and consultation.
+/// </param>
 /// <param name="Subject">The officer it was handed to.</param>
 /// <param name="Value">For <see cref="ConsultationEntryKind.Rated"/>: 1 it helped, 0 it did not.</param>
 [GenerateSerializer, Immutable, Alias("consultation-entry")]
@@ -135,9 +220,12 @@ public sealed record ConsultationEntry(
     [property: Id(7)] string? SubjectName = null,
     [property: Id(8)] string? Text = null,
     [property: Id(9)] PictureRef? Picture = null,
-    [property: Id(10)] long? Value = null);
+    [property: Id(10)] long? Value = null
+);
 
-/// <summary>What the member or an officer asks of a consultation. Every command may be sent again: a call that timed out is.</summary>
+/// <summary>
+/// What the member or an officer asks of a consultation. Every command may be sent again: a call that timed out is.
+/// </summary>
 /// <param name="By">The caller, never what a request says.</param>
 [GenerateSerializer, Immutable, Alias("consultation-command")]
 public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor By);
@@ -145,13 +233,23 @@ public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor B
 /// <summary>A new question with its first message.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-ask")]
 public sealed record Ask(
-    Actor By, [property: Id(0)] ConsultationTopic? Topic, [property: Id(1)] string? Subject, [property: Id(2)] string? ClientId, [property: Id(3)] string? Text,
-    [Optional] [property: Id(4)] PictureRef? Picture, [property: Id(5)] string? Id) : ConsultationCommand(By);
+    Actor By,
+    [property: Id(0)] ConsultationTopic? Topic,
+    [property: Id(1)] string? Subject,
+    [property: Id(2)] string? ClientId,
+    [property: Id(3)] string? Text,
+    [Optional] [property: Id(4)] PictureRef? Picture,
+    [property: Id(5)] string? Id
+) : ConsultationCommand(By);
 
 /// <summary>Says something: the member, or the officer who has it in hand.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-say")]
 public sealed record Say(
-    Actor By, [property: Id(0)] string? ClientId, [property: Id(1)] string? Text, [Optional] [property: Id(2)] PictureRef? Picture) : ConsultationCommand(By);
+    Actor By,
+    [property: Id(0)] string? ClientId,
+    [property: Id(1)] string? Text,
+    [Optional] [property: Id(2)] PictureRef? Picture
+) : ConsultationCommand(By);
 
 /// <summary>An officer takes in hand what nobody has.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-take")]
@@ -165,7 +263,10 @@ public sealed record HandOver(Actor By, [property: Id(0)] string? To) : Consulta
 [GenerateSerializer, Immutable, Alias("consultation-settle")]
 public sealed record Settle(Actor By) : ConsultationCommand(By);
 
-/// <summary>The member has more to ask: it goes back to who had it, or to the waiting list where that one holds no office any more.</summary>
+/// <summary>
+/// The member has more to ask: it goes back to who had it, or to the waiting list where that one holds no office any
+/// more.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("consultation-reopen")]
 public sealed record Reopen(Actor By) : ConsultationCommand(By);
 
@@ -177,7 +278,11 @@ public sealed record Rate(Actor By, [property: Id(0)] bool? Helped) : Consultati
 /// <param name="Subject">For the committee above, as is <paramref name="Text"/>. Absent: the same as here.</param>
 [GenerateSerializer, Immutable, Alias("consultation-choose")]
 public sealed record ChooseAfterWait(
-    Actor By, [property: Id(0)] bool AsksAbove, [Optional] [property: Id(1)] string? Subject, [Optional] [property: Id(2)] string? Text) : ConsultationCommand(By);
+    Actor By,
+    [property: Id(0)] bool AsksAbove,
+    [Optional] [property: Id(1)] string? Subject,
+    [Optional] [property: Id(2)] string? Text
+) : ConsultationCommand(By);
 
 /// <summary>An officer suggests the service desk. Nothing goes there unless the member files it.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-refer")]
@@ -192,27 +297,38 @@ public sealed record GoOnAsRequest(Actor By) : ConsultationCommand(By);
 public sealed record MarkRead(Actor By, [property: Id(0)] long Seq) : ConsultationCommand(By);
 
 /// <summary>A refusal, or the consultation as it stands after the commit.</summary>
-/// <param name="Seq">Seq of the entry; for a retry, of the entry that the first try made; 0 where none came of it.</param>
+/// <param name="Seq">
+/// Seq of the entry; for a retry, of the entry that the first try made; 0 where none came of it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("consultation-answer")]
 public sealed record ConsultationAnswer(
     [property: Id(0)] Refusal? Refusal,
     [property: Id(1)] long Seq = 0,
     [property: Id(2)] DateTimeOffset At = default,
-    [property: Id(4)] Consultation? Consultation = null);
+    [property: Id(4)] Consultation? Consultation = null
+);
 
-/// <summary>What happened in a consultation, for the devices of one party. A push that is lost is read again: the head tells.</summary>
+/// <summary>
+/// What happened in a consultation, for the devices of one party. A push that is lost is read again: the head tells.
+/// </summary>
 /// <param name="Entries">Empty where only a read mark moved.</param>
 [GenerateSerializer, Immutable, Alias("consultation-push")]
-public sealed record ConsultationPush([property: Id(0)] Consultation Consultation, [property: Id(1)] ConsultationEntry[] Entries);
+public sealed record ConsultationPush(
+    [property: Id(0)] Consultation Consultation,
+    [property: Id(1)] ConsultationEntry[] Entries
+);
 
 /// <summary>Limits of a consultation; texts of messages have those of a room.</summary>
 public static class ConsultationLimits
 {
     public const int SubjectCodePoints = 100;
+
     /// <summary>Consultations of one member that are not closed.</summary>
     public const int OpenMost = 5;
+
     /// <summary>Messages of one person in one consultation and minute.</summary>
     public const int MessagesAMinute = 20;
+
     /// <summary>Entries of one consultation; what goes on beyond is asked anew.</summary>
     public const int EntriesMost = 2_000;
 }

@@ -3,8 +3,13 @@ using Storage;
 
 namespace Grains.Cases;
 
-/// <summary>Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each acts once.</summary>
-public sealed partial class ConsultationClock(HubDatabase database, TimeProvider clock, ILogger<ConsultationClock> log) : IFeature, IDueSource
+/// <summary>
+/// Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each
+/// acts once.
+/// </summary>
+public sealed partial class ConsultationClock(HubDatabase database, TimeProvider clock, ILogger<ConsultationClock> log)
+    : IFeature,
+        IDueSource
 {
     private const int Some = 100;
     private Task _running = Task.CompletedTask;
@@ -27,10 +32,11 @@ public sealed partial class ConsultationClock(HubDatabase database, TimeProvider
             bool[] done;
             do
             {
-                var due = await database.Query<string>($"select id from consultation where wakes_at <= {clock.Now()} order by wakes_at limit {Some}");
+                var due = await database.Query<string>(
+                    $"select id from consultation where wakes_at <= {clock.Now()} order by wakes_at limit {Some}"
+                );
                 done = await Task.WhenAll(due.Select(id => grains.GetGrain<IConsultationGrain>(id).Tick()));
-            }
-            while (done.Count(static it => it) == Some);
+            } while (done.Count(static it => it) == Some);
         }
         catch (Exception fault)
         {

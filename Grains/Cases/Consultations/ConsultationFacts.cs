@@ -1,5 +1,5 @@
-using System.Text.Json.Serialization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Grains.Notifications;
 using Storage;
@@ -27,18 +27,30 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
     internal override void Write(FactWriter writer)
     {
         // Changes nothing where another activation owns the consultation.
-        writer.Write(Sql.Must($"""
-            update consultation set head = {Head + Entries.Count}, state = {Row.State}, officer = {Row.Officer}, officer_name = {Row.OfficerName},
-                waiting_since = {Row.WaitingSince}, first_reply_at = {Row.FirstReplyAt}, closed_at = {Row.ClosedAt}, helped = {Row.Helped},
-                taken_at = {Row.TakenAt}, stage = {Row.Stage}, wakes_at = {Row.WakesAt}, above = {Row.Above}
-            where id = {Row.Id} and fence = {Row.Fence} and head = {Head}
-            """));
+        writer.Write(
+            Sql.Must(
+                $"""
+                update consultation set head = {Head
+                    + Entries.Count}, state = {Row.State}, officer = {Row.Officer}, officer_name = {Row.OfficerName},
+                    waiting_since = {Row.WaitingSince}, first_reply_at = {Row.FirstReplyAt}, closed_at = {Row.ClosedAt},
+                        helped = {Row.Helped},
+                    taken_at = {Row.TakenAt}, stage = {Row.Stage}, wakes_at = {Row.WakesAt}, above = {Row.Above}
+                where id = {Row.Id} and fence = {Row.Fence} and head = {Head}
+                """
+            )
+        );
         foreach (var entry in Entries)
         {
-            writer.Write(Sql.Must($"""
-                insert into consultation_entry (consultation, seq, kind, at, author, client_id, body)
-                values ({Row.Id}, {entry.Seq}, {entry.Kind}, {entry.At}, {entry.Author}, {entry.ClientId}, {ConsultationBody.Write(entry)})
-                """));
+            writer.Write(
+                Sql.Must(
+                    $"""
+                    insert into consultation_entry (consultation, seq, kind, at, author, client_id, body)
+                    values ({Row.Id}, {entry.Seq}, {entry.Kind}, {entry.At}, {entry.Author}, {entry.ClientId}, {ConsultationBody.Write(
+                        entry
+                    )})
+                    """
+                )
+            );
         }
 
         foreach (var (member, at) in Alerts)
@@ -47,7 +59,10 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
             writer.Write(Sql.May(InboxLines.AddFor(member, line, Urgency.Soon, Row.Id, at)));
         }
 
-        if (Entries.LastOrDefault(entry => entry.Kind == ConsultationEntryKind.Message && entry.Author != Row.Member) is { } reply)
+        if (
+            Entries.LastOrDefault(entry => entry.Kind == ConsultationEntryKind.Message && entry.Author != Row.Member) is
+            { } reply
+        )
         {
             writer.Write(Sql.May(Word.Reply(Row.Member, Row.Id, reply.At)));
         }
@@ -66,23 +81,48 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
                 writer.Write(Sql.May(Word.Seen(mark.Member, Row.Id, mark.At)));
             }
 
-            writer.Write(Sql.Must($"""
-                insert into consultation_mark (consultation, member, seq, at) values ({Row.Id}, {mark.Member}, {mark.Seq}, {mark.At})
-                on conflict (consultation, member) do update set seq = excluded.seq, at = excluded.at
-                """));
+            writer.Write(
+                Sql.Must(
+                    $"""
+                    insert into consultation_mark (consultation, member, seq, at)
+                        values ({Row.Id}, {mark.Member}, {mark.Seq}, {mark.At})
+                    on conflict (consultation, member) do update set seq = excluded.seq, at = excluded.at
+                    """
+                )
+            );
         }
 
         writer.Write(Audit);
     }
 }
 
-/// <summary>The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.</summary>
-internal sealed record ConsultationBody(string AuthorName, string? Subject, string? SubjectName, string? Text, PictureRef? Picture, long? Value)
+/// <summary>
+/// The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.
+/// </summary>
+internal sealed record ConsultationBody(
+    string AuthorName,
+    string? Subject,
+    string? SubjectName,
+    string? Text,
+    PictureRef? Picture,
+    long? Value
+)
 {
-    public static string Write(ConsultationEntry entry) => JsonSerializer.Serialize(
-        new ConsultationBody(entry.AuthorName, entry.Subject, entry.SubjectName, entry.Text, entry.Picture, entry.Value), ConsultationJson.Compact.ConsultationBody);
+    public static string Write(ConsultationEntry entry) =>
+        JsonSerializer.Serialize(
+            new ConsultationBody(
+                entry.AuthorName,
+                entry.Subject,
+                entry.SubjectName,
+                entry.Text,
+                entry.Picture,
+                entry.Value
+            ),
+            ConsultationJson.Compact.ConsultationBody
+        );
 
-    public static ConsultationBody Read(string json) => JsonSerializer.Deserialize(json, ConsultationJson.Compact.ConsultationBody)!;
+    public static ConsultationBody Read(string json) =>
+        JsonSerializer.Deserialize(json, ConsultationJson.Compact.ConsultationBody)!;
 }
 
 [JsonSerializable(typeof(ConsultationBody))]

@@ -35,9 +35,14 @@ public interface IConsultationGrain : IGrainWithStringKey
 /// itself and the next call loads what the database holds. The log gets ids and outcomes, never a word of the thread.
 /// </summary>
 internal sealed partial class ConsultationGrain(
-    ConsultationQueries consultations, IOrganisationStore organisation, DeskDuty duty, IOptions<ConsultationOptions> options, IJournal journal, TimeProvider clock,
-    ILogger<ConsultationGrain> log)
-    : Grain, IConsultationGrain
+    ConsultationQueries consultations,
+    IOrganisationStore organisation,
+    DeskDuty duty,
+    IOptions<ConsultationOptions> options,
+    IJournal journal,
+    TimeProvider clock,
+    ILogger<ConsultationGrain> log
+) : Grain, IConsultationGrain
 {
     private const int Page = 500;
     private ConsultationThread? _thread;
@@ -60,10 +65,12 @@ internal sealed partial class ConsultationGrain(
         }
 
         var subject = PlainText.Clean(ask.Subject);
-        var refusal = !IsConsultationId(Id) || ask.Topic is not { } topic || !Enum.IsDefined(topic) ? Rulebook.Invalid
-            : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints ? ConsultationRefusals.Subject
+        var refusal =
+            !IsConsultationId(Id) || ask.Topic is not { } topic || !Enum.IsDefined(topic) ? Rulebook.Invalid
+            : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints
+                ? ConsultationRefusals.Subject
             : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture)
-            ?? (_thread is null ? await Found(ask.By, topic, subject, below) : null);
+                ?? (_thread is null ? await Found(ask.By, topic, subject, below) : null);
         if (refusal is not null)
         {
             return new ConsultationAnswer(refusal);
@@ -88,7 +95,13 @@ internal sealed partial class ConsultationGrain(
         }
 
         var parties = await consultations.Parties(thread.Row, now);
-        return await Commit(thread, parties, moved, new ConsultationRules(thread, parties.Officers, moved, now).Begin(ask), now);
+        return await Commit(
+            thread,
+            parties,
+            moved,
+            new ConsultationRules(thread, parties.Officers, moved, now).Begin(ask),
+            now
+        );
     }
 
     public async Task<ConsultationAnswer> Submit(ConsultationCommand command)
@@ -100,7 +113,10 @@ internal sealed partial class ConsultationGrain(
 
         var now = clock.Now();
         var parties = await consultations.Parties(thread.Row, now);
-        var asker = command.By.Member == thread.Row.Member ? command.By : await organisation.Actor(thread.Row.Member, CancellationToken.None);
+        var asker =
+            command.By.Member == thread.Row.Member
+                ? command.By
+                : await organisation.Actor(thread.Row.Member, CancellationToken.None);
         var moved = asker is null || IsMoved(asker);
         var (refusal, seq) = new ConsultationRules(thread, parties.Officers, moved, now).Decide(command);
         refusal ??= command is ChooseAfterWait choice ? await Choose(thread, choice, now) : null;
@@ -122,13 +138,16 @@ internal sealed partial class ConsultationGrain(
         if (!moved && it.WaitingSince is { } since)
         {
             var desk = parties.Officers;
-            WaitOf(thread).Tick(desk, it.Stage == WaitStage.Begun ? await duty.OnDuty(it.Node, desk, since) : null, now);
+            WaitOf(thread)
+                .Tick(desk, it.Stage == WaitStage.Begun ? await duty.OnDuty(it.Node, desk, since) : null, now);
         }
 
         return (await Commit(thread, parties, moved, 0, now)).Refusal is null;
     }
 
-    /// <summary>The question above is opened first. Where this one's commit then fails, the next try finds that question.</summary>
+    /// <summary>
+    /// The question above is opened first. Where this one's commit then fails, the next try finds that question.
+    /// </summary>
     private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, DateTimeOffset now)
     {
         var it = thread.Row;
@@ -142,7 +161,15 @@ internal sealed partial class ConsultationGrain(
         {
             above = Ids.New("q-");
             var text = choice.Text ?? (await consultations.Entries(Id, 1, 1))[0].Text;
-            var ask = new Ask(choice.By, it.Topic, choice.Subject ?? it.Subject, "above", text is "" && choice.Text is null ? it.Subject : text, null, above);
+            var ask = new Ask(
+                choice.By,
+                it.Topic,
+                choice.Subject ?? it.Subject,
+                "above",
+                text is "" && choice.Text is null ? it.Subject : text,
+                null,
+                above
+            );
             if ((await GrainFactory.GetGrain<IConsultationGrain>(above).OpenAbove(ask, it)).Refusal is { } refusal)
             {
                 return refusal;
@@ -158,7 +185,10 @@ internal sealed partial class ConsultationGrain(
     private async Task<Refusal?> Found(Actor by, ConsultationTopic topic, string subject, Consultation? below)
     {
         var now = clock.Now();
-        if (await (below is null ? consultations.Desk(by.Member, now) : consultations.DeskAbove(below, now)) is not { } desk)
+        if (
+            await (below is null ? consultations.Desk(by.Member, now) : consultations.DeskAbove(below, now))
+            is not { } desk
+        )
         {
             return below is null ? ConsultationRefusals.NoDesk : ConsultationRefusals.NoneAbove;
         }
@@ -169,10 +199,23 @@ internal sealed partial class ConsultationGrain(
             return ConsultationRefusals.TooMany;
         }
 
-        await Load(await consultations.Found(new Consultation
-        {
-            Id = Id, Member = by.Member, MemberName = by.Name, Node = desk.Node, NodeName = desk.NodeName, Topic = topic, Subject = subject, OpenedAt = now, Below = below?.Id,
-        }), CancellationToken.None);
+        await Load(
+            await consultations.Found(
+                new Consultation
+                {
+                    Id = Id,
+                    Member = by.Member,
+                    MemberName = by.Name,
+                    Node = desk.Node,
+                    NodeName = desk.NodeName,
+                    Topic = topic,
+                    Subject = subject,
+                    OpenedAt = now,
+                    Below = below?.Id,
+                }
+            ),
+            CancellationToken.None
+        );
         return null;
     }
 
@@ -189,7 +232,9 @@ internal sealed partial class ConsultationGrain(
             var page = await consultations.Entries(Id, thread.Head, Page, cancellation);
             if (page.Length == 0)
             {
-                throw new InvalidOperationException($"The log of {Id} ends at {thread.Head} but its row says {row.Head}.");
+                throw new InvalidOperationException(
+                    $"The log of {Id} ends at {thread.Head} but its row says {row.Head}."
+                );
             }
 
             Array.ForEach(page, thread.Load);
@@ -204,7 +249,12 @@ internal sealed partial class ConsultationGrain(
     }
 
     private async Task<ConsultationAnswer> Commit(
-        ConsultationThread thread, ConsultationParties parties, bool moved, long seq, DateTimeOffset now)
+        ConsultationThread thread,
+        ConsultationParties parties,
+        bool moved,
+        long seq,
+        DateTimeOffset now
+    )
     {
         thread.Change(thread.Row with { WakesAt = moved ? null : WaitOf(thread).WakesAt });
         if (thread.IsChanged)

@@ -12,13 +12,15 @@ public sealed class ConsultationNoticeTarget : IFeature, INoticeTarget, IWaiting
 
     public NoticeKind Kind => NoticeKind.Late;
 
-    public Sql Title(string member, DateTimeOffset now) => $"""
-        select q.subject from consultation q where q.id = i.place and q.waiting_since is not null
-            and {ThreadAccess.IsInSameHands(member, $"q.opened_at")}
-            and (q.member <> i.member or (q.stage = 'Overdue' and i.at > q.waiting_since))
-        """;
+    public Sql Title(string member, DateTimeOffset now) =>
+        $"""
+            select q.subject from consultation q where q.id = i.place and q.waiting_since is not null
+                and {ThreadAccess.IsInSameHands(member, $"q.opened_at")}
+                and (q.member <> i.member or (q.stage = 'Overdue' and i.at > q.waiting_since))
+            """;
 
-    public string? Link(string place, string line, Urgency urgency) => place.StartsWith(Prefix, StringComparison.Ordinal) ? $"/ask/{place}" : null;
+    public string? Link(string place, string line, Urgency urgency) =>
+        place.StartsWith(Prefix, StringComparison.Ordinal) ? $"/ask/{place}" : null;
 
     private static Sql IsInConsultation =>
         $"{NoticeCondition.HoldsPost} or exists (select 1 from consultation q where q.id = i.place and q.member = i.member)";

@@ -13,17 +13,30 @@ internal sealed class ConsultationReaders
     private readonly ILookup<string, Post> _posts;
     private readonly ThreadAccess _access;
 
-    private ConsultationReaders(ILookup<string, Post> posts, ThreadAccess access) => (_posts, _access) = (posts, access);
+    private ConsultationReaders(ILookup<string, Post> posts, ThreadAccess access) =>
+        (_posts, _access) = (posts, access);
 
-    public static async Task<ConsultationReaders> Read(HubDatabase database, Consultation[] threads, CancellationToken cancellation)
+    public static async Task<ConsultationReaders> Read(
+        HubDatabase database,
+        Consultation[] threads,
+        CancellationToken cancellation
+    )
     {
         string[] nodes = [.. threads.Select(static it => it.Node).Distinct()];
-        var posts = await database.Query<Post>($"""
+        var posts = await database.Query<Post>(
+            $"""
             select member, node, since, until, ended_at from office
             where node in {nodes} and role in {Array.ConvertAll(Rights.DeskRoles, static role => role.ToString())}
-            """, cancellation);
+            """,
+            cancellation
+        );
         var people = posts.Select(static it => it.Member).Concat(threads.Select(static it => it.Member));
-        var access = await ThreadAccess.Read(database, Array.ConvertAll(threads, static it => it.Id), people, cancellation);
+        var access = await ThreadAccess.Read(
+            database,
+            Array.ConvertAll(threads, static it => it.Id),
+            people,
+            cancellation
+        );
         return new ConsultationReaders(posts.ToLookup(static it => it.Node), access);
     }
 
@@ -35,15 +48,24 @@ internal sealed class ConsultationReaders
             return _access.TrustsParty(it.Id, it.OpenedAt, reader, ReadsAnyway);
         }
 
-        return WasAsked(it, reader) && _access.TrustsOfficer(it.Id, it.OpenedAt, it.Member, reader, it.Node, ReadsAnyway);
+        return WasAsked(it, reader)
+            && _access.TrustsOfficer(it.Id, it.OpenedAt, it.Member, reader, it.Node, ReadsAnyway);
 
         bool ReadsAnyway(string officer) =>
             WasAsked(it, officer) && _posts[it.Node].Any(post => post.Member == officer && post.EndedAt is null);
     }
 
-    private bool WasAsked(Consultation it, string officer) => _access.Admits(it.Id, officer)
-        || _posts[it.Node].Any(post => post.Member == officer && post.Since <= it.OpenedAt && !(post.Until <= it.OpenedAt));
+    private bool WasAsked(Consultation it, string officer) =>
+        _access.Admits(it.Id, officer)
+        || _posts[it.Node]
+            .Any(post => post.Member == officer && post.Since <= it.OpenedAt && !(post.Until <= it.OpenedAt));
 
     [method: ExplicitConstructor]
-    private sealed record Post(string Member, string Node, DateTimeOffset Since, DateTimeOffset? Until, DateTimeOffset? EndedAt);
+    private sealed record Post(
+        string Member,
+        string Node,
+        DateTimeOffset Since,
+        DateTimeOffset? Until,
+        DateTimeOffset? EndedAt
+    );
 }

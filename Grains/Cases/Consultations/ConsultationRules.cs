@@ -4,7 +4,12 @@ namespace Grains.Cases;
 
 /// <summary>Decides commands: who may, what comes of it. Pure but for the thread it changes.</summary>
 /// <param name="desk">The officers of the desk who read it now.</param>
-internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList<DeskOfficer> desk, bool moved, DateTimeOffset now)
+internal sealed class ConsultationRules(
+    ConsultationThread thread,
+    IReadOnlyList<DeskOfficer> desk,
+    bool moved,
+    DateTimeOffset now
+)
 {
     private Consultation It => thread.Row;
 
@@ -26,21 +31,27 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
             return default;
         }
 
-        return moved ? (ConsultationRefusals.Moved, 0) : command switch
-        {
-            Say say => DecideSay(say, mine),
-            TakeInHand => mine ? (RightRefusals.OfficerOnly, 0) : DecideTake(by),
-            HandOver hand => mine ? (RightRefusals.OfficerOnly, 0) : DecideHandOver(hand),
-            Settle when !mine && It.Officer != by.Member => (ConsultationRefusals.Hand, 0),
-            // Only a message stops the clock.
-            Settle => !mine && It.WaitingSince is not null ? (ConsultationRefusals.Unanswered, 0) : DecideSettle(by, ConsultationEntryKind.Closed),
-            Reopen => mine ? DecideReopen(by) : (ConsultationRefusals.MemberOnly, 0),
-            Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (ConsultationRefusals.MemberOnly, 0),
-            ReferToServices => mine ? (RightRefusals.OfficerOnly, 0) : DecideRefer(by),
-            GoOnAsRequest => mine ? DecideSettle(by, ConsultationEntryKind.Converted) : (ConsultationRefusals.MemberOnly, 0),
-            ChooseAfterWait => mine ? default : (ConsultationRefusals.MemberOnly, 0),
-            _ => (Rulebook.Invalid, 0),
-        };
+        return moved
+            ? (ConsultationRefusals.Moved, 0)
+            : command switch
+            {
+                Say say => DecideSay(say, mine),
+                TakeInHand => mine ? (RightRefusals.OfficerOnly, 0) : DecideTake(by),
+                HandOver hand => mine ? (RightRefusals.OfficerOnly, 0) : DecideHandOver(hand),
+                Settle when !mine && It.Officer != by.Member => (ConsultationRefusals.Hand, 0),
+                // Only a message stops the clock.
+                Settle => !mine && It.WaitingSince is not null
+                    ? (ConsultationRefusals.Unanswered, 0)
+                    : DecideSettle(by, ConsultationEntryKind.Closed),
+                Reopen => mine ? DecideReopen(by) : (ConsultationRefusals.MemberOnly, 0),
+                Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (ConsultationRefusals.MemberOnly, 0),
+                ReferToServices => mine ? (RightRefusals.OfficerOnly, 0) : DecideRefer(by),
+                GoOnAsRequest => mine
+                    ? DecideSettle(by, ConsultationEntryKind.Converted)
+                    : (ConsultationRefusals.MemberOnly, 0),
+                ChooseAfterWait => mine ? default : (ConsultationRefusals.MemberOnly, 0),
+                _ => (Rulebook.Invalid, 0),
+            };
     }
 
     /// <summary>The first entries of a question that was just founded.</summary>
@@ -71,11 +82,13 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         }
 
         var refusal = AskText(say.ClientId, say.Text, say.Picture)
-            ?? (IsClosed ? ConsultationRefusals.Closed
-            : !mine && It.Officer is { } officer && officer != by ? ConsultationRefusals.Hand
-            : thread.Head >= ConsultationLimits.EntriesMost ? ConsultationRefusals.Full
-            : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
-            : null);
+            ?? (
+                IsClosed ? ConsultationRefusals.Closed
+                : !mine && It.Officer is { } officer && officer != by ? ConsultationRefusals.Hand
+                : thread.Head >= ConsultationLimits.EntriesMost ? ConsultationRefusals.Full
+                : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
+                : null
+            );
         if (refusal is not null)
         {
             return (refusal, 0);
@@ -88,9 +101,19 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         }
 
         var seq = Write(say.By, say.ClientId!, say.Text, say.Picture);
-        thread.Change(mine
-            ? It with { WaitingSince = It.WaitingSince ?? now }
-            : It with { WaitingSince = null, Stage = WaitStage.Begun, FirstReplyAt = It.FirstReplyAt ?? now });
+        thread.Change(
+            mine
+                ? It with
+                {
+                    WaitingSince = It.WaitingSince ?? now,
+                }
+                : It with
+                {
+                    WaitingSince = null,
+                    Stage = WaitStage.Begun,
+                    FirstReplyAt = It.FirstReplyAt ?? now,
+                }
+        );
         return (null, seq);
     }
 
@@ -99,20 +122,43 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         IsClosed ? (ConsultationRefusals.Closed, 0)
         : It.Officer is not null ? (It.Officer == by.Member ? null : ConsultationRefusals.Taken, 0)
         : Change(
-            by, ConsultationEntryKind.Taken, It with { State = ConsultationState.Taken, Officer = by.Member, OfficerName = by.Name, TakenAt = now },
-            ConsultationActions.Take);
+            by,
+            ConsultationEntryKind.Taken,
+            It with
+            {
+                State = ConsultationState.Taken,
+                Officer = by.Member,
+                OfficerName = by.Name,
+                TakenAt = now,
+            },
+            ConsultationActions.Take
+        );
 
     private (Refusal?, long) DecideHandOver(HandOver hand)
     {
         var by = hand.By;
         var to = desk.FirstOrDefault(o => o.Member == hand.To && o.Member != It.Member);
-        var refusal = IsClosed ? ConsultationRefusals.Closed
+        var refusal =
+            IsClosed ? ConsultationRefusals.Closed
             : It.Officer != by.Member && !Rights.LeadsDesk(by, It.Node) ? ConsultationRefusals.Hand
             : to is null ? ConsultationRefusals.Officer
             : null;
-        return refusal is not null || It.Officer == to!.Member ? (refusal, 0) : Change(
-            by, ConsultationEntryKind.HandedOver, It with { State = ConsultationState.Taken, Officer = to.Member, OfficerName = to.Name, TakenAt = now },
-            ConsultationActions.HandOver, to.Member, e => e with { Subject = to.Member, SubjectName = to.Name });
+        return refusal is not null || It.Officer == to!.Member
+            ? (refusal, 0)
+            : Change(
+                by,
+                ConsultationEntryKind.HandedOver,
+                It with
+                {
+                    State = ConsultationState.Taken,
+                    Officer = to.Member,
+                    OfficerName = to.Name,
+                    TakenAt = now,
+                },
+                ConsultationActions.HandOver,
+                to.Member,
+                e => e with { Subject = to.Member, SubjectName = to.Name }
+            );
     }
 
     private (Refusal?, long) DecideRefer(Actor by) =>
@@ -121,30 +167,62 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
         : Change(by, ConsultationEntryKind.Referred, It, null);
 
-    private (Refusal?, long) DecideSettle(Actor by, ConsultationEntryKind how) => IsClosed ? default : Change(
-        by, how, It with { State = ConsultationState.Closed, WaitingSince = null, Stage = WaitStage.Begun, ClosedAt = now, Helped = null },
-        ConsultationActions.Close);
+    private (Refusal?, long) DecideSettle(Actor by, ConsultationEntryKind how) =>
+        IsClosed
+            ? default
+            : Change(
+                by,
+                how,
+                It with
+                {
+                    State = ConsultationState.Closed,
+                    WaitingSince = null,
+                    Stage = WaitStage.Begun,
+                    ClosedAt = now,
+                    Helped = null,
+                },
+                ConsultationActions.Close
+            );
 
     private (Refusal?, long) DecideReopen(Actor by)
     {
         var still = desk.Any(o => o.Member == It.Officer);
-        return !IsClosed ? default : Change(
-            by, ConsultationEntryKind.Reopened,
-            It with
-            {
-                State = still ? ConsultationState.Taken : ConsultationState.Waiting, Officer = still ? It.Officer : null,
-                OfficerName = still ? It.OfficerName : null, WaitingSince = now, ClosedAt = null, Helped = null,
-            },
-            ConsultationActions.Reopen);
+        return !IsClosed
+            ? default
+            : Change(
+                by,
+                ConsultationEntryKind.Reopened,
+                It with
+                {
+                    State = still ? ConsultationState.Taken : ConsultationState.Waiting,
+                    Officer = still ? It.Officer : null,
+                    OfficerName = still ? It.OfficerName : null,
+                    WaitingSince = now,
+                    ClosedAt = null,
+                    Helped = null,
+                },
+                ConsultationActions.Reopen
+            );
     }
 
     private (Refusal?, long) DecideRate(Actor by, bool helped) =>
         !IsClosed ? (ConsultationRefusals.Open, 0)
         : It.Helped == helped ? default
-        : Change(by, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e => e with { Value = helped ? 1 : 0 });
+        : Change(by, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e =>
+            e with
+            {
+                Value = helped ? 1 : 0,
+            }
+        );
 
     private (Refusal?, long) Change(
-        Actor by, ConsultationEntryKind kind, Consultation next, string? audit, string detail = "", Func<ConsultationEntry, ConsultationEntry>? with = null)
+        Actor by,
+        ConsultationEntryKind kind,
+        Consultation next,
+        string? audit,
+        string detail = "",
+        Func<ConsultationEntry, ConsultationEntry>? with = null
+    )
     {
         var entry = thread.Write(kind, now, by, with);
         thread.Change(next);
@@ -156,8 +234,17 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         return (null, entry.Seq);
     }
 
-    private long Write(Actor by, string clientId, string? text, PictureRef? picture) => thread.Write(
-        ConsultationEntryKind.Message, now, by, e => e with { ClientId = clientId, Text = PlainText.Clean(text, lines: true), Picture = picture }).Seq;
+    private long Write(Actor by, string clientId, string? text, PictureRef? picture) =>
+        thread
+            .Write(ConsultationEntryKind.Message, now, by, e =>
+                e with
+                {
+                    ClientId = clientId,
+                    Text = PlainText.Clean(text, lines: true),
+                    Picture = picture,
+                }
+            )
+            .Seq;
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

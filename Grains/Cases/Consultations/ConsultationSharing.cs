@@ -25,9 +25,14 @@ public sealed class ConsultationSharing(CommandRunner commands, ConsultationQuer
                 return ConsultationRefusals.Reader;
             }
 
-            return new Changes().Audit(ConsultationActions.Share, id, asked.Officer!).TellDesk(it.Node).Must($"""
-                insert into thread_reader (thread, member, at) values ({id}, {asked.Officer}, {now})
-                on conflict (thread, member) do update set at = excluded.at
-                """);
+            return new Changes()
+                .Audit(ConsultationActions.Share, id, asked.Officer!)
+                .TellDesk(it.Node)
+                .Must(
+                    $"""
+                    insert into thread_reader (thread, member, at) values ({id}, {asked.Officer}, {now})
+                    on conflict (thread, member) do update set at = excluded.at
+                    """
+                );
         });
 }

@@ -23,7 +23,12 @@ internal sealed class ConsultationThread(Consultation row)
     public long Head { get; private set; }
 
     public Consultation Brief(bool moved) =>
-        Row with { Head = Head, Marks = [.. _marks.Values.OrderBy(m => m.Member, StringComparer.Ordinal)], Moved = moved };
+        Row with
+        {
+            Head = Head,
+            Marks = [.. _marks.Values.OrderBy(m => m.Member, StringComparer.Ordinal)],
+            Moved = moved,
+        };
 
     /// <summary>What the running turn has written.</summary>
     public IReadOnlyList<ConsultationEntry> Written => _entries;
@@ -36,7 +41,8 @@ internal sealed class ConsultationThread(Consultation row)
 
     public bool IsChanged => _changed || _entries.Count + _read.Count > 0;
 
-    public bool TryGetTaken(string author, string clientId, out long seq) => _taken.TryGetValue((author, clientId), out seq);
+    public bool TryGetTaken(string author, string clientId, out long seq) =>
+        _taken.TryGetValue((author, clientId), out seq);
 
     public long ReadOf(string member) => _marks.TryGetValue(member, out var mark) ? mark.Seq : 0;
 
@@ -63,7 +69,12 @@ internal sealed class ConsultationThread(Consultation row)
 
     public void Load(ReadMark mark) => _marks[mark.Member] = mark;
 
-    public ConsultationEntry Write(ConsultationEntryKind kind, DateTimeOffset at, Actor by, Func<ConsultationEntry, ConsultationEntry>? with = null)
+    public ConsultationEntry Write(
+        ConsultationEntryKind kind,
+        DateTimeOffset at,
+        Actor by,
+        Func<ConsultationEntry, ConsultationEntry>? with = null
+    )
     {
         var entry = new ConsultationEntry(Head + 1, kind, at, by.Member, by.Name);
         entry = with is null ? entry : with(entry);
@@ -103,13 +114,14 @@ internal sealed class ConsultationThread(Consultation row)
     public void Audit(DateTimeOffset at, string actor, string action, string detail = "") =>
         _audit.Add(new AuditFact(at, actor, action, Row.Id, detail));
 
-    public ConsultationFacts ToFacts() => new(Row, Head - _entries.Count)
-    {
-        Entries = [.. _entries],
-        Marks = [.. _read],
-        Audit = [.. _audit],
-        Alerts = [.. _alerts],
-    };
+    public ConsultationFacts ToFacts() =>
+        new(Row, Head - _entries.Count)
+        {
+            Entries = [.. _entries],
+            Marks = [.. _read],
+            Audit = [.. _audit],
+            Alerts = [.. _alerts],
+        };
 
     public void Committed()
     {

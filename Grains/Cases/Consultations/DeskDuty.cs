@@ -8,7 +8,14 @@ namespace Grains.Cases;
 public sealed record DeskHours(int Opens, int Closes);
 
 [method: ExplicitConstructor]
-public sealed record DeskHoursVersion(int Version, int Opens, int Closes, DateOnly Starts, string Source, string SetByName);
+public sealed record DeskHoursVersion(
+    int Version,
+    int Opens,
+    int Closes,
+    DateOnly Starts,
+    string Source,
+    string SetByName
+);
 
 public sealed record SetDeskHours(string? RequestId, int Opens, int Closes, DateOnly? Starts, string? Source);
 
@@ -21,19 +28,37 @@ public sealed record DutyWeek(DateOnly Monday, string Member, string Name);
 public sealed record DeskRota(string Node, string NodeName, bool MaySet, DeskOfficer[] Officers, DutyWeek[] Weeks);
 
 /// <param name="Versions">The newest first.</param>
-public sealed record DeskDutyView(DeskHours Hours, bool MaySetHours, IReadOnlyList<DeskHoursVersion> Versions, DeskRota[] Desks);
+public sealed record DeskDutyView(
+    DeskHours Hours,
+    bool MaySetHours,
+    IReadOnlyList<DeskHoursVersion> Versions,
+    DeskRota[] Desks
+);
 
-/// <summary>Desk hours, which the root's secretary sets for the hub, and who is on duty at a desk outside them.</summary>
-public sealed class DeskDuty(CommandRunner commands, HubDatabase database, ConsultationQueries consultations, WorkingDays days, TimeProvider clock) : IFeature, INodeEnds
+/// <summary>
+/// Desk hours, which the root's secretary sets for the hub, and who is on duty at a desk outside them.
+/// </summary>
+public sealed class DeskDuty(
+    CommandRunner commands,
+    HubDatabase database,
+    ConsultationQueries consultations,
+    WorkingDays days,
+    TimeProvider clock
+) : IFeature, INodeEnds
 {
     private const int SourceMost = 500;
     private const int Week = 7;
     private static readonly DeskHours Standard = new(9, 18);
 
     public async Task<DeskHours> Hours(DateTimeOffset at, CancellationToken cancellation = default) =>
-        (await Versions(cancellation)).FirstOrDefault(it => it.Starts <= days.Calendar.DateOf(at)) is { } set ? new DeskHours(set.Opens, set.Closes) : Standard;
+        (await Versions(cancellation)).FirstOrDefault(it => it.Starts <= days.Calendar.DateOf(at)) is { } set
+            ? new DeskHours(set.Opens, set.Closes)
+            : Standard;
 
-    /// <summary>Null within desk hours. The first of the desk stands in for whoever on the rota is not among <paramref name="desk"/>.</summary>
+    /// <summary>
+    /// Null within desk hours. The first of the desk stands in for whoever on the rota is not among
+    /// <paramref name="desk"/>.
+    /// </summary>
     public async Task<string?> OnDuty(string node, IReadOnlyList<DeskOfficer> desk, DateTimeOffset at)
     {
         var (hours, hour) = (await Hours(at), at.ToOffset(days.Calendar.Offset).Hour);
@@ -42,57 +67,122 @@ public sealed class DeskDuty(CommandRunner commands, HubDatabase database, Consu
             return null;
         }
 
-        return await Round(node, at, default) is [var first, ..] && desk.Any(it => it.Member == first) ? first : desk[0].Member;
+        return await Round(node, at, default) is [var first, ..] && desk.Any(it => it.Member == first)
+            ? first
+            : desk[0].Member;
     }
 
     public async Task<DeskDutyView> Read(Actor by, CancellationToken cancellation = default)
     {
         var (now, desks) = (clock.Now(), new List<DeskRota>());
-        foreach (var (node, name) in await database.Query<(string, string)>($"select id, name from node where id in {ConsultationQueries.DesksOf(by)} order by path", cancellation))
+        foreach (
+            var (node, name) in await database.Query<(string, string)>(
+                $"select id, name from node where id in {ConsultationQueries.DesksOf(by)} order by path",
+                cancellation
+            )
+        )
         {
             var officers = await consultations.Officers(node, now, cancellation);
-            var round = (await Round(node, now, cancellation)).Select(member => officers.FirstOrDefault(it => it.Member == member) ?? officers[0]);
-            desks.Add(new DeskRota(node, name, Rights.LeadsDesk(by, node), [.. officers], [.. round.Select((it, nth) => new DutyWeek(MondayOf(now).AddDays(nth * Week), it.Member, it.Name))]));
+            var round = (await Round(node, now, cancellation)).Select(member =>
+                officers.FirstOrDefault(it => it.Member == member) ?? officers[0]
+            );
+            desks.Add(
+                new DeskRota(
+                    node,
+                    name,
+                    Rights.LeadsDesk(by, node),
+                    [.. officers],
+                    [.. round.Select((it, nth) => new DutyWeek(MondayOf(now).AddDays(nth * Week), it.Member, it.Name))]
+                )
+            );
         }
 
-        return new DeskDutyView(await Hours(now, cancellation), Rights.AskPolicy(by) is null, await Versions(cancellation), [.. desks]);
+        return new DeskDutyView(
+            await Hours(now, cancellation),
+            Rights.AskPolicy(by) is null,
+            await Versions(cancellation),
+            [.. desks]
+        );
     }
 
-    public Task<Refusal?> SetHours(Actor by, SetDeskHours asked) => commands.Run(by.Member, asked.RequestId, "desk hours", now =>
-    {
-        var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
-        var isComplete = asked is { Opens: >= 0, Closes: <= 24 } && asked.Opens < asked.Closes && asked.Starts > today && asked.Starts <= today.AddYears(2) && source is not null;
-        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : ConsultationRefusals.DeskHours) ?? new Changes()
-            .Audit(DeskDutyActions.Hours, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node, $"{asked.Opens}-{asked.Closes}")
-            .Must($"""
-                insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
-                select coalesce(max(version), 0) + 1, {asked.Opens}, {asked.Closes}, {asked.Starts}, {source}, {by.Member}, {now} from desk_hours
-                """));
-    });
+    public Task<Refusal?> SetHours(Actor by, SetDeskHours asked) =>
+        commands.Run(by.Member, asked.RequestId, "desk hours", now =>
+        {
+            var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
+            var isComplete =
+                asked is { Opens: >= 0, Closes: <= 24 }
+                && asked.Opens < asked.Closes
+                && asked.Starts > today
+                && asked.Starts <= today.AddYears(2)
+                && source is not null;
+            return Task.FromResult(
+                Rights.AskPolicy(by)
+                    ?? (isComplete ? null : ConsultationRefusals.DeskHours)
+                    ?? new Changes()
+                        .Audit(
+                            DeskDutyActions.Hours,
+                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            $"{asked.Opens}-{asked.Closes}"
+                        )
+                        .Must(
+                            $"""
+                            insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
+                            select coalesce(max(version), 0) + 1, {asked.Opens}, {asked.Closes}, {asked.Starts},
+                                {source}, {by.Member}, {now} from desk_hours
+                            """
+                        )
+            );
+        });
 
-    public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) => commands.Run(by.Member, asked.RequestId, $"desk rota {node}", async now =>
-    {
-        var officers = (asked.Officers ?? []).Distinct().ToArray();
-        return Rights.AskDesk(by, node) ?? (!Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
-            : officers.Except((await consultations.Officers(node, now)).Select(static it => it.Member)).Any() ? ConsultationRefusals.DeskRotaOfficers : null)
-            ?? new Changes().Audit(DeskDutyActions.Rota, node).Must($"""
-                insert into desk_rota (node, officers, monday) values ({node}, {string.Join('\n', officers)}, {MondayOf(now)})
-                on conflict (node) do update set officers = excluded.officers, monday = excluded.monday
-                """);
-    });
+    public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) =>
+        commands.Run(by.Member, asked.RequestId, $"desk rota {node}", async now =>
+        {
+            var officers = (asked.Officers ?? []).Distinct().ToArray();
+            return Rights.AskDesk(by, node)
+                ?? (
+                    !Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
+                    : officers.Except((await consultations.Officers(node, now)).Select(static it => it.Member)).Any()
+                        ? ConsultationRefusals.DeskRotaOfficers
+                    : null
+                )
+                ?? new Changes()
+                    .Audit(DeskDutyActions.Rota, node)
+                    .Must(
+                        $"""
+                        insert into desk_rota (node, officers, monday) values ({node}, {string.Join(
+                            '\n',
+                            officers
+                        )}, {MondayOf(now)})
+                        on conflict (node) do update set officers = excluded.officers, monday = excluded.monday
+                        """
+                    );
+        });
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"delete from desk_rota where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"delete from desk_rota where node = {node}");
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"delete from desk_rota where node = {node}");
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes.May($"delete from desk_rota where node = {node}");
 
-    private Task<IReadOnlyList<DeskHoursVersion>> Versions(CancellationToken cancellation) => database.Query<DeskHoursVersion>($"""
-        select h.version, h.opens, h.closes, h.starts, h.source, m.name as set_by_name from desk_hours h join member m on m.id = h.set_by order by h.version desc
-        """, cancellation);
+    private Task<IReadOnlyList<DeskHoursVersion>> Versions(CancellationToken cancellation) =>
+        database.Query<DeskHoursVersion>(
+            $"""
+            select h.version, h.opens, h.closes, h.starts, h.source, m.name as set_by_name from desk_hours h
+                join member m on m.id = h.set_by order by h.version desc
+            """,
+            cancellation
+        );
 
     /// <summary>The rota's officers, beginning with the one whose week it is.</summary>
     private async Task<string[]> Round(string node, DateTimeOffset at, CancellationToken cancellation)
     {
-        if (await database.First<RotaRow>($"select officers, monday from desk_rota where node = {node} and officers <> ''", cancellation) is not { } rota)
+        if (
+            await database.First<RotaRow>(
+                $"select officers, monday from desk_rota where node = {node} and officers <> ''",
+                cancellation
+            )
+            is not { } rota
+        )
         {
             return [];
         }
@@ -102,7 +192,8 @@ public sealed class DeskDuty(CommandRunner commands, HubDatabase database, Consu
         return [.. officers[turn..], .. officers[..turn]];
     }
 
-    private DateOnly MondayOf(DateTimeOffset at) => days.Calendar.DateOf(at).AddDays(-(days.Calendar.DateOf(at).DayNumber % Week));
+    private DateOnly MondayOf(DateTimeOffset at) =>
+        days.Calendar.DateOf(at).AddDays(-(days.Calendar.DateOf(at).DayNumber % Week));
 
     [method: ExplicitConstructor]
     private sealed record RotaRow(string Officers, DateOnly Monday);

@@ -7,9 +7,14 @@ namespace Grains.Cases;
 /// Tells one officer of a consultation that has waited for longer than the limit: who has it in hand, or else the first of the
 /// desk. All others read of it in the morning, with whatever else waits for them.
 /// </summary>
-public sealed class LateConsultations(HubDatabase database, ConsultationQueries consultations, IOptions<ConsultationOptions> options) : IFeature, IDueSource
+public sealed class LateConsultations(
+    HubDatabase database,
+    ConsultationQueries consultations,
+    IOptions<ConsultationOptions> options
+) : IFeature, IDueSource
 {
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
+
     /// <summary>What became late while the hub was down is told later, unless it would have lapsed.</summary>
     private static readonly TimeSpan Back = TimeSpan.FromDays(3);
     private DateTimeOffset? _until;
@@ -32,7 +37,8 @@ public sealed class LateConsultations(HubDatabase database, ConsultationQueries 
 
             var at = it.WaitingSince!.Value + limit;
             var line = $"{it.Id}/{at.ToUnixTimeMilliseconds()}";
-            Sql members = $"select {charge.Member} as member from consultation where id = {it.Id} and waiting_since = {it.WaitingSince}";
+            Sql members =
+                $"select {charge.Member} as member from consultation where id = {it.Id} and waiting_since = {it.WaitingSince}";
             await database.Execute(InboxLines.Add(members, line, Urgency.Soon, it.Id, at), cancellation);
         }
 

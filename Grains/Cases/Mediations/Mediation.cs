@@ -8,7 +8,15 @@ namespace Grains.Cases;
 /// <param name="Own">The caller's side, whose name may be left out. Absent where an officer raises it for others.</param>
 /// <param name="AroseOn">Makes it a labour case: the day on which the worker learned of the wrong.</param>
 public sealed record RaiseMediation(
-    string? RequestId, string? Node, string? Subject, string? Text, [Optional] string? Own, [Optional] string? First, [Optional] string? Second, [Optional] DateOnly? AroseOn);
+    string? RequestId,
+    string? Node,
+    string? Subject,
+    string? Text,
+    [Optional] string? Own,
+    [Optional] string? First,
+    [Optional] string? Second,
+    [Optional] DateOnly? AroseOn
+);
 
 /// <summary>The steps that only a mediation has.</summary>
 public enum MediationStep
@@ -20,8 +28,10 @@ public enum MediationStep
 
     // A side
     Join,
+
     /// <summary>The worker lets the employer learn their name.</summary>
     Name,
+
     /// <summary>Agrees to 30 more days.</summary>
     Extend,
     Accept,
@@ -36,15 +46,28 @@ public enum MediationStep
 /// <param name="Day">Of a visit.</param>
 /// <param name="Version">Of the agreement that is accepted.</param>
 public sealed record TakeMediationStep(
-    string? RequestId, [property: JsonRequired] MediationStep Step, [Optional] string? Text, [Optional] string? Side, [Optional] string? Member, [Optional] string? Code,
-    [Optional] DateOnly? Day, [Optional] int? Version, [Optional] AgreedDate[]? Dates);
+    string? RequestId,
+    [property: JsonRequired] MediationStep Step,
+    [Optional] string? Text,
+    [Optional] string? Side,
+    [Optional] string? Member,
+    [Optional] string? Code,
+    [Optional] DateOnly? Day,
+    [Optional] int? Version,
+    [Optional] AgreedDate[]? Dates
+);
 
 /// <summary>By when something in an agreement is to be done.</summary>
 [method: ExplicitConstructor]
 public sealed record AgreedDate(DateOnly Day, string What);
 
 /// <summary>How a side comes to the case.</summary>
-public enum SideAccess { None, Code, Account }
+public enum SideAccess
+{
+    None,
+    Code,
+    Account,
+}
 
 public sealed record MediationSide(string Side, SideAccess Access, bool WantsMoreTime);
 
@@ -55,7 +78,13 @@ public sealed record LabourView(DateTimeOffset? ArbitrationFrom, DateOnly Arbitr
 
 /// <summary>What the page of a mediation shows beside the case.</summary>
 /// <param name="May">The steps that the reader can take now.</param>
-public sealed record MediationView(MediationStep[] May, MediationSide[] Sides, Accord? Agreement, IReadOnlyList<AgreedDate> Dates, LabourView? Labour);
+public sealed record MediationView(
+    MediationStep[] May,
+    MediationSide[] Sides,
+    Accord? Agreement,
+    IReadOnlyList<AgreedDate> Dates,
+    LabourView? Labour
+);
 
 /// <summary>A body that could mediate.</summary>
 public sealed record MediatingBody(string Id, CaseReadership Readership);

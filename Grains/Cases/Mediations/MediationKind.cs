@@ -1,6 +1,9 @@
 namespace Grains.Cases;
 
-/// <summary>调解 as a kind of case. The desk decides nothing, so there is no answer: it ends by agreement, by a side's word, or with its time.</summary>
+/// <summary>
+/// 调解 as a kind of case. The desk decides nothing, so there is no answer: it ends by agreement, by a side's word, or
+/// with its time.
+/// </summary>
 public sealed class MediationKind : IFeature, ICaseKind
 {
     public const string First = "first";
@@ -9,13 +12,22 @@ public sealed class MediationKind : IFeature, ICaseKind
 
     public CaseKind Kind => CaseKind.Mediation;
 
-    public CaseTerms Terms { get; } = new(Rights.CommitteeRoles)
-    {
-        Without = [CaseStep.Ask, CaseStep.Answer, CaseStep.Withdraw, CaseStep.Solved, CaseStep.Unsolved, CaseStep.Raise],
-        Lapses = true,
-        BarsLater = true,
-        Confides = true,
-    };
+    public CaseTerms Terms { get; } =
+        new(Rights.CommitteeRoles)
+        {
+            Without =
+            [
+                CaseStep.Ask,
+                CaseStep.Answer,
+                CaseStep.Withdraw,
+                CaseStep.Solved,
+                CaseStep.Unsolved,
+                CaseStep.Raise,
+            ],
+            Lapses = true,
+            BarsLater = true,
+            Confides = true,
+        };
 
     public Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(Finish(file) ?? new Changes());
 
@@ -27,11 +39,19 @@ public sealed class MediationKind : IFeature, ICaseKind
             file.Settle(me.Side, "joined");
         }
 
-        return file.Entries.Skip(file.Stored.Entries.Length).Any(it => CaseFile.IsFor(file.Party(Second)!, it) && it.Side != Second && Names(file, $"{it.Word} {it.Text}"))
-            ? MediationRefusals.Names : null;
+        return file
+            .Entries.Skip(file.Stored.Entries.Length)
+            .Any(it =>
+                CaseFile.IsFor(file.Party(Second)!, it) && it.Side != Second && Names(file, $"{it.Word} {it.Text}")
+            )
+            ? MediationRefusals.Names
+            : null;
     }
 
-    /// <summary>Whether a text names a worker who has not consented. The employer's own texts are never asked, or a refusal would confirm a guess.</summary>
+    /// <summary>
+    /// Whether a text names a worker who has not consented. The employer's own texts are never asked, or a refusal
+    /// would confirm a guess.
+    /// </summary>
     internal static bool Names(CaseFile file, string text) =>
         file.Me?.Side != Second && file.Party(First) is { IsUnnamed: true } worker && Folded.Names(text, worker.Name);
 }

@@ -3,7 +3,13 @@ using Storage;
 namespace Grains.Cases;
 
 /// <summary>Raises mediations, and takes the steps that only they have.</summary>
-public sealed class MediationService(CommandRunner commands, CaseService cases, CaseLimits limits, MediationQueries mediations, HubCalendar calendar) : IFeature
+public sealed class MediationService(
+    CommandRunner commands,
+    CaseService cases,
+    CaseLimits limits,
+    MediationQueries mediations,
+    HubCalendar calendar
+) : IFeature
 {
     private const string MoreTime = "moreTime";
     private const int DatesMost = 12;
@@ -11,69 +17,104 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     internal static readonly Limit ToJoin = Limit.WorkingDays(5);
     private static readonly Limit Extension = Limit.CalendarDays(30);
 
-    /// <summary>What is written here is for the mediator. The other side learns of the case when the mediator invites it.</summary>
-    public Task<CommandOutcome> Raise(Actor by, RaiseMediation asked) => commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
-    {
-        if (asked.Own is null && !MediationQueries.IsLiaison(by))
+    /// <summary>
+    /// What is written here is for the mediator. The other side learns of the case when the mediator invites it.
+    /// </summary>
+    public Task<CommandOutcome> Raise(Actor by, RaiseMediation asked) =>
+        commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
         {
-            return RightRefusals.OfficerOnly;
-        }
-
-        var (first, second) = (NameOf(MediationKind.First, asked.First), NameOf(MediationKind.Second, asked.Second));
-        if (first is null || second is null || (asked.Own is not null && !MediationKind.Sides.Contains(asked.Own)) || !MediationQueries.Bodies(by).Contains(asked.Node)
-            || asked.AroseOn > calendar.DateOf(now) || asked.AroseOn?.Year < 1950)
-        {
-            return MediationRefusals.Sides;
-        }
-
-        // An employer who raises it knows the name.
-        var isUnnamed = asked.AroseOn is not null && asked.Own != MediationKind.Second;
-        var filing = new NewCase(
-            CaseKind.Mediation, asked.Node!, await limits.Of(CaseLimit.Mediation, now), asked.Subject ?? "", asked.Text ?? "",
-            Side(MediationKind.First, first) with { IsUnnamed = isUnnamed }, Side(MediationKind.Second, second))
-        {
-            Readers = asked.Own ?? Readers.Desk,
-            Names = $"{first}\n{second}",
-            Officer = by.Member,
-        };
-        return CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
-            : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? MediationRefusals.Names
-            : await cases.File(CaseCaller.Of(by), filing, now, file =>
+            if (asked.Own is null && !MediationQueries.IsLiaison(by))
             {
-                if (file.Me is null && !file.AtDesk)
+                return RightRefusals.OfficerOnly;
+            }
+
+            var (first, second) = (
+                NameOf(MediationKind.First, asked.First),
+                NameOf(MediationKind.Second, asked.Second)
+            );
+            if (
+                first is null
+                || second is null
+                || (asked.Own is not null && !MediationKind.Sides.Contains(asked.Own))
+                || !MediationQueries.Bodies(by).Contains(asked.Node)
+                || asked.AroseOn > calendar.DateOf(now)
+                || asked.AroseOn?.Year < 1950
+            )
+            {
+                return MediationRefusals.Sides;
+            }
+
+            // An employer who raises it knows the name.
+            var isUnnamed = asked.AroseOn is not null && asked.Own != MediationKind.Second;
+            var filing = new NewCase(
+                CaseKind.Mediation,
+                asked.Node!,
+                await limits.Of(CaseLimit.Mediation, now),
+                asked.Subject ?? "",
+                asked.Text ?? "",
+                Side(MediationKind.First, first) with
                 {
-                    file.Join(new CaseParty("liaison", PartyRole.Follower, by.Name) { Member = by.Member });
-                }
+                    IsUnnamed = isUnnamed,
+                },
+                Side(MediationKind.Second, second)
+            )
+            {
+                Readers = asked.Own ?? Readers.Desk,
+                Names = $"{first}\n{second}",
+                Officer = by.Member,
+            };
+            return CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+                : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? MediationRefusals.Names
+                : await cases.File(CaseCaller.Of(by), filing, now, file =>
+                {
+                    if (file.Me is null && !file.AtDesk)
+                    {
+                        file.Join(new CaseParty("liaison", PartyRole.Follower, by.Name) { Member = by.Member });
+                    }
 
-                return asked.AroseOn is null ? new Changes() : new Changes().Must($"insert into mediation_labour (file, arose_on) values ({file.Id}, {asked.AroseOn})");
-            });
+                    return asked.AroseOn is null
+                        ? new Changes()
+                        : new Changes().Must(
+                            $"insert into mediation_labour (file, arose_on) values ({file.Id}, {asked.AroseOn})"
+                        );
+                });
 
-        string? NameOf(string side, string? typed) => side == asked.Own ? by.Name : CaseFile.Clean(typed, most: CaseFile.NameMost);
+            string? NameOf(string side, string? typed) =>
+                side == asked.Own ? by.Name : CaseFile.Clean(typed, most: CaseFile.NameMost);
 
-        CaseParty Side(string side, string name) => side == asked.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
-    });
+            CaseParty Side(string side, string name) =>
+                side == asked.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+        });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>
-    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep asked, string? secret = null) => cases.Act(by, id, asked.RequestId, $"mediation {asked.Step}", async file =>
-    {
-        if ((file.Row.Kind != CaseKind.Mediation ? Rulebook.NotFound : Ask(file, asked.Step) ?? (file.Me is null ? file.Handle() : null)) is { } refusal)
+    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep asked, string? secret = null) =>
+        cases.Act(by, id, asked.RequestId, $"mediation {asked.Step}", async file =>
         {
-            return refusal;
-        }
+            if (
+                (
+                    file.Row.Kind != CaseKind.Mediation
+                        ? Rulebook.NotFound
+                        : Ask(file, asked.Step) ?? (file.Me is null ? file.Handle() : null)
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var own = asked.Step switch
-        {
-            MediationStep.Invite => await Invite(file, asked, secret),
-            MediationStep.Visit => Visit(file, asked),
-            MediationStep.Name => Name(file),
-            MediationStep.Extend => Extend(file),
-            MediationStep.Propose => Propose(file, asked),
-            MediationStep.Accept => await Accept(file, asked.Version),
-            MediationStep.End => End(file, asked.Text),
-            _ => new Changes(),
-        };
-        return own.Refusal ?? MediationKind.Finish(file) ?? own;
-    });
+            var own = asked.Step switch
+            {
+                MediationStep.Invite => await Invite(file, asked, secret),
+                MediationStep.Visit => Visit(file, asked),
+                MediationStep.Name => Name(file),
+                MediationStep.Extend => Extend(file),
+                MediationStep.Propose => Propose(file, asked),
+                MediationStep.Accept => await Accept(file, asked.Version),
+                MediationStep.End => End(file, asked.Text),
+                _ => new Changes(),
+            };
+            return own.Refusal ?? MediationKind.Finish(file) ?? own;
+        });
 
     /// <summary>Null: the caller may take the step now.</summary>
     internal static Refusal? Ask(CaseFile file, MediationStep step)
@@ -85,14 +126,21 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
             MediationStep.Propose or MediationStep.End => me is null ? file.AskHandle() : null,
             _ => me is null ? MediationRefusals.SideOnly : null,
         };
-        return who ?? (file.Row.IsRunning && !file.IsLate && step switch
-        {
-            MediationStep.Join => me!.IsAwaited,
-            MediationStep.Name => me!.IsUnnamed,
-            MediationStep.Extend => !WantsMoreTime(file, me!.Side),
-            MediationStep.Accept => Accord.Of(file)?.AcceptedBy.Contains(me!.Side) == false,
-            _ => Enum.IsDefined(step),
-        } ? null : CaseRefusals.MovedOn);
+        return who
+            ?? (
+                file.Row.IsRunning
+                && !file.IsLate
+                && step switch
+                {
+                    MediationStep.Join => me!.IsAwaited,
+                    MediationStep.Name => me!.IsUnnamed,
+                    MediationStep.Extend => !WantsMoreTime(file, me!.Side),
+                    MediationStep.Accept => Accord.Of(file)?.AcceptedBy.Contains(me!.Side) == false,
+                    _ => Enum.IsDefined(step),
+                }
+                    ? null
+                    : CaseRefusals.MovedOn
+            );
     }
 
     internal static bool WantsMoreTime(CaseFile file, string side) => file.Noted(MoreTime).Any(it => it.Side == side);
@@ -100,8 +148,16 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     /// <summary>A code can be replaced. An account cannot, so nobody can take a member's place.</summary>
     private async Task<Changes> Invite(CaseFile file, TakeMediationStep asked, string? secret)
     {
-        if (!MediationKind.Sides.Contains(asked.Side) || file.Party(asked.Side!) is not { Member: null } side || (asked.Member is null) == (secret is null)
-            || (secret is null ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != asked.Member) : await mediations.IsTaken(secret)))
+        if (
+            !MediationKind.Sides.Contains(asked.Side)
+            || file.Party(asked.Side!) is not { Member: null } side
+            || (asked.Member is null) == (secret is null)
+            || (
+                secret is null
+                    ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != asked.Member)
+                    : await mediations.IsTaken(secret)
+            )
+        )
         {
             return MediationRefusals.Invite;
         }
@@ -123,8 +179,13 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     /// <summary>What was said in a visit to one side is read by that side alone.</summary>
     private Changes Visit(CaseFile file, TakeMediationStep asked)
     {
-        if (CaseFile.Clean(asked.Text) is not { } text || asked.Day is not { } day || day > calendar.DateOf(file.Now) || file.Noted("visit").Length >= VisitsMost
-            || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side)))
+        if (
+            CaseFile.Clean(asked.Text) is not { } text
+            || asked.Day is not { } day
+            || day > calendar.DateOf(file.Now)
+            || file.Noted("visit").Length >= VisitsMost
+            || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side))
+        )
         {
             return MediationRefusals.Visit;
         }
@@ -155,13 +216,26 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     private Changes Propose(CaseFile file, TakeMediationStep asked)
     {
         var today = calendar.DateOf(file.Now);
-        AgreedDate[] dates = [.. (asked.Dates ?? []).Select(static it => new AgreedDate(it?.Day ?? default, CaseFile.Clean(it?.What, most: CaseFile.NameMost) ?? "")).OrderBy(static it => it.Day)];
-        var changes = (dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5)) ? MediationRefusals.Dates
+        AgreedDate[] dates =
+        [
+            .. (asked.Dates ?? [])
+                .Select(static it => new AgreedDate(
+                    it?.Day ?? default,
+                    CaseFile.Clean(it?.What, most: CaseFile.NameMost) ?? ""
+                ))
+                .OrderBy(static it => it.Day),
+        ];
+        var changes = (
+            dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5))
+                ? MediationRefusals.Dates
             : dates.Any(it => MediationKind.Names(file, it.What)) ? MediationRefusals.Names
-            : Accord.Propose(file, asked.Text)) ?? new Changes();
+            : Accord.Propose(file, asked.Text)
+        ) ?? new Changes();
         foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
         {
-            changes.Must($"insert into mediation_date (file, version, nth, day, what) values ({file.Id}, {Accord.Of(file)!.Version}, {nth}, {day}, {what})");
+            changes.Must(
+                $"insert into mediation_date (file, version, nth, day, what) values ({file.Id}, {Accord.Of(file)!.Version}, {nth}, {day}, {what})"
+            );
         }
 
         return changes;
@@ -171,11 +245,20 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     {
         // Before the case may close: who accepts has taken part.
         var changes = (MediationKind.Finish(file) ?? Accord.Accept(file, version)) ?? new Changes();
-        foreach (var (nth, date) in (file.Row.Ending == CaseEnding.Agreed ? await mediations.Dates(file.Id, version!.Value) : []).Index())
+        foreach (
+            var (nth, date) in (
+                file.Row.Ending == CaseEnding.Agreed ? await mediations.Dates(file.Id, version!.Value) : []
+            ).Index()
+        )
         {
-            changes.Must($"""
-                update mediation_date set reminds_at = {calendar.At(date.Day.AddDays(-1), AgreementReminders.Hour)} where file = {file.Id} and version = {version} and nth = {nth}
-                """);
+            changes.Must(
+                $"""
+                update mediation_date set reminds_at = {calendar.At(
+                    date.Day.AddDays(-1),
+                    AgreementReminders.Hour
+                )} where file = {file.Id} and version = {version} and nth = {nth}
+                """
+            );
         }
 
         return changes;

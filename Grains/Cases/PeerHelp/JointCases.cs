@@ -2,7 +2,9 @@ using Storage;
 
 namespace Grains.Cases;
 
-/// <summary>A case between two secretaries. It has no desk, so nobody else reads it and nothing of it is audited.</summary>
+/// <summary>
+/// A case between two secretaries. It has no desk, so nobody else reads it and nothing of it is audited.
+/// </summary>
 public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
 {
     public CaseKind Kind => CaseKind.Joint;
@@ -10,10 +12,17 @@ public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
     public CaseTerms Terms { get; } = new([]) { Lapses = true };
 
     /// <summary>A secretary who leaves the post loses sight of it. One who is elected again does not.</summary>
-    public async Task<bool> Hides(CaseFile file) => await database.First<string>($"""
-        select node from office where member = {file.Me!.Member} and role = {Role.Secretary} and since <= {file.Row.FiledAt} and (ended_at is null or ended_at >= {file.Row.FiledAt})
-            and substr(node, 1, 2) = 'b-' and node in {file.By.Actor!.Offices.Where(static it => it.Role == Role.Secretary).Select(static it => it.Node).ToArray()}
-        """) is null;
+    public async Task<bool> Hides(CaseFile file) =>
+        await database.First<string>(
+            $"""
+            select node from office where member = {file.Me!.Member} and role = {Role.Secretary}
+                and since <= {file.Row.FiledAt} and (ended_at is null or ended_at >= {file.Row.FiledAt})
+                and substr(node, 1, 2) = 'b-' and node in {file.By.Actor!.Offices.Where(static it =>
+                it.Role == Role.Secretary
+            ).Select(static it => it.Node).ToArray()}
+            """
+        )
+            is null;
 }
 
 /// <summary>One secretary asks another. A yes makes the request their joint case.</summary>
@@ -26,22 +35,42 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     /// <summary>So that one that both have forgotten does not stay among their open cases for ever.</summary>
     private static readonly Limit Longest = Limit.Months(12);
 
-    public Task<CommandOutcome> Ask(Actor by, AskPeer asked) => commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now =>
-        PeerCards.PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
-        : asked.Member is null ? Rulebook.NotFound
-        : await cards.NameOf(by.Member) is null ? PeerRefusals.CardFirst
-        : asked.Member == by.Member || await cards.NameOf(asked.Member) is not { } name ? Rulebook.NotFound
-        : await cases.File(CaseCaller.Of(by), new NewCase(CaseKind.Joint, post.Node, ToAnswer, asked.Subject ?? "", asked.Text ?? "", CaseParty.Of(by)), now, file =>
-        {
-            file.Assign(new CaseParty(Asked, PartyRole.Party, name) { Member = asked.Member }, ToAnswer);
-            return new Changes();
-        }));
+    public Task<CommandOutcome> Ask(Actor by, AskPeer asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now => PeerCards.PostOf(by)
+                is not { } post
+                ? PeerRefusals.SecretaryOnly
+            : asked.Member is null ? Rulebook.NotFound
+            : await cards.NameOf(by.Member) is null ? PeerRefusals.CardFirst
+            : asked.Member == by.Member || await cards.NameOf(asked.Member) is not { } name ? Rulebook.NotFound
+            : await cases.File(
+                CaseCaller.Of(by),
+                new NewCase(
+                    CaseKind.Joint,
+                    post.Node,
+                    ToAnswer,
+                    asked.Subject ?? "",
+                    asked.Text ?? "",
+                    CaseParty.Of(by)
+                ),
+                now,
+                file =>
+                {
+                    file.Assign(new CaseParty(Asked, PartyRole.Party, name) { Member = asked.Member }, ToAnswer);
+                    return new Changes();
+                }
+            ));
 
-    public async Task<JointView?> Open(Actor by, string id, CancellationToken cancellation = default) => await cases.Open(CaseCaller.Of(by), id, cancellation) is { Row.Kind: CaseKind.Joint } file
-        ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file)) : null;
+    public async Task<JointView?> Open(Actor by, string id, CancellationToken cancellation = default) =>
+        await cases.Open(CaseCaller.Of(by), id, cancellation) is { Row.Kind: CaseKind.Joint } file
+            ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file))
+            : null;
 
-    public Task<Refusal?> Take(Actor by, string id, TakeJointStep asked) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"joint {asked.Step}", file =>
-        Task.FromResult(file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound : !May(file, asked.Step) ? CaseRefusals.MovedOn : Take(file, asked)));
+    public Task<Refusal?> Take(Actor by, string id, TakeJointStep asked) =>
+        cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"joint {asked.Step}", file => Task.FromResult(
+                file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound
+                : !May(file, asked.Step) ? CaseRefusals.MovedOn
+                : Take(file, asked)
+            ));
 
     private Changes Take(CaseFile file, TakeJointStep asked)
     {
@@ -59,19 +88,23 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
             case JointStep.Propose:
                 return Accord.Propose(file, asked.Text) ?? new Changes();
             case JointStep.Accept:
-                return Accord.Accept(file, asked.Version) ?? new Changes().Must($"insert into peer_outcome (file, helpful) values ({file.Id}, 0)");
+                return Accord.Accept(file, asked.Version)
+                    ?? new Changes().Must($"insert into peer_outcome (file, helpful) values ({file.Id}, 0)");
             default:
                 file.Note(Helpful, Readers.All);
                 return new Changes().Must($"update peer_outcome set helpful = 1 where file = {file.Id}");
         }
     }
 
-    private static bool May(CaseFile file, JointStep step) => !file.IsLate && step switch
-    {
-        JointStep.Yes or JointStep.No => file.Row.IsRunning && file.Me!.IsAwaited,
-        JointStep.Propose => file.Row.State == CaseState.Accepted,
-        JointStep.Accept => file.Row.IsRunning && Accord.Of(file)?.AcceptedBy.Contains(file.Me!.Side) == false,
-        JointStep.Helpful => file.Row.Ending == CaseEnding.Agreed && file.Noted(Helpful).All(it => it.Side != file.Me!.Side),
-        _ => false,
-    };
+    private static bool May(CaseFile file, JointStep step) =>
+        !file.IsLate
+        && step switch
+        {
+            JointStep.Yes or JointStep.No => file.Row.IsRunning && file.Me!.IsAwaited,
+            JointStep.Propose => file.Row.State == CaseState.Accepted,
+            JointStep.Accept => file.Row.IsRunning && Accord.Of(file)?.AcceptedBy.Contains(file.Me!.Side) == false,
+            JointStep.Helpful => file.Row.Ending == CaseEnding.Agreed
+                && file.Noted(Helpful).All(it => it.Side != file.Me!.Side),
+            _ => false,
+        };
 }

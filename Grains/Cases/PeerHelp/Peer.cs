@@ -3,7 +3,12 @@ using System.Text.Json.Serialization;
 namespace Grains.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum PeerLevel { Committee, GeneralBranch, Branch }
+public enum PeerLevel
+{
+    Committee,
+    GeneralBranch,
+    Branch,
+}
 
 /// <summary>What a secretary says of themselves in order to take part.</summary>
 public sealed record PeerCard(PeerLevel Level, string Industry, string[] Offers, string[] Needs);
@@ -23,10 +28,22 @@ public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, st
 public sealed record AskPeer(string? RequestId, string? Member, string? Subject, string? Text);
 
 /// <summary>The steps that only a joint case has.</summary>
-public enum JointStep { Yes, No, Propose, Accept, Helpful }
+public enum JointStep
+{
+    Yes,
+    No,
+    Propose,
+    Accept,
+    Helpful,
+}
 
 /// <param name="Version">Of the outcome that is accepted.</param>
-public sealed record TakeJointStep(string? RequestId, [property: JsonRequired] JointStep Step, [Optional] string? Text, [Optional] int? Version);
+public sealed record TakeJointStep(
+    string? RequestId,
+    [property: JsonRequired] JointStep Step,
+    [Optional] string? Text,
+    [Optional] int? Version
+);
 
 /// <summary>What the page of a joint case shows beside the case.</summary>
 public sealed record JointView(JointStep[] May, Accord? Outcome);

@@ -4,5 +4,11 @@ public sealed class PeerData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [PeerCard];
 
-    private static MyDataPart PeerCard => new("peerCard", "书记名片", ["peer_card"], "select level, industry, offers, needs, at from peer_card where member = @Member");
+    private static MyDataPart PeerCard =>
+        new(
+            "peerCard",
+            "书记名片",
+            ["peer_card"],
+            "select level, industry, offers, needs, at from peer_card where member = @Member"
+        );
 }

@@ -2,7 +2,13 @@ namespace Grains.Cases;
 
 /// <summary>A suggestion that is typed in, or made from one of the caller's chat messages.</summary>
 /// <param name="Text">Left out for a chat message that has a text of its own.</param>
-public sealed record MakeSuggestion(string? RequestId, [Optional] string? Owner, [Optional] string? Text, [Optional] string? Chat, [Optional] long? Seq);
+public sealed record MakeSuggestion(
+    string? RequestId,
+    [Optional] string? Owner,
+    [Optional] string? Text,
+    [Optional] string? Chat,
+    [Optional] long? Seq
+);
 
 public sealed record FollowSuggestion(string? RequestId, bool Follows);
 
@@ -19,7 +25,12 @@ public sealed record SimilarSuggestion(string Id, string Text, DateTimeOffset At
 
 /// <summary>What a member sees before sending a suggestion.</summary>
 /// <param name="Existing">The suggestion that this chat message already is.</param>
-public sealed record SuggestionDraft(string Text, SuggestionOwner[] Owners, SimilarSuggestion[] Similar, string? Existing);
+public sealed record SuggestionDraft(
+    string Text,
+    SuggestionOwner[] Owners,
+    SimilarSuggestion[] Similar,
+    string? Existing
+);
 
 /// <summary>What the page of a suggestion shows beside the case.</summary>
 /// <param name="MergedInto">Where it goes on.</param>

@@ -7,7 +7,14 @@ public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
 
     public CaseKind Kind => CaseKind.Suggestion;
 
-    public CaseTerms Terms { get; } = new(Rights.ModeratorRoles) { Outcomes = ["done", "planned", "declined"], Promise = "planned", Shared = SuggestionRefusals.Shared };
+    public CaseTerms Terms { get; } =
+        new(Rights.ModeratorRoles)
+        {
+            Outcomes = ["done", "planned", "declined"],
+            Promise = "planned",
+            Shared = SuggestionRefusals.Shared,
+        };
 
-    public async Task<bool> Hides(CaseFile file) => file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
+    public async Task<bool> Hides(CaseFile file) =>
+        file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
 }

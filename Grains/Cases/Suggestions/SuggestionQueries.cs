@@ -5,7 +5,16 @@ namespace Grains.Cases;
 
 /// <summary>A row of <c>case_suggestion</c>, with the outcome of its latest answer.</summary>
 [method: ExplicitConstructor]
-internal sealed record SuggestionRow(string File, string Text, DateTimeOffset At, string? Chat, long? Seq, string Node, string? MergedInto, string? Outcome)
+internal sealed record SuggestionRow(
+    string File,
+    string Text,
+    DateTimeOffset At,
+    string? Chat,
+    long? Seq,
+    string Node,
+    string? MergedInto,
+    string? Outcome
+)
 {
     public SimilarSuggestion Brief => new(File, Text, At, Outcome);
 }
@@ -44,61 +53,131 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
         }
 
         var existing = await Existing(asked);
-        return new SuggestionDraft(text, [.. owners], await Similar(by, asked.Chat, text, existing, cancellation), existing);
+        return new SuggestionDraft(
+            text,
+            [.. owners],
+            await Similar(by, asked.Chat, text, existing, cancellation),
+            existing
+        );
     }
 
     public async Task<SuggestionView?> Open(Actor by, string id, CancellationToken cancellation = default)
     {
-        if (await cases.Open(CaseCaller.Of(by), id, cancellation) is not { } file || await Read($"s.file = {id}", cancellation) is not [var own])
+        if (
+            await cases.Open(CaseCaller.Of(by), id, cancellation) is not { } file
+            || await Read($"s.file = {id}", cancellation) is not [var own]
+        )
         {
             return null;
         }
 
         var pairs = PairSet.Of(own.Text);
-        var earlier = !file.Row.IsRunning || file.AskHandle() is not null ? [] : await Read(
-            $"c.node = {file.Row.Node} and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}", cancellation);
-        return new SuggestionView(own.Text, own.MergedInto, [.. earlier.OrderByDescending(it => PairSet.Of(it.Text).Like(pairs)).Take(MergersMost).Select(static it => it.Brief)]);
+        var earlier =
+            !file.Row.IsRunning || file.AskHandle() is not null
+                ? []
+                : await Read(
+                    $"c.node = {file.Row.Node} and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}",
+                    cancellation
+                );
+        return new SuggestionView(
+            own.Text,
+            own.MergedInto,
+            [
+                .. earlier
+                    .OrderByDescending(it => PairSet.Of(it.Text).Like(pairs))
+                    .Take(MergersMost)
+                    .Select(static it => it.Brief),
+            ]
+        );
     }
 
     internal static NewCase Filing(Actor by, string text, string owner, string node)
     {
         var line = PlainText.Clean(text);
-        var subject = PlainText.CodePoints(line) > SubjectMost ? $"{string.Concat(line.EnumerateRunes().Take(SubjectMost))}…" : line;
-        return new NewCase(CaseKind.Suggestion, node, SuggestionKind.Within, subject, text, CaseParty.Of(by)) { Officer = owner };
+        var subject =
+            PlainText.CodePoints(line) > SubjectMost
+                ? $"{string.Concat(line.EnumerateRunes().Take(SubjectMost))}…"
+                : line;
+        return new NewCase(CaseKind.Suggestion, node, SuggestionKind.Within, subject, text, CaseParty.Of(by))
+        {
+            Officer = owner,
+        };
     }
 
-    internal async Task<string?> TextOf(Actor by, MakeSuggestion asked) => asked.Chat is null ? PlainText.Clean(asked.Text, lines: true)
-        : await sources.Message(by.Member, asked.Chat, asked.Seq) is not { } message || message.Author != by.Member ? null
-        : message.Text is { Length: > 0 } said ? said : PlainText.Clean(asked.Text, lines: true);
+    internal async Task<string?> TextOf(Actor by, MakeSuggestion asked) =>
+        asked.Chat is null ? PlainText.Clean(asked.Text, lines: true)
+        : await sources.Message(by.Member, asked.Chat, asked.Seq) is not { } message || message.Author != by.Member
+            ? null
+        : message.Text is { Length: > 0 } said ? said
+        : PlainText.Clean(asked.Text, lines: true);
 
-    internal Task<string?> Existing(MakeSuggestion asked) => database.First<string>($"select file from case_suggestion where chat = {asked.Chat ?? ""} and seq = {asked.Seq ?? 0}");
+    internal Task<string?> Existing(MakeSuggestion asked) =>
+        database.First<string>(
+            $"select file from case_suggestion where chat = {asked.Chat ?? ""} and seq = {asked.Seq ?? 0}"
+        );
 
-    /// <summary>The leaders of the chat or the branch, then the nearest officers above. Never the member, nor anybody whom the text names.</summary>
+    /// <summary>
+    /// The leaders of the chat or the branch, then the nearest officers above. Never the member, nor anybody whom the
+    /// text names.
+    /// </summary>
     internal async Task<(string Member, string Name, string Node)[]> Owners(Actor by, string? chat, string text)
     {
         var place = chat is null ? null : Chat.NodeOf(chat);
-        var officers = (await database.Query<(string Member, string Name, string Node)>($"""
-            select f.member, m.name, f.node from office f join member m on m.id = f.member join node n on n.id = f.node
-            where f.node in {by.Path.Split('/').Append(place ?? "").ToArray()} and (n.kind <> 'Group' or n.id = {place ?? ""})
-                and f.role in {Roles} and f.ended_at is null and f.member <> {by.Member}
-            order by length(n.path) desc, case when f.role = {Role.Secretary} then 0 else 1 end, m.name, m.id
-            """)).Where(it => !text.Contains(it.Name, StringComparison.Ordinal)).ToList();
+        var officers = (
+            await database.Query<(string Member, string Name, string Node)>(
+                $"""
+                select f.member, m.name, f.node from office f join member m on m.id = f.member
+                    join node n on n.id = f.node
+                where f.node in {by.Path.Split('/').Append(
+                    place ?? ""
+                ).ToArray()} and (n.kind <> 'Group' or n.id = {place ?? ""})
+                    and f.role in {Roles} and f.ended_at is null and f.member <> {by.Member}
+                order by length(n.path) desc, case when f.role = {Role.Secretary} then 0 else 1 end, m.name, m.id
+                """
+            )
+        ).Where(it => !text.Contains(it.Name, StringComparison.Ordinal)).ToList();
         var own = place ?? officers.FirstOrDefault().Node;
         var nearest = officers.Find(it => it.Node != own).Node;
-        return [.. officers.Where(it => it.Node == own).Concat(officers.Where(it => it.Node == nearest)).DistinctBy(static it => it.Member)];
+        return
+        [
+            .. officers
+                .Where(it => it.Node == own)
+                .Concat(officers.Where(it => it.Node == nearest))
+                .DistinctBy(static it => it.Member),
+        ];
     }
 
-    internal async Task<bool> IsShownTo(Actor by, string id) => await Read($"s.file = {id} and {Stands}") is [var row] && await IsShownTo(by, row);
+    internal async Task<bool> IsShownTo(Actor by, string id) =>
+        await Read($"s.file = {id} and {Stands}") is [var row] && await IsShownTo(by, row);
 
     /// <summary>One from a chat is shown only as long as its message is.</summary>
     private async Task<bool> IsShownTo(Actor by, SuggestionRow row) =>
-        row.Chat is null ? by.Path.Split('/').Contains(row.Node) : await sources.Message(by.Member, row.Chat, row.Seq) is not null;
+        row.Chat is null
+            ? by.Path.Split('/').Contains(row.Node)
+            : await sources.Message(by.Member, row.Chat, row.Seq) is not null;
 
-    private async Task<SimilarSuggestion[]> Similar(Actor by, string? chat, string text, string? except, CancellationToken cancellation)
+    private async Task<SimilarSuggestion[]> Similar(
+        Actor by,
+        string? chat,
+        string text,
+        string? except,
+        CancellationToken cancellation
+    )
     {
         var (pairs, similar) = (PairSet.Of(text), new List<SimilarSuggestion>());
-        var others = pairs.Letters < 2 ? [] : await Read($"(s.node in {by.Path.Split('/')} or s.chat = {chat ?? ""}) and s.file <> {except ?? ""} and {Stands}", cancellation);
-        foreach (var (row, _) in others.Select(it => (Row: it, Like: PairSet.Of(it.Text).Like(pairs))).Where(static it => it.Like >= Similarity).OrderByDescending(static it => it.Like))
+        var others =
+            pairs.Letters < 2
+                ? []
+                : await Read(
+                    $"(s.node in {by.Path.Split('/')} or s.chat = {chat ?? ""}) and s.file <> {except ?? ""} and {Stands}",
+                    cancellation
+                );
+        foreach (
+            var (row, _) in others
+                .Select(it => (Row: it, Like: PairSet.Of(it.Text).Like(pairs)))
+                .Where(static it => it.Like >= Similarity)
+                .OrderByDescending(static it => it.Like)
+        )
         {
             if (similar.Count < SimilarMost && await IsShownTo(by, row))
             {
@@ -109,8 +188,14 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
         return [.. similar];
     }
 
-    private Task<IReadOnlyList<SuggestionRow>> Read(Sql which, CancellationToken cancellation = default) => database.Query<SuggestionRow>($"""
-        select s.file, s.text, s.at, s.chat, s.seq, s.node, s.merged_into, (select a.outcome from case_answer a where a.file = s.file order by a.version desc limit 1) as outcome
-        from case_suggestion s join case_file c on c.id = s.file where {which} order by s.at desc, s.file limit {ComparedMost}
-        """, cancellation);
+    private Task<IReadOnlyList<SuggestionRow>> Read(Sql which, CancellationToken cancellation = default) =>
+        database.Query<SuggestionRow>(
+            $"""
+            select s.file, s.text, s.at, s.chat, s.seq, s.node, s.merged_into, (select a.outcome from case_answer a
+                where a.file = s.file order by a.version desc limit 1) as outcome
+            from case_suggestion s join case_file c on c.id = s.file where {which}
+                order by s.at desc, s.file limit {ComparedMost}
+            """,
+            cancellation
+        );
 }

@@ -3,58 +3,92 @@ using Grains.Organisation;
 namespace Grains.Cases;
 
 /// <summary>Makes, follows and merges suggestions. Everything else about them is a step of the engine.</summary>
-public sealed class SuggestionService(CommandRunner commands, CaseService cases, SuggestionQueries suggestions) : IFeature, INodeEnds
+public sealed class SuggestionService(CommandRunner commands, CaseService cases, SuggestionQueries suggestions)
+    : IFeature,
+        INodeEnds
 {
-    public Task<CommandOutcome> Make(Actor by, MakeSuggestion asked) => commands.RunFor(by.Member, asked.RequestId, $"suggest {asked.Chat} {asked.Seq}", async now =>
-    {
-        if (await suggestions.TextOf(by, asked) is not { } text)
+    public Task<CommandOutcome> Make(Actor by, MakeSuggestion asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"suggest {asked.Chat} {asked.Seq}", async now =>
         {
-            return Rulebook.NotFound;
-        }
-
-        var (owner, _, node) = Array.Find(await suggestions.Owners(by, asked.Chat, text), it => it.Member == asked.Owner);
-        return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
-            : CaseFile.Clean(text) is null ? CaseRefusals.Text
-            : owner is null ? SuggestionRefusals.Owner
-            : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file => new Changes().Must($"""
-                insert into case_suggestion (file, member, at, text, chat, seq, node)
-                values ({file.Id}, {by.Member}, {now}, {text}, {asked.Chat}, {(asked.Chat is null ? null : asked.Seq)}, {node}) on conflict do nothing
-                """));
-    });
-
-    /// <summary>The member gets the answer to a similar suggestion instead of making another one.</summary>
-    public Task<Refusal?> Follow(Actor by, string id, FollowSuggestion asked) => commands.Run(by.Member, asked.RequestId, $"follow {id} {asked.Follows}", now =>
-        cases.Change(CaseCaller.Hub, id, now, async file =>
-        {
-            var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(by.Member)?.Role == PartyRole.Follower;
-            if (!follows && !await suggestions.IsShownTo(by, id))
+            if (await suggestions.TextOf(by, asked) is not { } text)
             {
                 return Rulebook.NotFound;
             }
 
-            // Its authors and its desk read it anyway, and an officer must not get rid of a case by becoming a party to it.
-            if (follows != asked.Follows && !file.Parties.Any(it => it.Member == by.Member && it.Role == PartyRole.Owner) && file.Officers.All(it => it.Member != by.Member))
-            {
-                file.Join(asked.Follows ? new CaseParty(by.Member, PartyRole.Follower, by.Name) { Member = by.Member } : CaseParty.Barred(by.Member));
-            }
+            var (owner, _, node) = Array.Find(await suggestions.Owners(by, asked.Chat, text), it =>
+                it.Member == asked.Owner
+            );
+            return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
+                : CaseFile.Clean(text) is null ? CaseRefusals.Text
+                : owner is null ? SuggestionRefusals.Owner
+                : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file =>
+                    new Changes().Must(
+                        $"""
+                        insert into case_suggestion (file, member, at, text, chat, seq, node)
+                        values ({file.Id}, {by.Member}, {now}, {text}, {asked.Chat}, {(
+                            asked.Chat is null ? null : asked.Seq
+                        )}, {node}) on conflict do nothing
+                        """
+                    )
+                );
+        });
 
-            return new Changes();
-        }));
+    /// <summary>The member gets the answer to a similar suggestion instead of making another one.</summary>
+    public Task<Refusal?> Follow(Actor by, string id, FollowSuggestion asked) =>
+        commands.Run(by.Member, asked.RequestId, $"follow {id} {asked.Follows}", now =>
+            cases.Change(CaseCaller.Hub, id, now, async file =>
+            {
+                var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(by.Member)?.Role == PartyRole.Follower;
+                if (!follows && !await suggestions.IsShownTo(by, id))
+                {
+                    return Rulebook.NotFound;
+                }
+
+                // Its authors and its desk read it anyway, and an officer must not get rid of a case by becoming a party to it.
+                if (
+                    follows != asked.Follows
+                    && !file.Parties.Any(it => it.Member == by.Member && it.Role == PartyRole.Owner)
+                    && file.Officers.All(it => it.Member != by.Member)
+                )
+                {
+                    file.Join(
+                        asked.Follows
+                            ? new CaseParty(by.Member, PartyRole.Follower, by.Name) { Member = by.Member }
+                            : CaseParty.Barred(by.Member)
+                    );
+                }
+
+                return new Changes();
+            })
+        );
 
     /// <summary>Only into an earlier one, so that nobody gains time by merging.</summary>
-    public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion asked) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"merge {asked.Into}", async later =>
-        later.Row.Kind != CaseKind.Suggestion ? Rulebook.NotFound
-        : later.Handle() is { } refusal ? refusal
-        : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == asked.Into) != true ? SuggestionRefusals.Merge
-        : await cases.Change(CaseCaller.Of(by), asked.Into!, later.Now, earlier => Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)));
+    public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion asked) =>
+        cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"merge {asked.Into}", async later => later.Row.Kind
+            != CaseKind.Suggestion
+                ? Rulebook.NotFound
+            : later.Handle() is { } refusal ? refusal
+            : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == asked.Into) != true
+                ? SuggestionRefusals.Merge
+            : await cases.Change(CaseCaller.Of(by), asked.Into!, later.Now, earlier =>
+                Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)
+            ));
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update case_suggestion set node = {into} where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"update case_suggestion set node = {into} where node = {node}");
 
     private static Changes Merge(CaseFile later, CaseFile earlier)
     {
         // Whoever was named in the later one must not read it here.
         var named = earlier.Officers.Where(later.Names).Select(static it => CaseParty.Barred(it.Member)).ToArray();
-        foreach (var party in later.Parties.Where(it => it.Role == PartyRole.Owner || (it.Role == PartyRole.Follower && earlier.Officers.All(officer => officer.Member != it.Member))).Concat(named))
+        foreach (
+            var party in later
+                .Parties.Where(it =>
+                    it.Role == PartyRole.Owner
+                    || (it.Role == PartyRole.Follower && earlier.Officers.All(officer => officer.Member != it.Member))
+                )
+                .Concat(named)
+        )
         {
             if (!earlier.Parties.Any(it => it.Member == party.Member && it.Role <= party.Role))
             {
@@ -63,7 +97,12 @@ public sealed class SuggestionService(CommandRunner commands, CaseService cases,
         }
 
         // The line is the officer's, so its text says whose words these are.
-        foreach (var text in later.Noted("merged").Select(static it => it.Text).Prepend($"{later.Entries[0].AuthorName}：{later.Entries[0].Text}"))
+        foreach (
+            var text in later
+                .Noted("merged")
+                .Select(static it => it.Text)
+                .Prepend($"{later.Entries[0].AuthorName}：{later.Entries[0].Text}")
+        )
         {
             earlier.Note("merged", Readers.All, text);
         }

@@ -12,7 +12,10 @@ public sealed record Ballot(string Poll, string Member, string Id, int[]? Choice
 /// order, time or row version says which ballot brought which choice; sealed, so that comparing two states of it does not
 /// either.
 /// </summary>
-/// <param name="Counts">Null when it is written: the poll is closed, its row and its key go. Null when it is read: the key was lost, and the counts with it.</param>
+/// <param name="Counts">
+/// Null when it is written: the poll is closed, its row and its key go. Null when it is read: the key was lost, and the
+/// counts with it.
+/// </param>
 public sealed record BallotCount(string Poll, int[]? Counts)
 {
     /// <summary>

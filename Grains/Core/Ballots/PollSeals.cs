@@ -28,17 +28,27 @@ internal abstract class PollSeals(HubDatabase database)
     protected ConcurrentDictionary<(string Gathering, string Poll), byte[]> Pending { get; } = new();
 
     /// <summary>Those of an open database: it has one set of keys, whoever asks.</summary>
-    public static PollSeals Of(HubDatabase database) => All.GetValue(
-        database, static one => one.Product == "sqlite" ? new FilePollSeals(one) : new TablePollSeals(one));
+    public static PollSeals Of(HubDatabase database) =>
+        All.GetValue(database, static one =>
+            one.Product == "sqlite" ? new FilePollSeals(one) : new TablePollSeals(one)
+        );
 
-    public static int[]? Numbers(byte[]? plain) => plain is null ? null : MemoryMarshal.Cast<byte, int>(plain).ToArray();
+    public static int[]? Numbers(byte[]? plain) =>
+        plain is null ? null : MemoryMarshal.Cast<byte, int>(plain).ToArray();
 
-    /// <summary>What is sealed for a gathering, by poll; null where the key is gone. Keys change, so only the polls' writer can rely on it.</summary>
+    /// <summary>
+    /// What is sealed for a gathering, by poll; null where the key is gone. Keys change, so only the polls' writer can
+    /// rely on it.
+    /// </summary>
     public virtual async Task<Dictionary<string, byte[]?>> Read(string gathering, CancellationToken cancellation)
     {
         var opened = new Dictionary<string, byte[]?>();
-        foreach (var (poll, counts, earlier) in await database.Query<(string, string, string)>(
-            $"select poll, counts, earlier from ballot_count where gathering = {gathering} order by poll", cancellation))
+        foreach (
+            var (poll, counts, earlier) in await database.Query<(string, string, string)>(
+                $"select poll, counts, earlier from ballot_count where gathering = {gathering} order by poll",
+                cancellation
+            )
+        )
         {
             opened[poll] = await Open(gathering, poll, counts) ?? await Open(gathering, poll, earlier);
         }
@@ -96,7 +106,12 @@ internal abstract class PollSeals(HubDatabase database)
         var seal = new byte[NonceBytes + TagBytes + plain.Length];
         RandomNumberGenerator.Fill(seal.AsSpan(0, NonceBytes));
         using var cipher = new AesGcm(key, TagBytes);
-        cipher.Encrypt(seal.AsSpan(0, NonceBytes), plain, seal.AsSpan(NonceBytes + TagBytes), seal.AsSpan(NonceBytes, TagBytes));
+        cipher.Encrypt(
+            seal.AsSpan(0, NonceBytes),
+            plain,
+            seal.AsSpan(NonceBytes + TagBytes),
+            seal.AsSpan(NonceBytes, TagBytes)
+        );
         return Convert.ToBase64String(seal);
     }
 
@@ -112,7 +127,12 @@ internal abstract class PollSeals(HubDatabase database)
         try
         {
             using var cipher = new AesGcm(key, TagBytes);
-            cipher.Decrypt(seal.AsSpan(0, NonceBytes), seal.AsSpan(NonceBytes + TagBytes), seal.AsSpan(NonceBytes, TagBytes), plain);
+            cipher.Decrypt(
+                seal.AsSpan(0, NonceBytes),
+                seal.AsSpan(NonceBytes + TagBytes),
+                seal.AsSpan(NonceBytes, TagBytes),
+                plain
+            );
             return plain;
         }
         catch (CryptographicException)
@@ -132,7 +152,8 @@ internal sealed class FilePollSeals : PollSeals
     private readonly string _folder;
     private readonly Lazy<Task> _swept;
 
-    public FilePollSeals(HubDatabase database) : base(database)
+    public FilePollSeals(HubDatabase database)
+        : base(database)
     {
         _folder = Path.Combine(database.Folder, "poll-keys");
         // Listed now, before this process makes any.
@@ -146,7 +167,8 @@ internal sealed class FilePollSeals : PollSeals
         return await base.Read(gathering, cancellation);
     }
 
-    public override Task<byte[][]> Keys(string gathering, string poll) => Task.FromResult<byte[][]>(Find(gathering, poll) is { } key ? [key] : []);
+    public override Task<byte[][]> Keys(string gathering, string poll) =>
+        Task.FromResult<byte[][]>(Find(gathering, poll) is { } key ? [key] : []);
 
     protected override void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
     {
@@ -164,12 +186,21 @@ internal sealed class FilePollSeals : PollSeals
             Pending[(gathering, poll)] = key;
         }
 
-        writer.Write(Sql.Must($"""
-            insert into ballot_count (gathering, poll, counts, key_id) values ({gathering}, {poll}, {Seal(key, plain)}, {IdOf(key)})
-            on conflict (gathering, poll) do update set counts = excluded.counts, key_id = excluded.key_id,
-                earlier = case when ballot_count.key_id = {IdOf(held ?? key)} and ballot_count.key_id <> excluded.key_id
-                    then ballot_count.counts else ballot_count.earlier end
-            """));
+        writer.Write(
+            Sql.Must(
+                $"""
+                insert into ballot_count (gathering, poll, counts, key_id) values ({gathering}, {poll}, {Seal(
+                    key,
+                    plain
+                )}, {IdOf(key)})
+                on conflict (gathering, poll) do update set counts = excluded.counts, key_id = excluded.key_id,
+                    earlier = case when ballot_count.key_id = {IdOf(
+                    held ?? key
+                )} and ballot_count.key_id <> excluded.key_id
+                        then ballot_count.counts else ballot_count.earlier end
+                """
+            )
+        );
     }
 
     // In place and within one sector: there are never two keys, and never half of one.
@@ -204,7 +235,11 @@ internal sealed class FilePollSeals : PollSeals
     {
         try
         {
-            return File.Exists(Place(gathering, poll)) && File.ReadAllBytes(Place(gathering, poll)) is { Length: KeyBytes } key ? key : null;
+            return
+                File.Exists(Place(gathering, poll))
+                && File.ReadAllBytes(Place(gathering, poll)) is { Length: KeyBytes } key
+                ? key
+                : null;
         }
         catch (FileNotFoundException)
         {
@@ -218,10 +253,18 @@ internal sealed class FilePollSeals : PollSeals
     {
         try
         {
-            foreach (var name in found.Select(static file => Path.GetFileName(file).Split('.', 2)).Where(static name => name.Length == 2))
+            foreach (
+                var name in found
+                    .Select(static file => Path.GetFileName(file).Split('.', 2))
+                    .Where(static name => name.Length == 2)
+            )
             {
                 var (gathering, poll) = (name[0], name[1]);
-                if (await database.First<long>($"select count(*) from ballot_count where gathering = {gathering} and poll = {poll}") == 0)
+                if (
+                    await database.First<long>(
+                        $"select count(*) from ballot_count where gathering = {gathering} and poll = {poll}"
+                    ) == 0
+                )
                 {
                     Destroy(gathering, poll);
                 }
@@ -243,7 +286,8 @@ internal sealed class FilePollSeals : PollSeals
 internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
 {
     private const string KeepSql = """
-        insert into poll_key (gathering, poll, key) values ($1, $2, $3) on conflict (gathering, poll) do update set key = excluded.key
+        insert into poll_key (gathering, poll, key) values ($1, $2, $3)
+            on conflict (gathering, poll) do update set key = excluded.key
         """;
 
     // A replaced row stays in its page until something is written over it; this rewrites the table and drops the old file.
@@ -260,22 +304,37 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
 
     public override async Task<byte[][]> Keys(string gathering, string poll)
     {
-        if (await Database.First<KeyRow>($"select key from poll_key where gathering = {gathering} and poll = {poll}") is { } stored)
+        if (
+            await Database.First<KeyRow>($"select key from poll_key where gathering = {gathering} and poll = {poll}") is
+            { } stored
+        )
         {
             return [_held[(gathering, poll)] = stored.Key];
         }
 
-        return [.. new[] { _held.GetValueOrDefault((gathering, poll)), Pending.GetValueOrDefault((gathering, poll)) }.OfType<byte[]>()];
+        return
+        [
+            .. new[]
+            {
+                _held.GetValueOrDefault((gathering, poll)),
+                Pending.GetValueOrDefault((gathering, poll)),
+            }.OfType<byte[]>(),
+        ];
     }
 
     protected override void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
     {
-        var key = Pending[(gathering, poll)] = keepsKey && _held.TryGetValue((gathering, poll), out var held) ? held : NewKey();
+        var key = Pending[(gathering, poll)] =
+            keepsKey && _held.TryGetValue((gathering, poll), out var held) ? held : NewKey();
         writer.Write(RowWrite.May(KeepSql, gathering, poll, key));
-        writer.Write(Sql.Must($"""
-            insert into ballot_count (gathering, poll, counts) values ({gathering}, {poll}, {Seal(key, plain)})
-            on conflict (gathering, poll) do update set counts = excluded.counts
-            """));
+        writer.Write(
+            Sql.Must(
+                $"""
+                insert into ballot_count (gathering, poll, counts) values ({gathering}, {poll}, {Seal(key, plain)})
+                on conflict (gathering, poll) do update set counts = excluded.counts
+                """
+            )
+        );
     }
 
     protected override void End(FactWriter writer, string gathering, string poll)
@@ -330,7 +389,8 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
                 await lease.Connection.ExecuteAsync("reset lock_timeout");
             }
         }
-        catch (Exception error) when (error is DbException or TimeoutException or ObjectDisposedException or InvalidOperationException)
+        catch (Exception error)
+            when (error is DbException or TimeoutException or ObjectDisposedException or InvalidOperationException)
         {
             // The key is replaced; only its trace in the file is still there.
         }

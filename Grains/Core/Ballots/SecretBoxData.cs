@@ -4,5 +4,11 @@ public sealed class SecretBoxData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [SecretBallots];
 
-    private static MyDataPart SecretBallots => new("secretBallots", "有权参加的岗位选举和测评", ["secret_box_voter"], "select box from secret_box_voter where member = @Member order by box");
+    private static MyDataPart SecretBallots =>
+        new(
+            "secretBallots",
+            "有权参加的岗位选举和测评",
+            ["secret_box_voter"],
+            "select box from secret_box_voter where member = @Member order by box"
+        );
 }

@@ -3,7 +3,9 @@ using Storage;
 
 namespace Grains.Core;
 
-/// <summary>Takes the ballots of one box in turn, because each replaces the one sealed tally (ADR 9). Key: the box's id.</summary>
+/// <summary>
+/// Takes the ballots of one box in turn, because each replaces the one sealed tally (ADR 9). Key: the box's id.
+/// </summary>
 [Alias("secret-box")]
 public interface ISecretBoxGrain : IGrainWithStringKey
 {
@@ -18,13 +20,22 @@ public interface ISecretBoxGrain : IGrainWithStringKey
     /// <summary>Stores the result and destroys the key. Does nothing if the box is closed already.</summary>
     /// <param name="minBallots">With fewer, no result is kept.</param>
     /// <param name="minAnswers">A question with fewer keeps no counts.</param>
-    /// <param name="skipsOwn">Each question is about a voter, who doesn't answer it. The result then hides who voted.</param>
+    /// <param name="skipsOwn">
+    /// Each question is about a voter, who doesn't answer it. The result then hides who voted.
+    /// </param>
     [Alias("close")]
     Task<Refusal?> Close(int minBallots, int minAnswers, bool skipsOwn = false);
 }
 
-/// <summary>Keeps nothing in memory. Ballots are not recorded as commands, because that would say who voted and when.</summary>
-internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase database, SecretBoxes boxes, TimeProvider clock) : Grain, ISecretBoxGrain
+/// <summary>
+/// Keeps nothing in memory. Ballots are not recorded as commands, because that would say who voted and when.
+/// </summary>
+internal sealed class SecretBoxGrain(
+    CommandRunner commands,
+    HubDatabase database,
+    SecretBoxes boxes,
+    TimeProvider clock
+) : Grain, ISecretBoxGrain
 {
     internal const string Seal = "box";
 
@@ -37,8 +48,12 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
             return BoxRefusals.NoVote;
         }
 
-        if (request is null || !RequestId.IsValid(request)
-            || choices.Length != box.Questions || choices.Any(choice => choice < SecretBox.Skipped || choice >= box.Options))
+        if (
+            request is null
+            || !RequestId.IsValid(request)
+            || choices.Length != box.Questions
+            || choices.Any(choice => choice < SecretBox.Skipped || choice >= box.Options)
+        )
         {
             return Rulebook.Invalid;
         }
@@ -58,13 +73,25 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
             return tally.HasTaken(member, request) ? null : BoxRefusals.Voted;
         }
 
-        tally.Add(member, request, choices.Index().Where(static it => it.Item != SecretBox.Skipped).Select(it => (it.Index * box.Options) + it.Item));
-        return await commands.Run(new Changes()
-            .Must($"update secret_box set ballots = {tally.Ballots} where id = {Id} and ballots = {box.Ballots} and closed_at is null")
-            .Write(new SealedTally(Id, Seal, tally)));
+        tally.Add(
+            member,
+            request,
+            choices
+                .Index()
+                .Where(static it => it.Item != SecretBox.Skipped)
+                .Select(it => (it.Index * box.Options) + it.Item)
+        );
+        return await commands.Run(
+            new Changes()
+                .Must(
+                    $"update secret_box set ballots = {tally.Ballots} where id = {Id} and ballots = {box.Ballots} and closed_at is null"
+                )
+                .Write(new SealedTally(Id, Seal, tally))
+        );
     }
 
-    public async Task<bool> HasVoted(string member) => await boxes.Find(Id) is { ClosedAt: null } box && (await Tally(box))?.HasVoted(member) == true;
+    public async Task<bool> HasVoted(string member) =>
+        await boxes.Find(Id) is { ClosedAt: null } box && (await Tally(box))?.HasVoted(member) == true;
 
     public async Task<Refusal?> Close(int minBallots, int minAnswers, bool skipsOwn)
     {
@@ -74,18 +101,27 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
         }
 
         var tally = await Tally(box);
-        var result = tally?.Ballots >= minBallots
-            ? JsonSerializer.Serialize(tally.Counts.Chunk(box.Options)
-                .Select(counts => skipsOwn && counts.Sum() == tally.Ballots ? WithoutOne(counts) : counts)
-                .Select(counts => counts.Sum() >= minAnswers ? counts : []))
-            : null;
-        return await commands.Run(new Changes()
-            .Must($"""
-                update secret_box set closed_at = {clock.Now()}, result = {result}, ballots = {tally?.Ballots ?? box.Ballots}
-                where id = {Id} and ballots = {box.Ballots} and closed_at is null
-                """)
-            .Insert($"secret_box_voter (box, member)", tally?.Receipts ?? [], receipt => $"{Id}, {receipt.Member}")
-            .Write(new SealedTally(Id, Seal, null)));
+        var result =
+            tally?.Ballots >= minBallots
+                ? JsonSerializer.Serialize(
+                    tally
+                        .Counts.Chunk(box.Options)
+                        .Select(counts => skipsOwn && counts.Sum() == tally.Ballots ? WithoutOne(counts) : counts)
+                        .Select(counts => counts.Sum() >= minAnswers ? counts : [])
+                )
+                : null;
+        return await commands.Run(
+            new Changes()
+                .Must(
+                    $"""
+                    update secret_box set closed_at = {clock.Now()}, result = {result}, ballots = {tally?.Ballots
+                        ?? box.Ballots}
+                    where id = {Id} and ballots = {box.Ballots} and closed_at is null
+                    """
+                )
+                .Insert($"secret_box_voter (box, member)", tally?.Receipts ?? [], receipt => $"{Id}, {receipt.Member}")
+                .Write(new SealedTally(Id, Seal, null))
+        );
     }
 
     // Somebody who didn't vote has one answer more than those who did. Leaving out the median makes the totals equal
@@ -98,5 +134,6 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
         return counts;
     }
 
-    private Task<SecretTally?> Tally(SecretBox box) => SecretTally.Read(database, Id, Seal, new SecretTally(Id, box.Questions * box.Options));
+    private Task<SecretTally?> Tally(SecretBox box) =>
+        SecretTally.Read(database, Id, Seal, new SecretTally(Id, box.Questions * box.Options));
 }

@@ -24,15 +24,22 @@ internal sealed class SecretTally(string poll, int size)
     /// <summary>Zero for a vote that was loaded after its end.</summary>
     public int Ballots => _voters.Count;
 
-    /// <summary>Rows that answer retries after the end. Only the voter's device knows the random id that leads to one.</summary>
-    public IEnumerable<Ballot> Receipts => _receipts.Order().Select(receipt => new Ballot(poll, Text(receipt), "", Choices: null));
+    /// <summary>
+    /// Rows that answer retries after the end. Only the voter's device knows the random id that leads to one.
+    /// </summary>
+    public IEnumerable<Ballot> Receipts =>
+        _receipts.Order().Select(receipt => new Ballot(poll, Text(receipt), "", Choices: null));
 
     /// <summary>A seal holds numbers.</summary>
-    public static long NumberOf(string text) => BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    public static long NumberOf(string text) =>
+        BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     public static string ReceiptOf(string poll, string member, string request) => Text(Receipt(poll, member, request));
 
-    /// <summary>The latest state, or null if its key was lost. Keys change, so only the grain that takes the ballots can rely on it.</summary>
+    /// <summary>
+    /// The latest state, or null if its key was lost. Keys change, so only the grain that takes the ballots can rely on
+    /// it.
+    /// </summary>
     public static async Task<SecretTally?> Read(HubDatabase database, string owner, string seal, SecretTally empty)
     {
         if (!(await PollSeals.Of(database).Read(owner, default)).TryGetValue(seal, out var plain))
@@ -82,7 +89,8 @@ internal sealed class SecretTally(string poll, int size)
     }
 
     /// <summary>Takes back one of the <see cref="Receipts"/>.</summary>
-    public void Load(Ballot receipt) => _receipts.Add(BinaryPrimitives.ReadInt64BigEndian(Convert.FromHexString(receipt.Member)));
+    public void Load(Ballot receipt) =>
+        _receipts.Add(BinaryPrimitives.ReadInt64BigEndian(Convert.FromHexString(receipt.Member)));
 
     private static long Receipt(string poll, string member, string request) => NumberOf($"{poll}/{member}/{request}");
 
@@ -94,7 +102,9 @@ internal sealed record SealedTally(string Owner, string Seal, SecretTally? Tally
 {
     internal override IEnumerable<RowWrite> Rows() => [];
 
-    internal override void Write(FactWriter writer) => PollSeals.Of(writer.Database).Write(writer, Owner, new BallotCount(Seal, Tally?.Seal().Counts));
+    internal override void Write(FactWriter writer) =>
+        PollSeals.Of(writer.Database).Write(writer, Owner, new BallotCount(Seal, Tally?.Seal().Counts));
 
-    internal override void Committed(HubDatabase database) => PollSeals.Of(database).Committed(Owner, Seal, ended: Tally is null);
+    internal override void Committed(HubDatabase database) =>
+        PollSeals.Of(database).Committed(Owner, Seal, ended: Tally is null);
 }

@@ -19,7 +19,10 @@ public sealed class Changes
     /// <summary>A decision may answer a refusal as it is.</summary>
     public static implicit operator Changes(Refusal refusal) => new() { Refusal = refusal };
 
-    /// <summary>A statement that has to change a row. Where it finds none, somebody else was first: nothing is written, and the command is decided again.</summary>
+    /// <summary>
+    /// A statement that has to change a row. Where it finds none, somebody else was first: nothing is written, and the
+    /// command is decided again.
+    /// </summary>
     public Changes Must(Sql statement) => Write(new StatementWrite(statement.Write(must: true)));
 
     /// <summary>A statement that may find nothing to change.</summary>
@@ -32,7 +35,9 @@ public sealed class Changes
         return this;
     }
 
-    /// <summary>Everything that another decision comes to, after this one's; where it refuses, both are refused.</summary>
+    /// <summary>
+    /// Everything that another decision comes to, after this one's; where it refuses, both are refused.
+    /// </summary>
     public Changes Then(Changes next)
     {
         if (next.Refusal is not null)
@@ -92,12 +97,13 @@ public sealed class Changes
 
     internal IEnumerable<RowWrite> Rows => _writes.SelectMany(static write => write.Rows());
 
-    internal RelationFacts Facts(string actor, CommandFact? command, DateTimeOffset now) => new()
-    {
-        Command = command,
-        Writes = _writes,
-        Audit = [.. _audit.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
-    };
+    internal RelationFacts Facts(string actor, CommandFact? command, DateTimeOffset now) =>
+        new()
+        {
+            Command = command,
+            Writes = _writes,
+            Audit = [.. _audit.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
+        };
 
     internal Changes AfterCommit(Action<IGrainFactory> notify)
     {

@@ -10,20 +10,30 @@ public readonly record struct CommandOutcome([property: Id(0)] Refusal? Refusal,
 /// The one way to change something outside a room: seen before, load, decide, commit, notify. Where another change was
 /// committed first, the command is decided again on the current data.
 /// </summary>
-public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrainFactory grains, TimeProvider clock) : IFeature
+public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrainFactory grains, TimeProvider clock)
+    : IFeature
 {
     /// <summary>What the hub does by itself stands in the audit under this name.</summary>
     private const string Hub = "hub";
     private const int Attempts = 5;
 
     /// <summary>As <see cref="RunFor"/>, where there is nothing to tell but that it is done.</summary>
-    public async Task<Refusal?> Run(string member, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide) =>
-        (await RunFor(member, request, subject, decide)).Refusal;
+    public async Task<Refusal?> Run(
+        string member,
+        string? request,
+        string subject,
+        Func<DateTimeOffset, Task<Changes>> decide
+    ) => (await RunFor(member, request, subject, decide)).Refusal;
 
     /// <param name="member">Whose command it is.</param>
     /// <param name="request">The sender's own id: sent again, the command is done once and answers the same.</param>
     /// <param name="subject">What it is about. The same id for something else is a conflict.</param>
-    public async Task<CommandOutcome> RunFor(string member, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide)
+    public async Task<CommandOutcome> RunFor(
+        string member,
+        string? request,
+        string subject,
+        Func<DateTimeOffset, Task<Changes>> decide
+    )
     {
         if (request is null || !RequestId.IsValid(request))
         {
@@ -39,35 +49,47 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
 
             var now = clock.Now();
             var changes = await decide(now);
-            var refusal = await Commit(member, new CommandFact(member, request, now, subject, changes.Result), now, changes);
+            var refusal = await Commit(
+                member,
+                new CommandFact(member, request, now, subject, changes.Result),
+                now,
+                changes
+            );
             if (refusal != Rulebook.Overtaken || attempt == Attempts)
             {
                 // Sent twice at once: what refuses the second may be what the first has done.
                 return changes.Refusal is not null && await Before(member, request, subject) is { } meanwhile
-                    ? meanwhile : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
+                    ? meanwhile
+                    : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
             }
         }
     }
 
-    /// <summary>What the command came to where it was done already, and a conflict where its id was used for something else.</summary>
+    /// <summary>
+    /// What the command came to where it was done already, and a conflict where its id was used for something else.
+    /// </summary>
     private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
         await commands.Find(member, request, CancellationToken.None) is not { } done ? null
-            : done.Subject == subject ? new CommandOutcome(null, done.Result) : new CommandOutcome(Rulebook.Conflict, "");
+        : done.Subject == subject ? new CommandOutcome(null, done.Result)
+        : new CommandOutcome(Rulebook.Conflict, "");
 
-    /// <summary>What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.</summary>
+    /// <summary>
+    /// What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.
+    /// </summary>
     /// <param name="by">Who did it, where it was not the hub itself; empty for who has no account.</param>
     public async Task<Refusal?> Run(Changes changes, string by = Hub) => await Commit(by, null, clock.Now(), changes);
 
     // Where a commit is not known to be done, nobody is told anything.
     private async Task<Refusal?> Commit(string actor, CommandFact? command, DateTimeOffset now, Changes changes)
     {
-        var refusal = changes.Refusal ?? await journal.AppendAsync(changes.Facts(actor, command, now)) switch
-        {
-            Storage.Journal.Commit.Done => null,
-            Storage.Journal.Commit.Unavailable => Rulebook.Unavailable,
-            Storage.Journal.Commit.Unknown => Rulebook.Uncertain,
-            _ => Rulebook.Overtaken,
-        };
+        var refusal = changes.Refusal
+            ?? await journal.AppendAsync(changes.Facts(actor, command, now)) switch
+            {
+                Storage.Journal.Commit.Done => null,
+                Storage.Journal.Commit.Unavailable => Rulebook.Unavailable,
+                Storage.Journal.Commit.Unknown => Rulebook.Uncertain,
+                _ => Rulebook.Overtaken,
+            };
         if (refusal is null)
         {
             changes.Notify(grains);

@@ -2,7 +2,9 @@ using Storage;
 
 namespace Grains.Core;
 
-/// <summary>Says in the commit of a fact that duties may follow from it. Supervision works them out within seconds.</summary>
+/// <summary>
+/// Says in the commit of a fact that duties may follow from it. Supervision works them out within seconds.
+/// </summary>
 public static class DutyTouch
 {
     internal const int GatheringTurn = 0;
@@ -11,19 +13,30 @@ public static class DutyTouch
     private const int Few = 4;
 
     /// <summary>The gathering's attendance, kind or signature has changed.</summary>
-    public static Changes TouchGathering(this Changes changes, string gathering) => changes.May(Row(gathering, null, GatheringTurn));
+    public static Changes TouchGathering(this Changes changes, string gathering) =>
+        changes.May(Row(gathering, null, GatheringTurn));
 
     /// <summary>Something else that proves a duty of this branch, or of this group's branch, has changed.</summary>
     /// <param name="year">The earliest year that it may concern; null for the running one.</param>
-    public static Changes TouchDuties(this Changes changes, string node, int? year = null) => changes.May(Row(node, year, NodeTurn));
+    public static Changes TouchDuties(this Changes changes, string node, int? year = null) =>
+        changes.May(Row(node, year, NodeTurn));
 
-    /// <summary>Many at once come last unless they are <paramref name="awaited"/>: billing a province must not keep a signature waiting.</summary>
-    public static Changes TouchDuties(this Changes changes, IReadOnlyCollection<(string Node, int? Year)> nodes, bool awaited = false) => changes.Insert(
-        $"duty_touch (id, subject, year, turn)", nodes, it => $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= Few ? NodeTurn : CrowdTurn)}");
+    /// <summary>
+    /// Many at once come last unless they are <paramref name="awaited"/>: billing a province must not keep a signature
+    /// waiting.
+    /// </summary>
+    public static Changes TouchDuties(
+        this Changes changes,
+        IReadOnlyCollection<(string Node, int? Year)> nodes,
+        bool awaited = false
+    ) =>
+        changes.Insert($"duty_touch (id, subject, year, turn)", nodes, it =>
+            $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= Few ? NodeTurn : CrowdTurn)}"
+        );
 
-    internal static Sql Row(string subject, long? year, int turn) => $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";
+    internal static Sql Row(string subject, long? year, int turn) =>
+        $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";
 
     /// <summary>These have been worked out.</summary>
     internal static Sql Remove(Sql which) => $"delete from duty_touch where {which}";
-
 }

@@ -12,9 +12,11 @@ public interface IFeature;
 public static class Features
 {
     /// <summary>In the order of their names, so that moving a file changes nothing.</summary>
-    public static IEnumerable<Type> Implementing<T>(Assembly assembly) => assembly.GetTypes()
-        .Where(static type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(T)))
-        .OrderBy(static type => type.Name, StringComparer.Ordinal);
+    public static IEnumerable<Type> Implementing<T>(Assembly assembly) =>
+        assembly
+            .GetTypes()
+            .Where(static type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(T)))
+            .OrderBy(static type => type.Name, StringComparer.Ordinal);
 
     /// <summary>Registers every feature of an assembly.</summary>
     public static void AddFeatures(this IServiceCollection services, Assembly assembly)
@@ -22,7 +24,14 @@ public static class Features
         foreach (var feature in Implementing<IFeature>(assembly))
         {
             services.AddSingleton(feature);
-            foreach (var port in feature.GetInterfaces().Where(static port => port != typeof(IFeature) && port.Namespace?.StartsWith("System", StringComparison.Ordinal) != true))
+            foreach (
+                var port in feature
+                    .GetInterfaces()
+                    .Where(static port =>
+                        port != typeof(IFeature)
+                        && port.Namespace?.StartsWith("System", StringComparison.Ordinal) != true
+                    )
+            )
             {
                 services.AddSingleton(port, provider => provider.GetRequiredService(feature));
             }

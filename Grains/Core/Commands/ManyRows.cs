@@ -9,7 +9,13 @@ public static class ManyRows
 
     /// <param name="into">The table and its columns.</param>
     /// <param name="conflict">What to do with a row that exists. By default the command is decided again.</param>
-    public static Changes Insert<T>(this Changes changes, Sql into, IEnumerable<T> rows, Func<T, Sql> values, Sql? conflict = null)
+    public static Changes Insert<T>(
+        this Changes changes,
+        Sql into,
+        IEnumerable<T> rows,
+        Func<T, Sql> values,
+        Sql? conflict = null
+    )
     {
         foreach (var some in rows.Chunk(RowsPerStatement))
         {

@@ -41,7 +41,9 @@ public sealed record RelationFacts : FactBatch
     }
 }
 
-/// <summary>A change that several features make: it stands beside the noun that it changes, with its statements.</summary>
+/// <summary>
+/// A change that several features make: it stands beside the noun that it changes, with its statements.
+/// </summary>
 public abstract record RelationWrite
 {
     internal abstract IEnumerable<RowWrite> Rows();
@@ -54,9 +56,7 @@ public abstract record RelationWrite
         }
     }
 
-    internal virtual void Committed(HubDatabase database)
-    {
-    }
+    internal virtual void Committed(HubDatabase database) { }
 }
 
 /// <summary>A command that was done. <paramref name="Id"/> is unique for its <paramref name="Actor"/>.</summary>
@@ -65,15 +65,19 @@ public abstract record RelationWrite
 [method: ExplicitConstructor]
 public sealed record CommandFact(string Actor, string Id, DateTimeOffset At, string Subject, string Result)
 {
-
-    internal Sql Insert => $"insert into command (actor, id, at, subject, result) values ({Actor}, {Id}, {At}, {Subject}, {Result})";
-
+    internal Sql Insert =>
+        $"insert into command (actor, id, at, subject, result) values ({Actor}, {Id}, {At}, {Subject}, {Result})";
 }
 
-/// <summary>Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+/// <summary>
+/// Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
+/// </summary>
 public sealed class CommandStore(HubDatabase database) : IFeature
 {
     /// <summary>The command; null where this actor has sent none under this id.</summary>
     public Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation) =>
-        database.First<CommandFact>($"select actor, id, at, subject, result from command where actor = {actor} and id = {id}", cancellation);
+        database.First<CommandFact>(
+            $"select actor, id, at, subject, result from command where actor = {actor} and id = {id}",
+            cancellation
+        );
 }

@@ -6,5 +6,6 @@ public static class RequestId
     public const int MaxLength = 64;
 
     public static bool IsValid(string? id) =>
-        id is { Length: > 0 and <= MaxLength } && id.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_');
+        id is { Length: > 0 and <= MaxLength }
+        && id.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_');
 }

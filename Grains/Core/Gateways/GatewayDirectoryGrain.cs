@@ -1,6 +1,8 @@
 namespace Grains.Core;
 
-/// <summary>Knows the web nodes that are up. All of it is live state: after a restart each node registers again within a second.</summary>
+/// <summary>
+/// Knows the web nodes that are up. All of it is live state: after a restart each node registers again within a second.
+/// </summary>
 [KeepAlive]
 internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewayDirectoryGrain
 {
@@ -61,7 +63,12 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
 
     private IEnumerable<IGatewayObserver> Up()
     {
-        foreach (var node in _gateways.Where(g => clock.GetElapsedTime(g.Value.RenewedAt) > Lease).Select(g => g.Key).ToList())
+        foreach (
+            var node in _gateways
+                .Where(g => clock.GetElapsedTime(g.Value.RenewedAt) > Lease)
+                .Select(g => g.Key)
+                .ToList()
+        )
         {
             _gateways.Remove(node);
         }

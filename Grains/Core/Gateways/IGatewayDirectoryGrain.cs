@@ -11,7 +11,10 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
 {
     const string Key = "gateways";
 
-    /// <summary>Registers or renews a node (lease 30 s, renewed every second: a directory that has just come up knows all nodes a second later).</summary>
+    /// <summary>
+    /// Registers or renews a node (lease 30 s, renewed every second: a directory that has just come up knows all nodes
+    /// a second later).
+    /// </summary>
     [Alias("register")]
     Task Register(string node, IGatewayObserver gateway);
 
@@ -35,7 +38,9 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
     Task Revoke(string member, string[] sessions);
 }
 
-/// <summary>A web node as the grains see it. Each call is one-way: what is lost is replayed or read again at the next connect.</summary>
+/// <summary>
+/// A web node as the grains see it. Each call is one-way: what is lost is replayed or read again at the next connect.
+/// </summary>
 [Alias("gateway-observer")]
 public interface IGatewayObserver : IGrainObserver
 {
@@ -56,9 +61,12 @@ public interface IGatewayObserver : IGrainObserver
 
 /// <summary>A gathering was planned, opened, its absent called again, closed or signed.</summary>
 /// <param name="Kind">One of <c>planned</c>, <c>opened</c>, <c>again</c>, <c>closed</c>, <c>signed</c>.</param>
-/// <param name="Only">Members it is for, where it is for some only (the absent); null: all that the charter covers.</param>
+/// <param name="Only">
+/// Members it is for, where it is for some only (the absent); null: all that the charter covers.
+/// </param>
 [GenerateSerializer, Immutable, Alias("gathering-news")]
 public sealed record GatheringNews(
     [property: Id(0)] string Kind,
     [property: Id(1)] GatheringBrief Gathering,
-    [property: Id(2)] string[]? Only);
+    [property: Id(2)] string[]? Only
+);

@@ -8,7 +8,8 @@ namespace Grains.Core;
 public sealed record MemberPush(
     [property: Id(0)] Notice? Notice = null,
     [property: Id(1)] ConsultationPush? Consultation = null,
-    [property: Id(2)] PointsPush[]? Points = null);
+    [property: Id(2)] PointsPush[]? Points = null
+);
 
 [GenerateSerializer, Immutable, Alias("member-notice")]
 public sealed record MemberNotice([property: Id(0)] string Member, [property: Id(1)] Notice Notice);
@@ -28,7 +29,8 @@ public static class MemberTelling
     public static void Tell(this IGrainFactory grains, string member, MemberPush push) =>
         grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Tell(member, push).Ignore();
 
-    public static void Tell(this IGrainFactory grains, string member, Notice notice) => grains.Tell(member, new MemberPush(notice));
+    public static void Tell(this IGrainFactory grains, string member, Notice notice) =>
+        grains.Tell(member, new MemberPush(notice));
 
     public static void TellEach(this IGrainFactory grains, IEnumerable<MemberNotice> notices)
     {

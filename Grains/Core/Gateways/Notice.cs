@@ -7,6 +7,4 @@ namespace Grains.Core;
 /// <param name="Kind">What kind of thing, a word of the protocol: <c>transfer</c>, <c>members</c> ….</param>
 /// <param name="Id">Its id.</param>
 [GenerateSerializer, Immutable, Alias("notice")]
-public sealed record Notice(
-    [property: Id(0)] string Kind,
-    [property: Id(1)] string Id);
+public sealed record Notice([property: Id(0)] string Kind, [property: Id(1)] string Id);

@@ -3,7 +3,10 @@ namespace Grains.Core;
 /// <summary>Kinds of <see cref="Notice"/> about people's rights and files: words of the protocol.</summary>
 public static class NoticeKinds
 {
-    /// <summary>The member's own standing, offices or settings: what the hub believed of them is read anew at once. Id: the member.</summary>
+    /// <summary>
+    /// The member's own standing, offices or settings: what the hub believed of them is read anew at once. Id: the
+    /// member.
+    /// </summary>
     public const string Me = "me";
 
     /// <summary>Who holds which post. Id: the node.</summary>
@@ -38,5 +41,4 @@ public static class NoticeKinds
 
     /// <summary>The member's own record of organisational life. Id: the member.</summary>
     public const string Life = "life";
-
 }

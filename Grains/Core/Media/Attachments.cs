@@ -5,10 +5,15 @@ namespace Grains.Core;
 public sealed record PictureRef(
     [property: Id(0)] string Media,
     [property: Id(1)] int Width,
-    [property: Id(2)] int Height);
+    [property: Id(2)] int Height
+);
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ClipKind { Voice, Video }
+public enum ClipKind
+{
+    Voice,
+    Video,
+}
 
 /// <summary>Voice or video by reference: uploaded before, served to those entitled at <c>/api/media/{id}</c>.</summary>
 /// <param name="Seconds">Length as the recorder told it, 1–int RoomLimits.ClipSeconds.</param>
@@ -18,8 +23,13 @@ public sealed record ClipRef(
     [property: Id(0)] string Media,
     [property: Id(1)] ClipKind Kind,
     [property: Id(2)] int Seconds,
-    [property: Id(3)] long Bytes);
+    [property: Id(3)] long Bytes
+);
 
 /// <summary>A file of a chat by reference.</summary>
 [GenerateSerializer, Immutable, Alias("file-ref")]
-public sealed record FileRef([property: Id(0)] string Media, [property: Id(1)] string Name, [property: Id(2)] long Bytes);
+public sealed record FileRef(
+    [property: Id(0)] string Media,
+    [property: Id(1)] string Name,
+    [property: Id(2)] long Bytes
+);

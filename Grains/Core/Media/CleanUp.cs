@@ -5,14 +5,21 @@ namespace Grains.Core;
 /// <param name="Files">Files or rows of bytes that no upload names.</param>
 public sealed record Cleaned(int Uploads, int Files);
 
-/// <summary>Takes away uploads that went into no message and no dossier within <see cref="Age"/>. Safe to run anywhere at any time.</summary>
+/// <summary>
+/// Takes away uploads that went into no message and no dossier within <see cref="Age"/>. Safe to run anywhere at any
+/// time.
+/// </summary>
 public sealed class CleanUp(MediaStore media, TimeProvider time) : IFeature
 {
     public static readonly TimeSpan Age = TimeSpan.FromDays(1);
+
     /// <summary>Uploads deleted in one go: a SQLite database has one writer.</summary>
     private const int Some = 200;
 
-    /// <summary>Up to here uploads have been looked at. What is referred to mostly stays so; the first round after a start looks at all.</summary>
+    /// <summary>
+    /// Up to here uploads have been looked at. What is referred to mostly stays so; the first round after a start looks
+    /// at all.
+    /// </summary>
     private DateTimeOffset _seen = DateTimeOffset.UnixEpoch;
 
     public async Task<Cleaned> RunAsync(CancellationToken cancellation = default)

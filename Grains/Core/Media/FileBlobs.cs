@@ -9,14 +9,18 @@ namespace Grains.Core;
 internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
 {
     private const int Buffer = 64 * 1024;
+
     /// <summary>Files that one question asks for.</summary>
     private const int Asked = 500;
+
     /// <summary>Backups share this lock, and a sweep needs it alone.</summary>
     private const string LockName = "hub.lock.media";
 
     private readonly string _folder = Path.Combine(database.Folder, "media");
 
-    /// <summary>No process sweeps the folder until the answer is disposed of. Waits for a sweep that is under way.</summary>
+    /// <summary>
+    /// No process sweeps the folder until the answer is disposed of. Waits for a sweep that is under way.
+    /// </summary>
     public static async Task<IDisposable> KeepAsync(string data, CancellationToken cancellation)
     {
         FileStream? held;
@@ -61,8 +65,16 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
     {
         try
         {
-            return Task.FromResult<Stream?>(new FileStream(
-                Place(sha256), FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete, Buffer, useAsync: true));
+            return Task.FromResult<Stream?>(
+                new FileStream(
+                    Place(sha256),
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.Read | FileShare.Delete,
+                    Buffer,
+                    useAsync: true
+                )
+            );
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -80,10 +92,17 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         }
 
         var gone = 0;
-        foreach (var some in new DirectoryInfo(_folder).EnumerateFiles("*", SearchOption.AllDirectories).Where(IsOld).Chunk(Asked))
+        foreach (
+            var some in new DirectoryInfo(_folder)
+                .EnumerateFiles("*", SearchOption.AllDirectories)
+                .Where(IsOld)
+                .Chunk(Asked)
+        )
         {
             var names = Array.ConvertAll(some, static file => file.Name);
-            var named = (await database.Query<string>($"select distinct sha256 from media where sha256 in {names}", cancellation)).ToHashSet();
+            var named = (
+                await database.Query<string>($"select distinct sha256 from media where sha256 in {names}", cancellation)
+            ).ToHashSet();
             foreach (var file in some.Where(file => !named.Contains(file.Name)))
             {
                 // Looked at again: who saves the same picture just now makes its file young.

@@ -4,7 +4,14 @@ public sealed class MediaData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Media];
 
-    private static MyDataPart Media => new("media", "图片与录音", ["media"], """
-        select purpose, content_type, bytes, width, height, seconds, created_at from media where owner = @Member order by created_at
-        """);
+    private static MyDataPart Media =>
+        new(
+            "media",
+            "图片与录音",
+            ["media"],
+            """
+            select purpose, content_type, bytes, width, height, seconds, created_at from media where owner = @Member
+                order by created_at
+            """
+        );
 }

@@ -9,29 +9,56 @@ namespace Grains.Core;
 /// <param name="Sha256">Lower hex.</param>
 [method: ExplicitConstructor]
 public sealed record MediaRow(
-    string Id, string Owner, string? Gathering, string? Consultation, string? Transfer, MediaPurpose Purpose, string? Original, string ContentType, long Bytes, string Sha256,
-    int Width, int Height, int? Seconds, DateTimeOffset CreatedAt, string? Name = null);
+    string Id,
+    string Owner,
+    string? Gathering,
+    string? Consultation,
+    string? Transfer,
+    MediaPurpose Purpose,
+    string? Original,
+    string ContentType,
+    long Bytes,
+    string Sha256,
+    int Width,
+    int Height,
+    int? Seconds,
+    DateTimeOffset CreatedAt,
+    string? Name = null
+);
 
-/// <summary>What an upload is: a picture, its thumbnail, a recording, or a file of a chat. The names are stored; never rename one.</summary>
+/// <summary>
+/// What an upload is: a picture, its thumbnail, a recording, or a file of a chat. The names are stored; never rename
+/// one.
+/// </summary>
 public enum MediaPurpose
 {
     Original,
     Thumb,
+
     /// <summary>A picture in a study item's text.</summary>
     Illustration,
+
     /// <summary>The document behind an entry of spending.</summary>
     Invoice,
     Voice,
     Video,
     File,
     Lesson,
+
     /// <summary>A piece of an unfinished upload: <see cref="ResumableUploads"/>.</summary>
     Part,
 }
 
 /// <summary>A picture to save; the caller has looked at its type and size in pixels.</summary>
 public sealed record NewMedia(
-    string Owner, string? Gathering, MediaPurpose Purpose, string? Original, string ContentType, int Width, int Height)
+    string Owner,
+    string? Gathering,
+    MediaPurpose Purpose,
+    string? Original,
+    string ContentType,
+    int Width,
+    int Height
+)
 {
     /// <summary>The consultation it is for; then <see cref="Gathering"/> is null.</summary>
     public string? Consultation { get; init; }
@@ -49,20 +76,19 @@ public sealed record NewMedia(
     public long Most { get; init; } = MediaStore.MostBytes;
 }
 
-/// <summary>The stream is longer than <see cref="NewMedia.Most"/>, or does not fit into its chat; nothing was saved.</summary>
+/// <summary>
+/// The stream is longer than <see cref="NewMedia.Most"/>, or does not fit into its chat; nothing was saved.
+/// </summary>
 public sealed class MediaTooLargeException : Exception
 {
-    public MediaTooLargeException() : this("The upload is larger than allowed.")
-    {
-    }
+    public MediaTooLargeException()
+        : this("The upload is larger than allowed.") { }
 
-    public MediaTooLargeException(string message) : base(message)
-    {
-    }
+    public MediaTooLargeException(string message)
+        : base(message) { }
 
-    public MediaTooLargeException(string message, Exception inner) : base(message, inner)
-    {
-    }
+    public MediaTooLargeException(string message, Exception inner)
+        : base(message, inner) { }
 }
 
 /// <summary>
@@ -76,17 +102,21 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
     public const int MostBytes = 10 * 1024 * 1024;
 
     private const string InsertSql = """
-        insert into media (id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256, width, height, seconds, created_at, name)
-        values (@Id, @Owner, @Gathering, @Consultation, @Transfer, @PurposeName, @Original, @ContentType, @Bytes, @Sha256, @Width, @Height, @Seconds, @CreatedAt, @Name)
+        insert into media (id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256,
+            width, height, seconds, created_at, name)
+        values (@Id, @Owner, @Gathering, @Consultation, @Transfer, @PurposeName, @Original, @ContentType, @Bytes,
+            @Sha256, @Width, @Height, @Seconds, @CreatedAt, @Name)
         """;
 
     private const string FindSql = """
-        select id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256, width, height, seconds, created_at, name
+        select id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256, width,
+            height, seconds, created_at, name
         from media where id = @Id
         """;
 
     private const string ThumbSql = """
-        select id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256, width, height, seconds, created_at, name
+        select id, owner, gathering, consultation, transfer, purpose, original, content_type, bytes, sha256, width,
+            height, seconds, created_at, name
         from media where original = @Id and purpose = 'Thumb' order by created_at desc limit 1
         """;
 
@@ -94,7 +124,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
 
     private const string SavedSql = """
         select coalesce(sum(bytes), 0) from media
-        where owner = @Owner and created_at >= @Since and coalesce(gathering, '') not like 'chat-%' and purpose not in ('Lesson', 'Part')
+        where owner = @Owner and created_at >= @Since and coalesce(gathering, '') not like 'chat-%'
+            and purpose not in ('Lesson', 'Part')
         """;
 
     // A picture that no entry carries, uploaded long enough ago that its message cannot still be under way. Messages have
@@ -105,7 +136,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             and (m.predates_retention = 0 or exists (select 1 from retention_confirmed where kind = 'RoomMedia'))
             and not exists (
                 select 1 from message e
-                where e.gathering = m.gathering and e.kind = 'Message' and e.author = m.owner and e.client_id is not null
+                where e.gathering = m.gathering and e.kind = 'Message' and e.author = m.owner
+                    and e.client_id is not null
                     and e.body like '%"media":"' || m.id || '"%')
             and not exists (select 1 from study_item e where e.id = m.gathering and e.body like '%(' || m.id || ' %')
             and not exists (select 1 from study_text e where e.item = m.gathering and e.body like '%(' || m.id || ' %')
@@ -121,7 +153,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         order by m.created_at limit @Count
         """;
 
-    private readonly IMediaBlobs _blobs = database.Product == "sqlite" ? new FileBlobs(database) : new PostgresBlobs(database);
+    private readonly IMediaBlobs _blobs =
+        database.Product == "sqlite" ? new FileBlobs(database) : new PostgresBlobs(database);
 
     /// <summary>Saves what the stream holds from its start on, which is read twice, and answers its row.</summary>
     /// <exception cref="MediaTooLargeException">More than <see cref="NewMedia.Most"/>, or than its chat has room for.</exception>
@@ -131,7 +164,10 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         ArgumentNullException.ThrowIfNull(content);
         var inChat = media.Gathering is { } place && Chat.Is(place);
         Sql used = $"select cast(coalesce(sum(bytes), 0) as bigint) from media where gathering = {media.Gathering}";
-        if (content.Length > media.Most || (inChat && await database.First<long>(used, cancellation) + content.Length > UploadLimits.ChatMost))
+        if (
+            content.Length > media.Most
+            || (inChat && await database.First<long>(used, cancellation) + content.Length > UploadLimits.ChatMost)
+        )
         {
             throw new MediaTooLargeException();
         }
@@ -140,8 +176,22 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         var sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, cancellation));
         content.Position = 0;
         var row = new MediaRow(
-            Ids.New("p-"), media.Owner, media.Gathering, media.Consultation, media.Transfer, media.Purpose, media.Original, media.ContentType, content.Length,
-            sha256, media.Width, media.Height, media.Seconds, time.GetUtcNow(), media.Name);
+            Ids.New("p-"),
+            media.Owner,
+            media.Gathering,
+            media.Consultation,
+            media.Transfer,
+            media.Purpose,
+            media.Original,
+            media.ContentType,
+            content.Length,
+            sha256,
+            media.Width,
+            media.Height,
+            media.Seconds,
+            time.GetUtcNow(),
+            media.Name
+        );
         await _blobs.SaveAsync(sha256, content, cancellation);
         var parameters = new DynamicParameters(row);
         parameters.Add("PurposeName", Names.Of(row.Purpose));
@@ -151,16 +201,21 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 if (inChat)
                 {
                     // Locks the chat's node, so that two uploads cannot both take the last of the room.
-                    await transaction.Execute($"update node set name = name where id = {Chat.NodeOf(media.Gathering!)}");
+                    await transaction.Execute(
+                        $"update node set name = name where id = {Chat.NodeOf(media.Gathering!)}"
+                    );
                     if ((await transaction.Query<long>(used))[0] + row.Bytes > UploadLimits.ChatMost)
                     {
                         return false;
                     }
                 }
 
-                return await connection.ExecuteAsync(new CommandDefinition(InsertSql, parameters, transaction, cancellationToken: cancellation)) > 0;
+                return await connection.ExecuteAsync(
+                        new CommandDefinition(InsertSql, parameters, transaction, cancellationToken: cancellation)
+                    ) > 0;
             },
-            cancellation);
+            cancellation
+        );
         return saved ? row : throw new MediaTooLargeException();
     }
 
@@ -179,23 +234,44 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         return _blobs.OpenAsync(media.Sha256, cancellation);
     }
 
-    /// <summary>Bytes that a member has uploaded since then, thumbnails among them; chats and lessons have limits of their own.</summary>
+    /// <summary>
+    /// Bytes that a member has uploaded since then, thumbnails among them; chats and lessons have limits of their own.
+    /// </summary>
     public Task<long> SavedAsync(string owner, DateTimeOffset since, CancellationToken cancellation = default) =>
         database.FirstAsync<long>(SavedSql, new { Owner = owner, Since = since }, cancellation);
 
     /// <summary>Pictures of that time, its end excluded, that no message and no dossier carries; at most <paramref name="count"/>, oldest first.</summary>
     public Task<IReadOnlyList<string>> OrphansAsync(
-        DateTimeOffset after, DateTimeOffset before, int count, CancellationToken cancellation = default) =>
-        database.QueryAsync<string>(OrphansSql, new { After = after, Before = before, Count = count }, cancellation);
+        DateTimeOffset after,
+        DateTimeOffset before,
+        int count,
+        CancellationToken cancellation = default
+    ) =>
+        database.QueryAsync<string>(
+            OrphansSql,
+            new
+            {
+                After = after,
+                Before = before,
+                Count = count,
+            },
+            cancellation
+        );
 
-    /// <summary>Deletes pictures with their thumbnails; answers how many rows went. Their bytes stay until <see cref="SweepAsync"/>.</summary>
+    /// <summary>
+    /// Deletes pictures with their thumbnails; answers how many rows went. Their bytes stay until
+    /// <see cref="SweepAsync"/>.
+    /// </summary>
     public Task<int> DeleteAsync(IReadOnlyList<string> ids, CancellationToken cancellation = default) =>
         database.Execute($"delete from media where original in {ids} or id in {ids}", cancellation);
 
-    /// <summary>Takes away the bytes that were last saved before then and that no picture names; answers how many pictures' worth.</summary>
-    public Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation = default) => _blobs.SweepAsync(before, cancellation);
+    /// <summary>
+    /// Takes away the bytes that were last saved before then and that no picture names; answers how many pictures'
+    /// worth.
+    /// </summary>
+    public Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation = default) =>
+        _blobs.SweepAsync(before, cancellation);
 
     /// <summary>The files go with the next clean-up.</summary>
     public static Sql Remove(Sql which) => $"delete from media where {which}";
-
 }

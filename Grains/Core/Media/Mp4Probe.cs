@@ -11,7 +11,10 @@ internal sealed class Mp4Probe(Stream file)
 {
     private const int MetadataMost = 64 * 1024;
     private readonly Dictionary<long, Track> _tracks = [];
-    /// <summary>Bounds the work that a hostile file can cause. Five minutes with one fragment per frame need less.</summary>
+
+    /// <summary>
+    /// Bounds the work that a hostile file can cause. Five minutes with one fragment per frame need less.
+    /// </summary>
     private int _readsLeft = 1_000_000;
 
     /// <exception cref="InvalidDataException">The file is damaged or has another codec.</exception>
@@ -34,11 +37,19 @@ internal sealed class Mp4Probe(Stream file)
             ReadFragment(fragment);
         }
 
-        Require(_tracks.Values.Any(static track => track.Ticks > 0) && Children(root, "mdat").Any(static data => data.End > data.Start));
-        return new Recording(_tracks.Values.Any(static track => track.IsVideo) ? "video/mp4" : "audio/mp4", _tracks.Values.Max(static track => track.Ticks / track.Scale));
+        Require(
+            _tracks.Values.Any(static track => track.Ticks > 0)
+                && Children(root, "mdat").Any(static data => data.End > data.Start)
+        );
+        return new Recording(
+            _tracks.Values.Any(static track => track.IsVideo) ? "video/mp4" : "audio/mp4",
+            _tracks.Values.Max(static track => track.Ticks / track.Scale)
+        );
     }
 
-    /// <summary>Turns metadata that names a place into padding of the same size, so every offset in the file stays valid.</summary>
+    /// <summary>
+    /// Turns metadata that names a place into padding of the same size, so every offset in the file stays valid.
+    /// </summary>
     public void RemoveLocation()
     {
         var root = new Box("", 0, file.Length);
@@ -70,7 +81,10 @@ internal sealed class Mp4Probe(Stream file)
 
         var content = buffer.AsSpan(0, (int)(box.End - box.Start));
         Fill(content, box, 0);
-        return content.IndexOf("xyz"u8) >= 0 || content.IndexOf("loci"u8) >= 0 || content.IndexOf("ISO6709"u8) >= 0 || content.IndexOf("GPS"u8) >= 0;
+        return content.IndexOf("xyz"u8) >= 0
+            || content.IndexOf("loci"u8) >= 0
+            || content.IndexOf("ISO6709"u8) >= 0
+            || content.IndexOf("GPS"u8) >= 0;
     }
 
     private void ReadTrack(Box box)
@@ -85,7 +99,12 @@ internal sealed class Mp4Probe(Stream file)
         var track = new Track(kind == "vide", AfterDates(Find(box, "mdia", "mdhd")));
         var samples = Find(box, "mdia", "minf", "stbl");
         var formats = Children(Find(samples, "stsd").Skip(8)).ToList();
-        Require(track.Scale > 0 && formats.Count > 0 && formats.TrueForAll(track.IsVideo ? IsH264 : IsAac) && _tracks.TryAdd(AfterDates(Find(box, "tkhd")), track));
+        Require(
+            track.Scale > 0
+                && formats.Count > 0
+                && formats.TrueForAll(track.IsVideo ? IsH264 : IsAac)
+                && _tracks.TryAdd(AfterDates(Find(box, "tkhd")), track)
+        );
         var times = Find(samples, "stts");
         for (long run = 0, runs = Number(times, 4); run < runs; run++)
         {
@@ -103,7 +122,8 @@ internal sealed class Mp4Probe(Stream file)
 
         // Each flag announces an optional field. The first one of this header is twice as wide as the others.
         var flags = Number(header, 0);
-        var usual = (flags & 0x8) == 0 ? track.SampleTicks : Number(header, 8 + Width(flags & 0x3) + Width(flags & 0x1));
+        var usual =
+            (flags & 0x8) == 0 ? track.SampleTicks : Number(header, 8 + Width(flags & 0x3) + Width(flags & 0x1));
         foreach (var run in Children(fragment, "trun"))
         {
             var (fields, count) = (Number(run, 0), Number(run, 4));
@@ -123,7 +143,8 @@ internal sealed class Mp4Probe(Stream file)
     }
 
     /// <summary>The profiles Baseline, Main and High: phones cannot play 10-bit or 4:4:4 video.</summary>
-    private bool IsH264(Box format) => format.Type is "avc1" or "avc3" && Number(Find(format.Skip(78), "avcC"), 1, bytes: 1) is 66 or 77 or 100;
+    private bool IsH264(Box format) =>
+        format.Type is "avc1" or "avc3" && Number(Find(format.Skip(78), "avcC"), 1, bytes: 1) is 66 or 77 or 100;
 
     private bool IsAac(Box format)
     {
@@ -133,7 +154,14 @@ internal sealed class Mp4Probe(Stream file)
         }
 
         // An iPhone's camera writes QuickTime, which has longer versions of this entry and wraps the descriptors in "wave".
-        var extensions = format.Skip(Number(format, 8, bytes: 2) switch { 0 => 28, 1 => 44, _ => 64 });
+        var extensions = format.Skip(
+            Number(format, 8, bytes: 2) switch
+            {
+                0 => 28,
+                1 => 44,
+                _ => 64,
+            }
+        );
         var stream = Descriptor(Find(Children(extensions, "wave").FirstOrDefault(extensions), "esds").Skip(4), tag: 3);
         // MPEG-4 audio, or MPEG-2 AAC-LC. "mp4a" alone could also be Vorbis or DTS.
         return Number(Descriptor(stream.Skip(3), tag: 4), 0, bytes: 1) is 0x40 or 0x67;
@@ -155,11 +183,13 @@ internal sealed class Mp4Probe(Stream file)
     private long AfterDates(Box header) => Number(header, Number(header, 0, bytes: 1) == 1 ? 20 : 12);
 
     private Box Find(Box parent, params string[] path) =>
-        path.Aggregate(parent, (box, type) => Children(box, type).ToList() is [var only] ? only : throw new InvalidDataException());
+        path.Aggregate(parent, (box, type) =>
+            Children(box, type).ToList() is [var only] ? only : throw new InvalidDataException()
+        );
 
     private IEnumerable<Box> Children(Box parent, string? type = null)
     {
-        for (var rest = parent; rest.End - rest.Start >= 8;)
+        for (var rest = parent; rest.End - rest.Start >= 8; )
         {
             var (size, header) = Number(rest, 0) switch
             {

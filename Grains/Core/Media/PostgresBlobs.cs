@@ -26,11 +26,19 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
         await SaveAsync(lease.Connection, sha256, content, DateTimeOffset.UtcNow, cancellation);
     }
 
-    public static async Task SaveAsync(DbConnection connection, string sha256, Stream content, DateTimeOffset at, CancellationToken cancellation)
+    public static async Task SaveAsync(
+        DbConnection connection,
+        string sha256,
+        Stream content,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    )
     {
         await using var command = connection.CreateCommand();
         command.CommandText = SaveSql;
-        foreach (var (name, value) in new (string, object)[] { ("Sha256", sha256), ("Bytes", content), ("At", at.Ms()) })
+        foreach (
+            var (name, value) in new (string, object)[] { ("Sha256", sha256), ("Bytes", content), ("At", at.Ms()) }
+        )
         {
             var parameter = command.CreateParameter();
             (parameter.ParameterName, parameter.Value) = (name, value);
@@ -41,16 +49,24 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
     }
 
     public async Task<Stream?> OpenAsync(string sha256, CancellationToken cancellation) =>
-        await database.First<(long Length, byte[]? Bytes)?>($"""
-            select octet_length(bytes)::bigint as length, case when octet_length(bytes) <= {WholeMost} then bytes end as bytes from media_blob where sha256 = {sha256}
-            """, cancellation) is not var (length, bytes) ? null
+        await database.First<(long Length, byte[]? Bytes)?>(
+            $"""
+            select octet_length(bytes)::bigint as length, case when octet_length(bytes) <= {WholeMost}
+                then bytes end as bytes from media_blob where sha256 = {sha256}
+            """,
+            cancellation
+        )
+            is not var (length, bytes)
+            ? null
         : bytes is null ? new Pieces(database, sha256, length)
         : new MemoryStream(bytes, writable: false);
 
     public async Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation)
     {
         using var lease = await database.WriteAsync(cancellation);
-        return await lease.Connection.ExecuteAsync(new CommandDefinition(SweepSql, new { Before = before }, cancellationToken: cancellation));
+        return await lease.Connection.ExecuteAsync(
+            new CommandDefinition(SweepSql, new { Before = before }, cancellationToken: cancellation)
+        );
     }
 
     private sealed class Pieces(HubDatabase database, string sha256, long length) : Stream
@@ -65,7 +81,10 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
         public override long Length => length;
         public override long Position { get; set; }
 
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
             if (Position >= length)
             {
@@ -76,7 +95,9 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
             {
                 _start = Position;
                 _piece = await database.First<byte[]>(
-                    $"select substring(bytes from {(int)(_start + 1)}::int for {PieceMost}::int) from media_blob where sha256 = {sha256}", cancellationToken) ?? [];
+                    $"select substring(bytes from {(int)(_start + 1)}::int for {PieceMost}::int) from media_blob where sha256 = {sha256}",
+                    cancellationToken
+                ) ?? [];
             }
 
             var ready = _piece.AsMemory((int)(Position - _start));
@@ -86,21 +107,29 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
             return count;
         }
 
-        public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-            ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+        public override Task<int> ReadAsync(
+            byte[] buffer,
+            int offset,
+            int count,
+            CancellationToken cancellationToken
+        ) => ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
-        public override long Seek(long offset, SeekOrigin origin) => Position = offset + origin switch
-        {
-            SeekOrigin.Begin => 0,
-            SeekOrigin.Current => Position,
-            _ => length,
-        };
+        public override long Seek(long offset, SeekOrigin origin) =>
+            Position =
+                offset
+                + origin switch
+                {
+                    SeekOrigin.Begin => 0,
+                    SeekOrigin.Current => Position,
+                    _ => length,
+                };
 
         public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
         public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
         public override void SetLength(long value) => throw new NotSupportedException();
-        public override void Flush()
-        {
-        }
+
+        public override void Flush() { }
     }
 }

@@ -11,6 +11,7 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     public const int PartMost = 1024 * 1024;
     public const long FileMost = 200L * 1024 * 1024;
     private const long DayMost = 3 * FileMost;
+
     /// <summary>A smaller part counts as this much towards the day's limit, which bounds the number of rows.</summary>
     private const long PartWeight = 128 * 1024;
 
@@ -18,11 +19,20 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     public async Task<long> Received(string member, string upload, CancellationToken cancellation) =>
         (await Parts(member, upload, cancellation)).Sum(static part => part.Bytes);
 
-    /// <summary>Stores the next part. One that starts anywhere else, such as one that is sent twice, changes nothing.</summary>
-    public async Task<(Refusal? Refusal, long Received)> Append(string member, string upload, long offset, Stream part, CancellationToken cancellation)
+    /// <summary>
+    /// Stores the next part. One that starts anywhere else, such as one that is sent twice, changes nothing.
+    /// </summary>
+    public async Task<(Refusal? Refusal, long Received)> Append(
+        string member,
+        string upload,
+        long offset,
+        Stream part,
+        CancellationToken cancellation
+    )
     {
         var received = await Received(member, upload, cancellation);
-        var refusal = offset < 0 || part.Length == 0 ? Rulebook.Invalid
+        var refusal =
+            offset < 0 || part.Length == 0 ? Rulebook.Invalid
             : offset > FileMost - part.Length ? MediaRefusals.LessonSize
             : await UsedToday(member, cancellation) + part.Length > DayMost ? MediaRefusals.Day
             : null;
@@ -31,7 +41,14 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
             return (refusal, received);
         }
 
-        await media.SaveAsync(new NewMedia(member, null, MediaPurpose.Part, null, "application/octet-stream", 0, 0) { Name = $"{upload}/{offset}" }, part, cancellation);
+        await media.SaveAsync(
+            new NewMedia(member, null, MediaPurpose.Part, null, "application/octet-stream", 0, 0)
+            {
+                Name = $"{upload}/{offset}",
+            },
+            part,
+            cancellation
+        );
         return (null, received + part.Length);
     }
 
@@ -40,7 +57,9 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     {
         foreach (var (id, _) in await Parts(member, upload, cancellation))
         {
-            await using var bytes = await media.FindAsync(id, cancellation) is { } row ? await media.OpenAsync(row, cancellation) : null;
+            await using var bytes = await media.FindAsync(id, cancellation) is { } row
+                ? await media.OpenAsync(row, cancellation)
+                : null;
             await (bytes ?? Stream.Null).CopyToAsync(target, cancellation);
         }
     }
@@ -49,14 +68,24 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     internal static Sql Remove(string member, string upload) => $"delete from media where {PartOf(member, upload)}";
 
     // '0' follows '/', so the range holds every name that starts with the upload and a slash.
-    private static Sql PartOf(string member, string upload) => $"owner = {member} and purpose = {MediaPurpose.Part} and name > {upload + "/"} and name < {upload + "0"}";
+    private static Sql PartOf(string member, string upload) =>
+        $"owner = {member} and purpose = {MediaPurpose.Part} and name > {upload + "/"} and name < {upload + "0"}";
 
     /// <summary>The parts from the start up to the first gap.</summary>
-    private async Task<List<(string Id, long Bytes)>> Parts(string member, string upload, CancellationToken cancellation)
+    private async Task<List<(string Id, long Bytes)>> Parts(
+        string member,
+        string upload,
+        CancellationToken cancellation
+    )
     {
-        var stored = (await database.Query<(string Name, string Id, long Bytes)>(
-            $"select name, id, bytes from media where {PartOf(member, upload)} order by created_at, id", cancellation))
-            .DistinctBy(static row => row.Name).ToDictionary(static row => row.Name);
+        var stored = (
+            await database.Query<(string Name, string Id, long Bytes)>(
+                $"select name, id, bytes from media where {PartOf(member, upload)} order by created_at, id",
+                cancellation
+            )
+        )
+            .DistinctBy(static row => row.Name)
+            .ToDictionary(static row => row.Name);
         var parts = new List<(string, long)>();
         for (var offset = 0L; stored.TryGetValue($"{upload}/{offset}", out var next); offset += next.Bytes)
         {
@@ -66,8 +95,15 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
         return parts;
     }
 
-    private Task<long> UsedToday(string member, CancellationToken cancellation) => database.First<long>($"""
-        select cast(coalesce(sum(case when bytes > {PartWeight} then bytes else {PartWeight} end), 0) as bigint) from media
-        where owner = {member} and created_at >= {clock.GetUtcNow().AddDays(-1)} and purpose in ({MediaPurpose.Part}, {MediaPurpose.Lesson})
-        """, cancellation);
+    private Task<long> UsedToday(string member, CancellationToken cancellation) =>
+        database.First<long>(
+            $"""
+            select cast(coalesce(sum(case when bytes > {PartWeight} then bytes else {PartWeight} end), 0) as bigint)
+                from media
+            where owner = {member} and created_at >= {clock.GetUtcNow().AddDays(
+                -1
+            )} and purpose in ({MediaPurpose.Part}, {MediaPurpose.Lesson})
+            """,
+            cancellation
+        );
 }

@@ -1,9 +1,13 @@
 namespace Grains.Core;
 
-/// <summary>A feature that adds to a member's notices. It reads them from its own rows, so they cannot differ from those.</summary>
+/// <summary>
+/// A feature that adds to a member's notices. It reads them from its own rows, so they cannot differ from those.
+/// </summary>
 public interface INoticeSource
 {
-    /// <summary>It sets <see cref="NoticeView.New"/> itself. Otherwise an unread <see cref="Word"/> of the same moment does.</summary>
+    /// <summary>
+    /// It sets <see cref="NoticeView.New"/> itself. Otherwise an unread <see cref="Word"/> of the same moment does.
+    /// </summary>
     bool KnowsUnread => false;
 
     Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation);

@@ -8,6 +8,7 @@ public enum Way
     Feishu,
     WebPush,
     Mail,
+
     /// <summary>Follows one of the others, where an officer asked for it.</summary>
     Sms,
 }

@@ -6,14 +6,18 @@ namespace Grains.Core;
 /// Something about one member alone, such as a message of theirs that was hidden: a statement of whatever causes it. It
 /// leads to the page of their notices.
 /// </summary>
-/// <param name="Kind">A kind with a condition, where it asks for something that may be done before the phone rings.</param>
+/// <param name="Kind">
+/// A kind with a condition, where it asks for something that may be done before the phone rings.
+/// </param>
 internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, string Kind = Word.Place)
 {
     public const string Place = "me";
 
     private const string Reset = "reset";
 
-    /// <summary>An account was reset. Its owner may have lost every other channel with it, so an SMS goes out too.</summary>
+    /// <summary>
+    /// An account was reset. Its owner may have lost every other channel with it, so an SMS goes out too.
+    /// </summary>
     public bool IsReset { get; init; }
 
     private string Event => $"{(IsReset ? Reset : Kind)}/{At.ToUnixTimeMilliseconds()}";
@@ -22,13 +26,17 @@ internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, s
 
     public Sql Line => InboxLines.AddFor(Member, Event, Urgency, Place, At);
 
-    /// <summary>An answer waits in a thread. Within a day of one that nobody has read, the next is no other event.</summary>
+    /// <summary>
+    /// An answer waits in a thread. Within a day of one that nobody has read, the next is no other event.
+    /// </summary>
     public static Sql Reply(string member, string thread, DateTimeOffset at)
     {
         var line = $"{thread}/{at.ToUnixTimeMilliseconds()}";
         Sql members = $"""
             select {member} as member
-            where not exists (select 1 from inbox where member = {member} and place = {thread} and read_at is null and at > {at.AddDays(-1)})
+            where not exists (select 1 from inbox where member = {member} and place = {thread} and read_at is null and at > {at.AddDays(
+                -1
+            )})
             """;
         return InboxLines.Add(members, line, Urgency.Soon, thread, at);
     }

@@ -9,7 +9,9 @@ public interface IOperationsGrain : IGrainWithStringKey
 {
     const string Key = "operations";
 
-    /// <summary>A node's figures of the last second. A node that tells nothing for ten seconds is dropped with all it told.</summary>
+    /// <summary>
+    /// A node's figures of the last second. A node that tells nothing for ten seconds is dropped with all it told.
+    /// </summary>
     [Alias("report")]
     Task Report(NodeReport report);
 
@@ -20,15 +22,11 @@ public interface IOperationsGrain : IGrainWithStringKey
 
 /// <summary>A node's figures and its busiest rooms.</summary>
 [GenerateSerializer, Immutable, Alias("node-report")]
-public sealed record NodeReport(
-    [property: Id(0)] NodeSample Sample,
-    [property: Id(1)] RoomFigures[] Rooms);
+public sealed record NodeReport([property: Id(0)] NodeSample Sample, [property: Id(1)] RoomFigures[] Rooms);
 
 /// <summary>What all nodes told.</summary>
 [GenerateSerializer, Immutable, Alias("operations-view")]
-public sealed record OperationsView(
-    [property: Id(0)] NodeSample[] Samples,
-    [property: Id(1)] RoomFigures[] Rooms);
+public sealed record OperationsView([property: Id(0)] NodeSample[] Samples, [property: Id(1)] RoomFigures[] Rooms);
 
 /// <summary>
 /// A web node's figures over about a second. Rates are a second's; times are in milliseconds, each the upper end of
@@ -70,7 +68,8 @@ public sealed record NodeSample(
     [property: Id(15)] double SignIns,
     [property: Id(16)] double Processor,
     [property: Id(17)] int MemoryMb,
-    [property: Id(18)] int HeapMb);
+    [property: Id(18)] int HeapMb
+);
 
 /// <summary>One gathering as one node carries it.</summary>
 /// <param name="Rate">Entries a second over the last seconds.</param>
@@ -80,4 +79,5 @@ public sealed record RoomFigures(
     [property: Id(1)] string Node,
     [property: Id(2)] int Connections,
     [property: Id(3)] long Head,
-    [property: Id(4)] double Rate);
+    [property: Id(4)] double Rate
+);

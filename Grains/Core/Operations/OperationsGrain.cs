@@ -1,6 +1,9 @@
 namespace Grains.Core;
 
-/// <summary>Keeps what nodes tell, bounded by nodes and by samples of each. One that is lost is missing in a chart and nowhere else.</summary>
+/// <summary>
+/// Keeps what nodes tell, bounded by nodes and by samples of each. One that is lost is missing in a chart and nowhere
+/// else.
+/// </summary>
 [KeepAlive]
 internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGrain
 {
@@ -37,9 +40,12 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
     public Task<OperationsView> Read(DateTimeOffset after)
     {
         Forget();
-        return Task.FromResult(new OperationsView(
-            [.. _nodes.Values.SelectMany(static n => n.Samples).Where(s => s.At > after).OrderBy(static s => s.At)],
-            [.. _nodes.Values.SelectMany(static n => n.Rooms)]));
+        return Task.FromResult(
+            new OperationsView(
+                [.. _nodes.Values.SelectMany(static n => n.Samples).Where(s => s.At > after).OrderBy(static s => s.At)],
+                [.. _nodes.Values.SelectMany(static n => n.Rooms)]
+            )
+        );
     }
 
     private void Forget()

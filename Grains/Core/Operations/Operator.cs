@@ -5,8 +5,10 @@ public enum Duty
 {
     /// <summary>系统: settings, channels, the directory, backups.</summary>
     System,
+
     /// <summary>安全: accounts, tokens, webhooks.</summary>
     Security,
+
     /// <summary>审计: what everybody did, the other operators included.</summary>
     Audit,
 }

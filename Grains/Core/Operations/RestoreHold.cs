@@ -8,7 +8,12 @@ namespace Grains.Core;
 
 /// <summary>This database was restored from a backup.</summary>
 /// <param name="ConfirmedAt">Null: nothing leaves the hub yet.</param>
-public sealed record Restored(DateTimeOffset At, DateTimeOffset BackupAt, DateTimeOffset? ConfirmedAt, LostSecrets[] Lost);
+public sealed record Restored(
+    DateTimeOffset At,
+    DateTimeOffset BackupAt,
+    DateTimeOffset? ConfirmedAt,
+    LostSecrets[] Lost
+);
 
 /// <summary>
 /// A restored hub may be a test copy with everybody's addresses and the real system's settings. So it sends nothing and moves
@@ -23,29 +28,53 @@ public sealed class RestoreHold(HubDatabase database) : IFeature
     private volatile bool _isLifted;
 
     public async ValueTask<bool> IsOn() =>
-        !(_isLifted || (_isLifted = await database.First<long>($"select count(*) from restored where confirmed_at is null") == 0));
+        !(
+            _isLifted
+            || (
+                _isLifted = await database.First<long>($"select count(*) from restored where confirmed_at is null") == 0
+            )
+        );
 
     /// <summary>Null: it never was.</summary>
     public async Task<Restored?> Read(CancellationToken cancellation = default) =>
-        await database.First<(DateTimeOffset, DateTimeOffset, DateTimeOffset?, string)?>($"select at, backup_at, confirmed_at, lost from restored", cancellation)
-            is var (at, backupAt, confirmedAt, lost) ? new Restored(at, backupAt, confirmedAt, JsonSerializer.Deserialize<LostSecrets[]>(lost)!) : null;
+        await database.First<(DateTimeOffset, DateTimeOffset, DateTimeOffset?, string)?>(
+            $"select at, backup_at, confirmed_at, lost from restored",
+            cancellation
+        )
+            is var (at, backupAt, confirmedAt, lost)
+            ? new Restored(at, backupAt, confirmedAt, JsonSerializer.Deserialize<LostSecrets[]>(lost)!)
+            : null;
 
-    /// <summary>「这是正式系统」. Every process learns of it with the next thing that it wants to send. False: nothing was held.</summary>
-    public Task<bool> Confirm(string by, DateTimeOffset now, CancellationToken cancellation = default) => database.WriteAsync(
-        async (connection, transaction) =>
-        {
-            if (await transaction.Execute($"update restored set confirmed_at = {now}, confirmed_by = {by} where confirmed_at is null") == 0)
+    /// <summary>
+    /// 「这是正式系统」. Every process learns of it with the next thing that it wants to send. False: nothing was held.
+    /// </summary>
+    public Task<bool> Confirm(string by, DateTimeOffset now, CancellationToken cancellation = default) =>
+        database.WriteAsync(
+            async (connection, transaction) =>
             {
-                return false;
-            }
+                if (
+                    await transaction.Execute(
+                        $"update restored set confirmed_at = {now}, confirmed_by = {by} where confirmed_at is null"
+                    ) == 0
+                )
+                {
+                    return false;
+                }
 
-            await AuditRows.AppendAsync(database, connection, transaction, [new AuditFact(now, by, BackupActions.Confirm, "backup", "")], cancellation);
-            return true;
-        },
-        cancellation);
+                await AuditRows.AppendAsync(
+                    database,
+                    connection,
+                    transaction,
+                    [new AuditFact(now, by, BackupActions.Confirm, "backup", "")],
+                    cancellation
+                );
+                return true;
+            },
+            cancellation
+        );
 
-    public static Sql Begin(DateTimeOffset now, DateTimeOffset backupAt, IEnumerable<LostSecrets> lost) => $"insert into restored (at, backup_at, lost) values ({now}, {backupAt}, {JsonSerializer.Serialize(lost)})";
-
+    public static Sql Begin(DateTimeOffset now, DateTimeOffset backupAt, IEnumerable<LostSecrets> lost) =>
+        $"insert into restored (at, backup_at, lost) values ({now}, {backupAt}, {JsonSerializer.Serialize(lost)})";
 }
 
 /// <summary>Secrets of one column that a restore could not open.</summary>

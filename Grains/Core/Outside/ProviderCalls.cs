@@ -20,15 +20,24 @@ internal static class ProviderCalls
     }
 
     /// <summary>A fault of a call after which nobody can have got anything.</summary>
-    public static bool IsUnsent(Exception fault) => (fault as HttpRequestException ?? fault.InnerException as HttpRequestException) is
-    {
-        HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError or HttpRequestError.SecureConnectionError,
-    };
+    public static bool IsUnsent(Exception fault) =>
+        (fault as HttpRequestException ?? fault.InnerException as HttpRequestException)
+            is {
+                HttpRequestError: HttpRequestError.ConnectionError
+                    or HttpRequestError.NameResolutionError
+                    or HttpRequestError.SecureConnectionError,
+            };
 
-    /// <summary>A firewall that drops what goes out, and a server that hangs before it has read anything, look alike to the clock.</summary>
+    /// <summary>
+    /// A firewall that drops what goes out, and a server that hangs before it has read anything, look alike to the
+    /// clock.
+    /// </summary>
     private sealed class Leaving(HttpMessageHandler inner, bool statusOnly) : DelegatingHandler(inner)
     {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
         {
             var body = request.Content is null ? null : new Body(request.Content);
             request.Content = body;

@@ -17,7 +17,13 @@ public interface IPersonalData
 /// <param name="Tables">The tables that it covers. A test fails if a table about members is in no part.</param>
 /// <param name="Sql">Selects the rows of <c>@Member</c>.</param>
 /// <param name="IsWithheld">Whether it stays empty because somebody else may be using the member's account.</param>
-public sealed record MyDataPart(string Key, string Title, string[] Tables, string Sql, Func<HubDatabase, string, Task<bool>>? IsWithheld = null);
+public sealed record MyDataPart(
+    string Key,
+    string Title,
+    string[] Tables,
+    string Sql,
+    Func<HubDatabase, string, Task<bool>>? IsWithheld = null
+);
 
 /// <summary>A list of the export that no single query can give.</summary>
 public interface IComputedData

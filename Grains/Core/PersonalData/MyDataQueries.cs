@@ -11,22 +11,27 @@ namespace Grains.Core;
 /// </summary>
 public sealed class MyDataQueries(HubDatabase database, IEnumerable<IPersonalData> features) : IFeature
 {
-
     /// <summary>The profile comes first, and the parts of an area stay together.</summary>
-    public IEnumerable<MyDataPart> Parts => features.OrderBy(static feature => feature.GetType().Namespace, StringComparer.Ordinal)
-        .SelectMany(static feature => feature.Parts).OrderBy(static part => part.Key != "profile");
+    public IEnumerable<MyDataPart> Parts =>
+        features
+            .OrderBy(static feature => feature.GetType().Namespace, StringComparer.Ordinal)
+            .SelectMany(static feature => feature.Parts)
+            .OrderBy(static part => part.Key != "profile");
 
     public Task Flush(string member) => Task.WhenAll(features.Select(feature => feature.Flush(member)));
 
-
     /// <summary>The rows of a part, one after the other: the first is the names of the columns.</summary>
     public async IAsyncEnumerable<object?[]> ReadAsync(
-        MyDataPart part, string member, [EnumeratorCancellation] CancellationToken cancellation = default)
+        MyDataPart part,
+        string member,
+        [EnumeratorCancellation] CancellationToken cancellation = default
+    )
     {
         var locked = part.IsWithheld is { } isWithheld && await isWithheld(database, member);
         using var lease = await database.ReadAsync(cancellation);
         await using var reader = await lease.Connection.ExecuteReaderAsync(
-            new CommandDefinition(part.Sql, new { Member = member }, cancellationToken: cancellation));
+            new CommandDefinition(part.Sql, new { Member = member }, cancellationToken: cancellation)
+        );
         var names = Enumerable.Range(0, reader.FieldCount).Select(reader.GetName).ToArray();
         yield return names;
         while (!locked && await reader.ReadAsync(cancellation))

@@ -3,7 +3,14 @@ using Storage;
 namespace Grains.Core;
 
 /// <summary>Sensitive things that the hub may hold about a member.</summary>
-public enum Sensitive { Absence, Health, Hardship, Income, Documents }
+public enum Sensitive
+{
+    Absence,
+    Health,
+    Hardship,
+    Income,
+    Documents,
+}
 
 /// <summary>How much the hub holds of one sensitive kind.</summary>
 /// <param name="KeptYears">Present if a rule requires it: then it cannot be withdrawn, and goes this many years after its last use.</param>
@@ -11,8 +18,11 @@ public sealed record ConsentLine(Sensitive Field, long Count, int? KeptYears);
 
 public sealed record WithdrawConsent(string? RequestId, Sensitive? Field);
 
-/// <summary>A member takes back what they told the organisation. What was decided with it stands: an absence stays excused.</summary>
-public sealed class Consents(HubDatabase database, CommandRunner commands, IEnumerable<ISensitiveData> holders) : IFeature
+/// <summary>
+/// A member takes back what they told the organisation. What was decided with it stands: an absence stays excused.
+/// </summary>
+public sealed class Consents(HubDatabase database, CommandRunner commands, IEnumerable<ISensitiveData> holders)
+    : IFeature
 {
     public async Task<ConsentLine[]> Of(string member)
     {
@@ -20,26 +30,31 @@ public sealed class Consents(HubDatabase database, CommandRunner commands, IEnum
         foreach (var holder in holders)
         {
             var line = lines[(int)holder.Field];
-            lines[(int)holder.Field] = line with { Count = line.Count + await database.First<long>(holder.Count(member)), KeptYears = line.KeptYears ?? await holder.KeptYears() };
+            lines[(int)holder.Field] = line with
+            {
+                Count = line.Count + await database.First<long>(holder.Count(member)),
+                KeptYears = line.KeptYears ?? await holder.KeptYears(),
+            };
         }
 
         return lines;
     }
 
     // The audit does not say which kind it was: that somebody had health data is health data.
-    public Task<Refusal?> Withdraw(Actor by, WithdrawConsent asked) => commands.Run(by.Member, asked.RequestId, "consent", async _ =>
-    {
-        if (asked.Field is not { } field || !Enum.IsDefined(field))
+    public Task<Refusal?> Withdraw(Actor by, WithdrawConsent asked) =>
+        commands.Run(by.Member, asked.RequestId, "consent", async _ =>
         {
-            return Rulebook.Invalid;
-        }
+            if (asked.Field is not { } field || !Enum.IsDefined(field))
+            {
+                return Rulebook.Invalid;
+            }
 
-        var changes = new Changes().Audit(RetentionActions.Withdraw, by.Member);
-        foreach (var holder in holders.Where(holder => holder.Field == field))
-        {
-            changes = changes.Then(await holder.Forget(by));
-        }
+            var changes = new Changes().Audit(RetentionActions.Withdraw, by.Member);
+            foreach (var holder in holders.Where(holder => holder.Field == field))
+            {
+                changes = changes.Then(await holder.Forget(by));
+            }
 
-        return changes;
-    });
+            return changes;
+        });
 }

@@ -3,20 +3,38 @@ using Storage;
 namespace Grains.Core;
 
 /// <summary>Kinds of data that are not kept for ever, in the order in which they are shown. The names are stored; never rename one.</summary>
-public enum DataKind { Sessions, RoomMedia, Attendance, RoomText, Vouchers, DuesBases, Inbox, Reading, Applications, Bookings }
+public enum DataKind
+{
+    Sessions,
+    RoomMedia,
+    Attendance,
+    RoomText,
+    Vouchers,
+    DuesBases,
+    Inbox,
+    Reading,
+    Applications,
+    Bookings,
+}
 
-public enum KeptUnit { Days, Months, Years }
+public enum KeptUnit
+{
+    Days,
+    Months,
+    Years,
+}
 
 /// <summary>How long something is kept.</summary>
 public sealed record Kept(int Count, KeptUnit Unit)
 {
     /// <summary>What is older than the answer has expired.</summary>
-    public DateTimeOffset Before(DateTimeOffset now) => Unit switch
-    {
-        KeptUnit.Days => now.AddDays(-Count),
-        KeptUnit.Months => now.AddMonths(-Count),
-        _ => now.AddYears(-Count),
-    };
+    public DateTimeOffset Before(DateTimeOffset now) =>
+        Unit switch
+        {
+            KeptUnit.Days => now.AddDays(-Count),
+            KeptUnit.Months => now.AddMonths(-Count),
+            _ => now.AddYears(-Count),
+        };
 }
 
 /// <summary>What has expired of one kind at a moment, and how to delete it.</summary>
@@ -29,7 +47,14 @@ public sealed record Expiry(DataKind Kind, Kept Kept, Sql Oldest, Sql Due, Func<
     internal const int Some = 500;
 
     /// <summary>The usual case: rows of one table go.</summary>
-    internal static Expiry Rows(HubDatabase database, DataKind kind, Kept kept, string table, string moment, Sql expired)
+    internal static Expiry Rows(
+        HubDatabase database,
+        DataKind kind,
+        Kept kept,
+        string table,
+        string moment,
+        Sql expired
+    )
     {
         Sql oldest = $"select min({Sql.Names(moment)}) from {Sql.Names(table)}";
         Sql due = $"select count(*) from {Sql.Names(table)} where {expired}";
@@ -40,21 +65,30 @@ public sealed record Expiry(DataKind Kind, Kept Kept, Sql Oldest, Sql Due, Func<
     internal static async Task<int> DeleteSome(HubDatabase database, string table, Sql expired)
     {
         var isSqlite = database.Product == "sqlite";
-        var rows = await database.Query<string>($"select cast({Sql.Names(isSqlite ? "rowid" : "ctid")} as text) from {Sql.Names(table)} where {expired} limit {Some}");
-        var found = isSqlite ? (Sql)$"rowid in {rows.Select(long.Parse).ToArray()}" : $"ctid = any(cast({rows.ToArray()} as tid[]))";
-        return rows.Count == 0 ? 0 : await database.Execute($"delete from {Sql.Names(table)} where {found} and {expired}");
+        var rows = await database.Query<string>(
+            $"select cast({Sql.Names(isSqlite ? "rowid" : "ctid")} as text) from {Sql.Names(table)} where {expired} limit {Some}"
+        );
+        var found = isSqlite
+            ? (Sql)$"rowid in {rows.Select(long.Parse).ToArray()}"
+            : $"ctid = any(cast({rows.ToArray()} as tid[]))";
+        return rows.Count == 0
+            ? 0
+            : await database.Execute($"delete from {Sql.Names(table)} where {found} and {expired}");
     }
 
-    /// <summary>Rows about what people were told. They all go after the same time, unless a condition is given.</summary>
+    /// <summary>
+    /// Rows about what people were told. They all go after the same time, unless a condition is given.
+    /// </summary>
     internal static Expiry Notices(HubDatabase database, string table, DateTimeOffset now, Sql? expired = null)
     {
         var kept = new Kept(90, KeptUnit.Days);
         return Rows(database, DataKind.Inbox, kept, table, "at", expired ?? (Sql)$"at < {kept.Before(now)}");
     }
-
 }
 
-/// <summary>A feature with data that expires. The daily job finds it by this mark. Several parts may be of one kind.</summary>
+/// <summary>
+/// A feature with data that expires. The daily job finds it by this mark. Several parts may be of one kind.
+/// </summary>
 public interface IExpiring
 {
     Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now);

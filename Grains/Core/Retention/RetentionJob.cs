@@ -10,7 +10,14 @@ namespace Grains.Core;
 /// <param name="Due">What the next run will delete.</param>
 /// <param name="Range">Absent: operators cannot change the time.</param>
 /// <param name="Changed">Absent: it has the default, or follows another policy.</param>
-public sealed record KeptLine(DataKind Kind, Kept Kept, DateOnly? Since, long Due, DayRange? Range, RetentionPolicy? Changed);
+public sealed record KeptLine(
+    DataKind Kind,
+    Kept Kept,
+    DateOnly? Since,
+    long Due,
+    DayRange? Range,
+    RetentionPolicy? Changed
+);
 
 [method: ExplicitConstructor]
 public sealed record RetentionRun(DateTimeOffset EndedAt, long Deleted);
@@ -18,20 +25,40 @@ public sealed record RetentionRun(DateTimeOffset EndedAt, long Deleted);
 /// <summary>数据保留.</summary>
 /// <param name="NextAt">In the past: the run is under way, or waits for gatherings to calm down.</param>
 /// <param name="Audit">Kinds of audit entries that lose their content; the chain itself stays.</param>
-public sealed record RetentionView(KeptLine[] Kinds, RetentionRun? Last, DateTimeOffset NextAt, IReadOnlyList<AuditPolicy> Audit, HeldData[] Held);
+public sealed record RetentionView(
+    KeptLine[] Kinds,
+    RetentionRun? Last,
+    DateTimeOffset NextAt,
+    IReadOnlyList<AuditPolicy> Audit,
+    HeldData[] Held
+);
 
 /// <summary>
 /// Deletes what has expired, once a day and in small steps. It keeps no place: whatever stops it, the next try finds what is left.
 /// So several processes may run it at once.
 /// </summary>
 public sealed class RetentionJob(
-    HubDatabase database, IEnumerable<IExpiring> features, RetentionPolicies policies, IRetentionHolds holds, CleanUp cleanUp, AuditRetention audit, HubCalendar calendar, TimeProvider clock) : IFeature
+    HubDatabase database,
+    IEnumerable<IExpiring> features,
+    RetentionPolicies policies,
+    IRetentionHolds holds,
+    CleanUp cleanUp,
+    AuditRetention audit,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private static readonly TimeOnly Hour = new(3, 0);
-    /// <summary>A gathering is at its peak from this long before it opens until it has been quiet for as long.</summary>
+
+    /// <summary>
+    /// A gathering is at its peak from this long before it opens until it has been quiet for as long.
+    /// </summary>
     private static readonly TimeSpan Calm = TimeSpan.FromMinutes(10);
 
-    /// <summary>Answers how much today's run deleted. Null: it is done already, or has given way to a gathering and is still due.</summary>
+    /// <summary>
+    /// Answers how much today's run deleted. Null: it is done already, or has given way to a gathering and is still
+    /// due.
+    /// </summary>
     public async Task<long?> RunIfDue(CancellationToken cancellation = default)
     {
         var day = DayOf(clock.Now());
@@ -40,7 +67,10 @@ public sealed class RetentionJob(
             return null;
         }
 
-        await database.Execute($"insert into retention_run (day, ended_at, deleted) values ({day}, {clock.Now()}, {deleted}) on conflict do nothing", cancellation);
+        await database.Execute(
+            $"insert into retention_run (day, ended_at, deleted) values ({day}, {clock.Now()}, {deleted}) on conflict do nothing",
+            cancellation
+        );
         return deleted;
     }
 
@@ -55,15 +85,37 @@ public sealed class RetentionJob(
             foreach (var part in kind)
             {
                 var oldest = await database.First<string>($"select cast(({part.Oldest}) as text)", cancellation);
-                days.Add(long.TryParse(oldest, out var moment) ? calendar.DateOf(moment.Moment()) : DateOnly.TryParse(oldest, CultureInfo.InvariantCulture, out var date) ? date : null);
+                days.Add(
+                    long.TryParse(oldest, out var moment) ? calendar.DateOf(moment.Moment())
+                    : DateOnly.TryParse(oldest, CultureInfo.InvariantCulture, out var date) ? date
+                    : null
+                );
                 due += await database.First<long>(part.Due, cancellation);
             }
 
-            lines.Add(new KeptLine(kind.Key, kind.First().Kept, days.Min(), due, RetentionPolicies.RangeOf(kind.Key), changed.FirstOrDefault(it => it.Kind == kind.Key)));
+            lines.Add(
+                new KeptLine(
+                    kind.Key,
+                    kind.First().Kept,
+                    days.Min(),
+                    due,
+                    RetentionPolicies.RangeOf(kind.Key),
+                    changed.FirstOrDefault(it => it.Kind == kind.Key)
+                )
+            );
         }
 
-        var last = await database.First<RetentionRun>($"select ended_at, deleted from retention_run order by day desc limit 1", cancellation);
-        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation), await holds.Read(now));
+        var last = await database.First<RetentionRun>(
+            $"select ended_at, deleted from retention_run order by day desc limit 1",
+            cancellation
+        );
+        return new RetentionView(
+            [.. lines],
+            last,
+            next,
+            await audit.PoliciesAsync(cancellation),
+            await holds.Read(now)
+        );
     }
 
     /// <summary>Deletes all of one kind that has expired at that moment, whatever else goes on.</summary>
@@ -107,17 +159,24 @@ public sealed class RetentionJob(
     private async Task<bool> IsPeak(CancellationToken cancellation)
     {
         var now = clock.Now();
-        return await database.First<long>($"""
-            select count(*) from gathering g
-            where (g.state = 'Planned' and g.opens_at between {now - Calm} and {now + Calm})
-                or (g.state = 'Open' and exists (select 1 from message m where m.gathering = g.id and m.seq = g.head and m.at > {now - Calm}))
-            """, cancellation) > 0;
+        return await database.First<long>(
+                $"""
+                select count(*) from gathering g
+                where (g.state = 'Planned' and g.opens_at between {now - Calm} and {now + Calm})
+                    or (g.state = 'Open' and exists (select 1 from message m where m.gathering = g.id and m.seq = g.head and m.at > {now
+                    - Calm}))
+                """,
+                cancellation
+            ) > 0;
     }
 
     private async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) =>
-        (await Task.WhenAll(features.Select(feature => feature.Expiries(now)))).SelectMany(static parts => parts).OrderBy(static it => it.Kind);
+        (await Task.WhenAll(features.Select(feature => feature.Expiries(now))))
+            .SelectMany(static parts => parts)
+            .OrderBy(static it => it.Kind);
 
     private DateOnly DayOf(DateTimeOffset now) => calendar.DateOf(now - Hour.ToTimeSpan());
 
-    private async Task<bool> HasRun(DateOnly day) => await database.First<long>($"select count(*) from retention_run where day = {day}") > 0;
+    private async Task<bool> HasRun(DateOnly day) =>
+        await database.First<long>($"select count(*) from retention_run where day = {day}") > 0;
 }

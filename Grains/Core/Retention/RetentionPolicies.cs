@@ -13,7 +13,9 @@ public sealed record SetRetention(DataKind Kind, int Days, string? Reason);
 [method: ExplicitConstructor]
 public sealed record RetentionPolicy(DataKind Kind, int Days, string Reason, DateTimeOffset At);
 
-/// <summary>The times that operators may change. Those of logs, vouchers and bases belong to the policies of meetings and dues.</summary>
+/// <summary>
+/// The times that operators may change. Those of logs, vouchers and bases belong to the policies of meetings and dues.
+/// </summary>
 public sealed class RetentionPolicies(HubDatabase database, CommandRunner commands, TimeProvider clock) : IFeature
 {
     private const int ReasonCodePoints = 200;
@@ -29,26 +31,39 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
     /// <summary>Null: operators cannot change it.</summary>
     public static DayRange? RangeOf(DataKind kind) => Kinds.TryGetValue(kind, out var it) ? it.Range : null;
 
-    public Task<IReadOnlyList<RetentionPolicy>> Changed() => database.Query<RetentionPolicy>($"select kind, days, reason, at from retention_policy");
+    public Task<IReadOnlyList<RetentionPolicy>> Changed() =>
+        database.Query<RetentionPolicy>($"select kind, days, reason, at from retention_policy");
 
     public Task<Kept> Of(DataKind kind) => Of(database, kind);
 
     internal static Kept UsualOf(DataKind kind) => Kinds[kind].Usual;
 
     internal static async Task<Kept> Of(HubDatabase database, DataKind kind) =>
-        await database.First<int?>($"select days from retention_policy where kind = {kind}") is { } days ? new(days, KeptUnit.Days) : UsualOf(kind);
+        await database.First<int?>($"select days from retention_policy where kind = {kind}") is { } days
+            ? new(days, KeptUnit.Days)
+            : UsualOf(kind);
 
     public Task<Refusal?> Set(Operator by, SetRetention asked)
     {
         var reason = PlainText.Clean(asked.Reason);
         return commands.Run(
-            RangeOf(asked.Kind) is not { } range || asked.Days < range.Least || asked.Days > range.Most || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
+            RangeOf(asked.Kind) is not { } range
+            || asked.Days < range.Least
+            || asked.Days > range.Most
+            || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
                 ? RetentionRefusals.Policy
-                : new Changes().Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {asked.Days}").Must($"""
-                    insert into retention_policy (kind, days, reason, at) values ({asked.Kind}, {asked.Days}, {reason}, {clock.Now()})
-                    on conflict (kind) do update set days = excluded.days, reason = excluded.reason, at = excluded.at
-                    """),
-            by.Id);
+                : new Changes()
+                    .Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {asked.Days}")
+                    .Must(
+                        $"""
+                        insert into retention_policy (kind, days, reason, at)
+                            values ({asked.Kind}, {asked.Days}, {reason}, {clock.Now()})
+                        on conflict (kind) do update set days = excluded.days, reason = excluded.reason,
+                            at = excluded.at
+                        """
+                    ),
+            by.Id
+        );
     }
 }
 

@@ -1,6 +1,8 @@
 namespace Grains.Core;
 
-/// <summary>Who asks: everything the rights function needs to know of a person, read from the database, never from the client.</summary>
+/// <summary>
+/// Who asks: everything the rights function needs to know of a person, read from the database, never from the client.
+/// </summary>
 /// <param name="Member">Internal member id (<c>m-…</c>), never the registration number.</param>
 /// <param name="Path">Path of the node whose roster holds the member, such as <c>/b-1/b-7/</c>.</param>
 [GenerateSerializer, Immutable, Alias("actor")]
@@ -11,7 +13,8 @@ public sealed record Actor(
     [property: Id(3)] Relation Relation,
     [property: Id(4)] string Node,
     [property: Id(5)] string Path,
-    [property: Id(6)] Office[] Offices)
+    [property: Id(6)] Office[] Offices
+)
 {
     /// <summary>Where the member belongs beside the home roster.</summary>
     [Id(7)]
@@ -23,7 +26,8 @@ public sealed record Actor(
 public sealed record Membership(
     [property: Id(0)] MembershipKind Kind,
     [property: Id(1)] string Node,
-    [property: Id(2)] string Path)
+    [property: Id(2)] string Path
+)
 {
     /// <summary>How the virtual branch or life group lets the member take part; other kinds have none of it.</summary>
     [Id(3)]
@@ -35,26 +39,28 @@ public sealed record Membership(
 public enum MembershipTerms
 {
     None = 0,
+
     /// <summary>Any member may summon.</summary>
     MaySummon = 1,
+
     /// <summary>A text in force is not signed: sign it before the next session.</summary>
     MustSign = 2,
+
     /// <summary>Suspended by the officers in charge.</summary>
     Suspended = 4,
 }
 
 /// <summary>An officer's post: one role on one node. It reaches the node and everything below it.</summary>
 [GenerateSerializer, Immutable, Alias("office")]
-public sealed record Office(
-    [property: Id(0)] Role Role,
-    [property: Id(1)] string Node,
-    [property: Id(2)] string Path)
+public sealed record Office([property: Id(0)] Role Role, [property: Id(1)] string Node, [property: Id(2)] string Path)
 {
     /// <summary>When the term ends by itself; null: no end is on record.</summary>
     [Id(3)]
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>Calls and chairs meetings that vote: named by the secretary, or a deputy where there is no secretary.</summary>
+    /// <summary>
+    /// Calls and chairs meetings that vote: named by the secretary, or a deputy where there is no secretary.
+    /// </summary>
     [Id(4)]
     public bool StandsIn { get; init; }
 
@@ -68,24 +74,34 @@ public enum Role
 {
     /// <summary>书记</summary>
     Secretary,
+
     /// <summary>副书记</summary>
     Deputy,
+
     /// <summary>组织委员</summary>
     Organisation,
+
     /// <summary>宣传委员</summary>
     Publicity,
+
     /// <summary>纪检委员</summary>
     Discipline,
+
     /// <summary>委员 without a portfolio.</summary>
     CommitteeMember,
+
     /// <summary>财务</summary>
     Finance,
+
     /// <summary>运营</summary>
     Operations,
+
     /// <summary>宣传官: writes and releases items, without a seat on the committee.</summary>
     Publicist,
+
     /// <summary>党小组组长</summary>
     GroupLeader,
+
     /// <summary>党建指导员: assigned to a branch that is not the person's own; attends and suggests there.</summary>
     Instructor,
 }

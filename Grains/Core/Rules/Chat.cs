@@ -9,6 +9,8 @@ public static class Chat
     private const string Prefix = "chat-";
 
     public static bool Is(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
+
     public static string IdOf(string node) => Prefix + node;
+
     internal static string NodeOf(string chat) => chat[Prefix.Length..];
 }

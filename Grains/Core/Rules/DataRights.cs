@@ -1,12 +1,15 @@
 namespace Grains.Core;
 
-/// <summary>Who may import, export and correct data about others, and who reads the audit. Asked by every such command.</summary>
+/// <summary>
+/// Who may import, export and correct data about others, and who reads the audit. Asked by every such command.
+/// </summary>
 public static class DataRights
 {
     private static readonly Role[] Keepers = [Role.Secretary, Role.Deputy, Role.Organisation];
 
     /// <summary>Keeps the rolls of a node and below: import, export, corrections.</summary>
-    public static Refusal? AskRolls(Actor actor, string nodePath) => Holds(actor, nodePath, Keepers) ? null : RightRefusals.DataRolls;
+    public static Refusal? AskRolls(Actor actor, string nodePath) =>
+        Holds(actor, nodePath, Keepers) ? null : RightRefusals.DataRolls;
 
     /// <summary>Sees registration numbers of others: who answers for the rolls.</summary>
     public static Refusal? AskNumbers(Actor actor, string nodePath) =>
@@ -38,8 +41,11 @@ public static class DataRights
     {
         var branchPath = kind == NodeKind.Group ? NodePaths.Above(nodePath) ?? nodePath : nodePath;
         var isRoot = branchPath.AsSpan().Count('/') == 2;
-        return actor.Offices.Any(office => Keepers.Contains(office.Role) && (isRoot || office.Path != branchPath)
-            && branchPath.StartsWith(office.Path, StringComparison.Ordinal))
+        return actor.Offices.Any(office =>
+            Keepers.Contains(office.Role)
+            && (isRoot || office.Path != branchPath)
+            && branchPath.StartsWith(office.Path, StringComparison.Ordinal)
+        )
             ? null
             : RightRefusals.CorrectionAbove;
     }
@@ -49,7 +55,8 @@ public static class DataRights
     /// founds its groups and brings in their guests itself, and would else give them votes too.
     /// </summary>
     public static Refusal? AskVotes(Actor actor, NodeKind kind, string nodePath) =>
-        Rights.AskSuperior(actor, nodePath) ?? (AskStanding(actor, kind, nodePath) is null ? null : RightRefusals.SuperiorOnly);
+        Rights.AskSuperior(actor, nodePath)
+        ?? (AskStanding(actor, kind, nodePath) is null ? null : RightRefusals.SuperiorOnly);
 
     /// <summary>Paths of the nodes whose rolls the actor keeps.</summary>
     public static IReadOnlyList<string> Rolls(Actor actor) => PathsOf(actor, Keepers);
@@ -62,7 +69,11 @@ public static class DataRights
     {
         foreach (var office in actor.Offices)
         {
-            if (roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path) && nodePath.StartsWith(office.Path, StringComparison.Ordinal))
+            if (
+                roles.Contains(office.Role)
+                && !OutsideTree.IsOutside(office.Path)
+                && nodePath.StartsWith(office.Path, StringComparison.Ordinal)
+            )
             {
                 return true;
             }
@@ -72,6 +83,11 @@ public static class DataRights
     }
 
     private static List<string> PathsOf(Actor actor, params Role[] roles) =>
-        [.. actor.Offices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
-            .Select(static office => office.Path).Distinct().Order(StringComparer.Ordinal)];
+        [
+            .. actor
+                .Offices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
+                .Select(static office => office.Path)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
 }

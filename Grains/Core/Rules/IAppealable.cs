@@ -10,12 +10,29 @@ public enum DecisionKind
     // Made outside the hub, and typed in
     /// <summary>处分</summary>
     Sanction,
+
     /// <summary>鉴定</summary>
     Appraisal,
     Other,
 
     // Made in the hub
-    Dismissal, Grade, Certificate, Transfer, Card, Dues, Correction, Lesson, Vote, Approval, Development, Enrolment, Stint, Proposal, Exclusion, Declaration, Selection,
+    Dismissal,
+    Grade,
+    Certificate,
+    Transfer,
+    Card,
+    Dues,
+    Correction,
+    Lesson,
+    Vote,
+    Approval,
+    Development,
+    Enrolment,
+    Stint,
+    Proposal,
+    Exclusion,
+    Declaration,
+    Selection,
 }
 
 /// <summary>A decision about a member.</summary>
@@ -26,7 +43,14 @@ public enum DecisionKind
 /// <param name="Decider">The member who made it, where the hub still knows.</param>
 [method: ExplicitConstructor]
 public sealed record Decision(
-    DecisionKind Kind, [property: JsonIgnore] string Id, [property: JsonIgnore] string Node, DateTimeOffset At, string What, string Reason, [property: JsonIgnore] string? Decider)
+    DecisionKind Kind,
+    [property: JsonIgnore] string Id,
+    [property: JsonIgnore] string Node,
+    DateTimeOffset At,
+    string What,
+    string Reason,
+    [property: JsonIgnore] string? Decider
+)
 {
     /// <summary>The same thing decided again is another decision.</summary>
     public string Key => $"{Kind}.{Id}.{At.Ms()}";
@@ -35,7 +59,9 @@ public sealed record Decision(
     [JsonIgnore]
     public IReadOnlyList<string> TookPart { get; init; } = [];
 
-    /// <summary>For features that keep the decider in the audit alone: who last did this, with this subject and detail.</summary>
+    /// <summary>
+    /// For features that keep the decider in the audit alone: who last did this, with this subject and detail.
+    /// </summary>
     public static Sql LastActor(string action, Sql subject, Sql detail) =>
         $"(select a.actor from audit a where a.subject = {subject} and a.action = {action} and a.detail = {detail} order by a.id desc limit 1)";
 }
@@ -51,7 +77,10 @@ public interface IAppealable
     /// <summary>The decisions against the member that still stand, however old.</summary>
     Task<IReadOnlyList<Decision>> Against(string member);
 
-    /// <summary>Puts back what the decision took away, or opens again what it refused. <see cref="Rulebook.AppealUndo"/> where something else stands there now.</summary>
+    /// <summary>
+    /// Puts back what the decision took away, or opens again what it refused. <see cref="Rulebook.AppealUndo"/> where
+    /// something else stands there now.
+    /// </summary>
     Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now);
 
     /// <summary>

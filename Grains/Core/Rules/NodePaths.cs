@@ -11,5 +11,6 @@ public static class NodePaths
     }
 
     /// <summary>Ids from a node of this path up to the root.</summary>
-    public static string[] Upwards(string path) => [.. path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()];
+    public static string[] Upwards(string path) =>
+        [.. path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()];
 }

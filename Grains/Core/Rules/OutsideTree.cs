@@ -1,6 +1,8 @@
 namespace Grains.Core;
 
-/// <summary>What stands outside the tree: virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>).</summary>
+/// <summary>
+/// What stands outside the tree: virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>).
+/// </summary>
 public static class OutsideTree
 {
     private const int IdLength = 24;
@@ -15,9 +17,11 @@ public static class OutsideTree
 
     public static bool IsId(string? id) => IsVirtualId(id) || IsGroupId(id);
 
-    public static NodeKind KindOf(string id) => id.StartsWith("l-", StringComparison.Ordinal) ? NodeKind.LifeGroup : NodeKind.Virtual;
+    public static NodeKind KindOf(string id) =>
+        id.StartsWith("l-", StringComparison.Ordinal) ? NodeKind.LifeGroup : NodeKind.Virtual;
 
-    public static MembershipKind MembershipOf(NodeKind kind) => kind == NodeKind.LifeGroup ? MembershipKind.Life : MembershipKind.Virtual;
+    public static MembershipKind MembershipOf(NodeKind kind) =>
+        kind == NodeKind.LifeGroup ? MembershipKind.Life : MembershipKind.Virtual;
 
     public static string PathOf(string id) => $"/{id}/";
 

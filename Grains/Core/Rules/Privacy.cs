@@ -5,17 +5,20 @@ public enum Audience
 {
     /// <summary>支部成员</summary>
     Members,
+
     /// <summary>仅负责人: officers of the branch and above.</summary>
     Officers,
+
     /// <summary>不公开: only the branch's own officers, whose duty attendance and quorum are.</summary>
     Nobody,
 }
 
-/// <summary>What a member has chosen. <paramref name="Conflicts"/>: full names from which the membership is hidden, as the member typed them.</summary>
+/// <summary>
+/// What a member has chosen. <paramref name="Conflicts"/>: full names from which the membership is hidden, as the
+/// member typed them.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("privacy-settings")]
-public sealed record PrivacySettings(
-    [property: Id(0)] Audience Audience,
-    [property: Id(1)] string[] Conflicts)
+public sealed record PrivacySettings([property: Id(0)] Audience Audience, [property: Id(1)] string[] Conflicts)
 {
     public static readonly PrivacySettings Default = new(Audience.Members, []);
 

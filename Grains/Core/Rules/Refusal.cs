@@ -10,7 +10,8 @@ public sealed record Refusal(
     [property: Id(0)] string Rule,
     [property: Id(1)] string Zh,
     [property: Id(2)] string En,
-    [property: Id(3)] int Status = 409)
+    [property: Id(3)] int Status = 409
+)
 {
     /// <summary>For the second of two officers who did the same thing.</summary>
     public Refusal After(string? first) => first is null ? this : And($"先办理的是{first}。", $"{first} was first.");

@@ -8,55 +8,137 @@ namespace Grains.Core;
 /// </summary>
 public static class Rulebook
 {
+    public static readonly Refusal Invalid = new(
+        "request.invalid",
+        "请求内容不完整或格式有误。",
+        "The request is incomplete or malformed.",
+        400
+    );
 
-    public static readonly Refusal Invalid = new("request.invalid", "请求内容不完整或格式有误。", "The request is incomplete or malformed.", 400);
+    public static readonly Refusal NoSuchChoice = new(
+        "request.choice",
+        "请从可选项中选择一项。",
+        "Please choose one of the options.",
+        400
+    );
 
-    public static readonly Refusal NoSuchChoice = new("request.choice", "请从可选项中选择一项。", "Please choose one of the options.", 400);
+    public static readonly Refusal Origin = new(
+        "request.origin",
+        "请求不是从本系统的页面发出的。",
+        "The request did not come from the hub's own pages.",
+        403
+    );
 
-    public static readonly Refusal Origin = new("request.origin", "请求不是从本系统的页面发出的。", "The request did not come from the hub's own pages.", 403);
+    public static readonly Refusal NotSignedIn = new(
+        "request.not-signed-in",
+        "请先登录。",
+        "Please sign in first.",
+        401
+    );
 
-    public static readonly Refusal NotSignedIn = new("request.not-signed-in", "请先登录。", "Please sign in first.", 401);
+    public static readonly Refusal NotFound = new(
+        "request.not-found",
+        "没有找到，或者你无权查看。",
+        "Not found, or you don't have access.",
+        404
+    );
 
-    public static readonly Refusal NotFound = new("request.not-found", "没有找到，或者你无权查看。", "Not found, or you don't have access.", 404);
+    public static readonly Refusal TooLarge = new(
+        "request.too-large",
+        "内容超过了允许的大小。",
+        "The content is larger than allowed.",
+        413
+    );
 
-    public static readonly Refusal TooLarge = new("request.too-large", "内容超过了允许的大小。", "The content is larger than allowed.", 413);
+    public static readonly Refusal TooMany = new(
+        "request.too-many",
+        "请求过于频繁，请稍后再试。",
+        "Too many requests; please try again shortly.",
+        429
+    );
 
-    public static readonly Refusal TooMany = new("request.too-many", "请求过于频繁，请稍后再试。", "Too many requests; please try again shortly.", 429);
+    public static readonly Refusal Busy = new(
+        "hub.busy",
+        "系统正忙，请稍后再试；刚才的操作没有生效。",
+        "The hub is busy. Nothing was changed; please try again.",
+        503
+    );
 
-    public static readonly Refusal Busy = new("hub.busy", "系统正忙，请稍后再试；刚才的操作没有生效。", "The hub is busy. Nothing was changed; please try again.", 503);
+    /// <summary>
+    /// Another change was committed first. Whoever hands on commands sends this one again: a person hardly ever reads
+    /// it.
+    /// </summary>
+    public static readonly Refusal Overtaken = new(
+        "hub.overtaken",
+        "刚才有人同时在修改，操作没有生效，请再试一次。",
+        "Someone else changed this at the same moment. Nothing was saved; please try again.",
+        503
+    );
 
-    /// <summary>Another change was committed first. Whoever hands on commands sends this one again: a person hardly ever reads it.</summary>
-    public static readonly Refusal Overtaken = new("hub.overtaken", "刚才有人同时在修改，操作没有生效，请再试一次。", "Someone else changed this at the same moment. Nothing was saved; please try again.", 503);
+    public static readonly Refusal Unavailable = new(
+        "hub.unavailable",
+        "暂时无法保存，操作没有生效，请稍后再试。",
+        "The hub can't save anything right now. Nothing was changed; please try again later.",
+        503
+    );
 
-    public static readonly Refusal Unavailable = new("hub.unavailable", "暂时无法保存，操作没有生效，请稍后再试。", "The hub can't save anything right now. Nothing was changed; please try again later.", 503);
+    public static readonly Refusal Uncertain = new(
+        "hub.uncertain",
+        "暂时无法确认是否已保存，请重试；重试不会重复。",
+        "We can't tell whether this was saved. Please try again; it won't be saved twice.",
+        503
+    );
 
-    public static readonly Refusal Uncertain = new("hub.uncertain", "暂时无法确认是否已保存，请重试；重试不会重复。", "We can't tell whether this was saved. Please try again; it won't be saved twice.", 503);
+    public static readonly Refusal Conflict = new(
+        "request.conflict",
+        "这个编号已经用于另一项内容。",
+        "This ID is already in use for something else."
+    );
 
-    public static readonly Refusal Conflict = new("request.conflict", "这个编号已经用于另一项内容。", "This ID is already in use for something else.");
+    public static readonly Refusal PhoneShape = new(
+        "phone.shape",
+        "请输入 11 位手机号。",
+        "Enter a phone number with 11 digits.",
+        400
+    );
 
-    public static readonly Refusal PhoneShape = new("phone.shape", "请输入 11 位手机号。", "Enter a phone number with 11 digits.", 400);
+    public static readonly Refusal PostTooLong = new(
+        "post.too-long",
+        "内容不能超过 2000 个字。",
+        "A message has at most 2,000 characters.",
+        400
+    );
 
-    public static readonly Refusal PostTooLong = new("post.too-long", "内容不能超过 2000 个字。", "A message has at most 2,000 characters.", 400);
+    public static readonly Refusal PolicyReason = new(
+        "policy.reason",
+        "请填写理由和依据，各最多 200 个字。",
+        "A reason and a source are needed, each of at most 200 characters.",
+        400
+    );
 
-    public static readonly Refusal PolicyReason = new("policy.reason", "请填写理由和依据，各最多 200 个字。", "A reason and a source are needed, each of at most 200 characters.", 400);
-
-    public static readonly Refusal AppealUndo = new("appeal.undo", "情况已经变化，原状无法恢复，比如职务已另有人担任，或已有新的申请在办。请改为退回重新处理。", "Things have changed, so the decision cannot be undone: somebody else may hold the post, or a new request may be running. Send it back instead.");
+    public static readonly Refusal AppealUndo = new(
+        "appeal.undo",
+        "情况已经变化，原状无法恢复，比如职务已另有人担任，或已有新的申请在办。请改为退回重新处理。",
+        "Things have changed, so the decision cannot be undone: somebody else may hold the post, or a new request may be running. Send it back instead."
+    );
 
     /// <summary>Every refusal of every feature, ordered by id. <c>GET /api/rules</c> answers it.</summary>
-    public static IReadOnlyList<Refusal> All => field ??=
-    [
-        .. typeof(Rulebook).Assembly.GetExportedTypes()
-            .SelectMany(static type => type.GetFields(BindingFlags.Public | BindingFlags.Static))
-            .Where(static member => member.FieldType == typeof(Refusal))
-            .Select(static member => (Refusal)member.GetValue(null)!).OrderBy(static refusal => refusal.Rule, StringComparer.Ordinal),
-    ];
+    public static IReadOnlyList<Refusal> All =>
+        field ??= [
+            .. typeof(Rulebook)
+                .Assembly.GetExportedTypes()
+                .SelectMany(static type => type.GetFields(BindingFlags.Public | BindingFlags.Static))
+                .Where(static member => member.FieldType == typeof(Refusal))
+                .Select(static member => (Refusal)member.GetValue(null)!)
+                .OrderBy(static refusal => refusal.Rule, StringComparer.Ordinal),
+        ];
 
     /// <summary>What is said where a commit is not known to be done.</summary>
-    public static Refusal Of(Commit outcome) => outcome switch
-    {
-        Commit.Unavailable => Unavailable,
-        Commit.Unknown => Uncertain,
-        _ => Overtaken,
-    };
-
+    public static Refusal Of(Commit outcome) =>
+        outcome switch
+        {
+            Commit.Unavailable => Unavailable,
+            Commit.Unknown => Uncertain,
+            _ => Overtaken,
+        };
 }

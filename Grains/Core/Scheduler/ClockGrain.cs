@@ -4,7 +4,8 @@ namespace Grains.Core;
 
 /// <summary>Finds work that is due, and starts it. It stores nothing: a round repeats what failed.</summary>
 internal sealed class ClockGrain(IEnumerable<IDueSource> sources, TimeProvider clock, ILogger<ClockGrain> log)
-    : Grain, IClockGrain
+    : Grain,
+        IClockGrain
 {
     /// <summary>Every silo wakes it; the work is done at most this often.</summary>
     private static readonly TimeSpan Least = TimeSpan.FromSeconds(1);

@@ -2,10 +2,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Grains.Core;
 
-/// <summary>Gives each source its turn. One that throws tries again in the next round, and one that is still busy is left out.</summary>
+/// <summary>
+/// Gives each source its turn. One that throws tries again in the next round, and one that is still busy is left out.
+/// </summary>
 internal sealed partial class DueRounds(IEnumerable<IDueSource> sources, ILogger log)
 {
-    /// <summary>Most sources finish within this time, so a round uses only a few database connections at once.</summary>
+    /// <summary>
+    /// Most sources finish within this time, so a round uses only a few database connections at once.
+    /// </summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(20);
 
     private readonly Runner[] _runners = [.. sources.Select(source => new Runner(source, log))];

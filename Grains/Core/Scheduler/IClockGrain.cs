@@ -1,6 +1,9 @@
 namespace Grains.Core;
 
-/// <summary>Starts work on time. A service in every silo calls it every two seconds, because reminders are too coarse. Key: <c>clock</c>.</summary>
+/// <summary>
+/// Starts work on time. A service in every silo calls it every two seconds, because reminders are too coarse. Key:
+/// <c>clock</c>.
+/// </summary>
 [Alias("clock")]
 public interface IClockGrain : IGrainWithStringKey
 {

@@ -3,7 +3,6 @@ namespace Grains.Core;
 /// <summary>Work that starts on time: finds what is due and starts it, without waiting for it to finish.</summary>
 public interface IDueSource
 {
-
     DuePriority Priority => DuePriority.Normal;
 
     Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation);
@@ -13,4 +12,9 @@ public interface IDueSource
 }
 
 /// <summary>The order in which a round starts its sources.</summary>
-public enum DuePriority { OpensRooms, RingsPhones, Normal }
+public enum DuePriority
+{
+    OpensRooms,
+    RingsPhones,
+    Normal,
+}

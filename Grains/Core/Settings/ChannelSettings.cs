@@ -2,7 +2,9 @@ using Microsoft.Extensions.Options;
 
 namespace Grains.Core;
 
-/// <summary>Settings of a channel, looked at when the hub starts: what is wrong with them must not wait for the first message.</summary>
+/// <summary>
+/// Settings of a channel, looked at when the hub starts: what is wrong with them must not wait for the first message.
+/// </summary>
 internal interface IChannelSettings
 {
     /// <summary>A sentence for each fault, which names the setting.</summary>
@@ -15,10 +17,15 @@ internal sealed class ChannelSettings<T>(string name) : IValidateOptions<T>
     where T : class
 {
     public ValidateOptionsResult Validate(string? _, T options) =>
-        (options as IChannelSettings)?.Faults(name).ToList() is { Count: > 0 } faults ? ValidateOptionsResult.Fail(faults) : ValidateOptionsResult.Success;
+        (options as IChannelSettings)?.Faults(name).ToList() is { Count: > 0 } faults
+            ? ValidateOptionsResult.Fail(faults)
+            : ValidateOptionsResult.Success;
 }
 
-/// <summary>A provider whose settings can be tried without a message to anybody. <c>hub check</c> finds it by the name of its section, alone or with <c>Trial</c> behind it.</summary>
+/// <summary>
+/// A provider whose settings can be tried without a message to anybody. <c>hub check</c> finds it by the name of its
+/// section, alone or with <c>Trial</c> behind it.
+/// </summary>
 public interface ITriable
 {
     bool IsOn { get; }
@@ -31,5 +38,7 @@ internal static class SettingFaults
 {
     /// <summary>A channel that is set up by half: whichever of its settings is there needs the others.</summary>
     public static IEnumerable<string> Missing(string name, params (string Setting, bool IsSet)[] all) =>
-        all.Any(static one => one.IsSet) ? all.Where(static one => !one.IsSet).Select(one => $"{name}:{one.Setting} is missing") : [];
+        all.Any(static one => one.IsSet)
+            ? all.Where(static one => !one.IsSet).Select(one => $"{name}:{one.Setting} is missing")
+            : [];
 }

@@ -9,8 +9,10 @@ public enum Applies
 {
     /// <summary>Every node follows within seconds.</summary>
     AtOnce,
+
     /// <summary>It is stored, and each node takes it at its next start.</summary>
     AfterRestart,
+
     /// <summary>The console only shows it: it is set on the server.</summary>
     OnServer,
 }
@@ -19,7 +21,9 @@ public enum Applies
 /// Marks an options class: each of its public properties is the setting <c>name:Property</c>. The hub finds the class by this
 /// mark, so there is no list to keep.
 /// </summary>
-/// <param name="applies"><see cref="Applies.AtOnce"/> only where nobody keeps a copy of a value: the properties change under their readers.</param>
+/// <param name="applies">
+/// <see cref="Applies.AtOnce"/> only where nobody keeps a copy of a value: the properties change under their readers.
+/// </param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class SectionAttribute(string name, Applies applies) : Attribute
 {
@@ -58,9 +62,13 @@ public abstract class Section
 
     public IReadOnlyList<Setting> Settings { get; }
 
-    public static IEnumerable<Section> In(Assembly assembly) => assembly.GetTypes()
-        .Where(static type => type is { IsClass: true, IsNested: false } && type.IsDefined(typeof(SectionAttribute), inherit: false))
-        .Select(static type => (Section)Activator.CreateInstance(typeof(Section<>).MakeGenericType(type))!);
+    public static IEnumerable<Section> In(Assembly assembly) =>
+        assembly
+            .GetTypes()
+            .Where(static type =>
+                type is { IsClass: true, IsNested: false } && type.IsDefined(typeof(SectionAttribute), inherit: false)
+            )
+            .Select(static type => (Section)Activator.CreateInstance(typeof(Section<>).MakeGenericType(type))!);
 
     /// <summary>Binds the options to their settings.</summary>
     public abstract void AddTo(IServiceCollection services);
@@ -92,7 +100,9 @@ internal sealed class Section<T>() : Section(typeof(T))
             setting.Write(options, value);
         }
 
-        return services.GetServices<IValidateOptions<T>>().All(check => !check.Validate(Options.DefaultName, options).Failed);
+        return services
+            .GetServices<IValidateOptions<T>>()
+            .All(check => !check.Validate(Options.DefaultName, options).Failed);
     }
 }
 

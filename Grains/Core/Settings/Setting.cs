@@ -13,8 +13,10 @@ public enum SettingKind
     WholeNumber,
     Number,
     Switch,
+
     /// <summary>A length of time: <c>days.hh:mm:ss</c> or <c>hh:mm:ss</c>.</summary>
     Span,
+
     /// <summary>Several values, with commas.</summary>
     List,
 }
@@ -42,7 +44,8 @@ public sealed partial class Setting(string key, string standard, Applies applies
 
     public bool IsAddress => Type == typeof(Uri);
 
-    public SettingKind Kind => Item is not null ? SettingKind.List
+    public SettingKind Kind =>
+        Item is not null ? SettingKind.List
         : Type == typeof(bool) ? SettingKind.Switch
         : Type == typeof(int) || Type == typeof(long) ? SettingKind.WholeNumber
         : Type == typeof(double) ? SettingKind.Number
@@ -53,23 +56,28 @@ public sealed partial class Setting(string key, string standard, Applies applies
     public BetweenAttribute? Bounds => Property?.GetCustomAttribute<BetweenAttribute>();
 
     /// <summary>What it takes, as the end of a sentence.</summary>
-    public string Takes => Kind switch
-    {
-        SettingKind.Switch => "true or false",
-        SettingKind.WholeNumber => "a whole number" + Range(static it => it),
-        SettingKind.Number => "a number" + Range(static it => it),
-        SettingKind.Span => "a length of time such as 00:05:00 or 7.00:00:00" + (Bounds is null ? "" : "," + Range(static it => TimeSpan.FromSeconds(it))),
-        SettingKind.List => Item == typeof(DateOnly) ? "days such as 2026-10-01, with commas" : "values with commas",
-        _ when IsAddress => "a whole address such as https://example.cn",
-        _ when Type == typeof(TimeOnly) => "a time of day such as 02:00",
-        _ when Type.IsEnum => "one of " + string.Join(", ", Enum.GetNames(Type)),
-        _ => "a text",
-    };
+    public string Takes =>
+        Kind switch
+        {
+            SettingKind.Switch => "true or false",
+            SettingKind.WholeNumber => "a whole number" + Range(static it => it),
+            SettingKind.Number => "a number" + Range(static it => it),
+            SettingKind.Span => "a length of time such as 00:05:00 or 7.00:00:00"
+                + (Bounds is null ? "" : "," + Range(static it => TimeSpan.FromSeconds(it))),
+            SettingKind.List => Item == typeof(DateOnly)
+                ? "days such as 2026-10-01, with commas"
+                : "values with commas",
+            _ when IsAddress => "a whole address such as https://example.cn",
+            _ when Type == typeof(TimeOnly) => "a time of day such as 02:00",
+            _ when Type.IsEnum => "one of " + string.Join(", ", Enum.GetNames(Type)),
+            _ => "a text",
+        };
 
     /// <summary>Null for an option of a command, which reads and checks its value itself.</summary>
     private PropertyInfo? Property { get; init; }
 
-    private Type Type => Property is null ? typeof(string) : Nullable.GetUnderlyingType(Property.PropertyType) ?? Property.PropertyType;
+    private Type Type =>
+        Property is null ? typeof(string) : Nullable.GetUnderlyingType(Property.PropertyType) ?? Property.PropertyType;
 
     private Type? Item => ItemOf(Type);
 
@@ -79,28 +87,52 @@ public sealed partial class Setting(string key, string standard, Applies applies
         try
         {
             var value = Read(text);
-            var size = value switch { TimeSpan span => span.TotalSeconds, int or long or double => Convert.ToDouble(value, CultureInfo.InvariantCulture), _ => (double?)null };
+            var size = value switch
+            {
+                TimeSpan span => span.TotalSeconds,
+                int or long or double => Convert.ToDouble(value, CultureInfo.InvariantCulture),
+                _ => (double?)null,
+            };
             // A bare number would be read as days, and so would the 48 of 48:00:00.
-            var misread = value is TimeSpan length && (text.Split(':') is not [var first, _, _] || (length.Days > 0 && !first.Contains('.', StringComparison.Ordinal)));
-            return misread || text.Length > TextMost || value is Uri { IsAbsoluteUri: false } or Uri { IsFile: true }
-                || (size is { } it && !(it >= (Bounds?.Least ?? 0) && it <= (Bounds?.Most ?? double.MaxValue))) ? null : Text(value);
+            var misread =
+                value is TimeSpan length
+                && (
+                    text.Split(':') is not [var first, _, _]
+                    || (length.Days > 0 && !first.Contains('.', StringComparison.Ordinal))
+                );
+            return
+                misread
+                || text.Length > TextMost
+                || value is Uri { IsAbsoluteUri: false } or Uri { IsFile: true }
+                || (size is { } it && !(it >= (Bounds?.Least ?? 0) && it <= (Bounds?.Most ?? double.MaxValue)))
+                ? null
+                : Text(value);
         }
-        catch (Exception fault) when (fault is FormatException or ArgumentException or OverflowException or NotSupportedException)
+        catch (Exception fault)
+            when (fault is FormatException or ArgumentException or OverflowException or NotSupportedException)
         {
             return null;
         }
     }
 
-    public string Shown(string value) => IsSecret && value.Length > 0 ? Hidden : IsAddress ? Credentials().Replace(value, Hidden) : value;
+    public string Shown(string value) =>
+        IsSecret && value.Length > 0 ? Hidden
+        : IsAddress ? Credentials().Replace(value, Hidden)
+        : value;
 
     internal string ValueIn(object options) => Text(Property!.GetValue(options));
 
-    internal void Write(object options, string text) => Property!.SetValue(options, text.Length == 0 && Type != typeof(string) && Item is null ? null : Read(text));
+    internal void Write(object options, string text) =>
+        Property!.SetValue(options, text.Length == 0 && Type != typeof(string) && Item is null ? null : Read(text));
 
     internal static IEnumerable<Setting> Of(Type options, string section, Applies applies)
     {
         var defaults = Activator.CreateInstance(options);
-        foreach (var property in options.GetProperties(BindingFlags.Public | BindingFlags.Instance).OrderBy(static it => it.DeclaringType != it.ReflectedType))
+        foreach (
+            var property in options
+                .GetProperties(BindingFlags.Public | BindingFlags.Instance)
+                .OrderBy(static it => it.DeclaringType != it.ReflectedType)
+        )
         {
             var key = $"{section}:{property.Name}";
             if (ItemOf(property.PropertyType) is { IsClass: true } item && item != typeof(string))
@@ -113,13 +145,17 @@ public sealed partial class Setting(string key, string standard, Applies applies
             else if (property.SetMethod is { IsPublic: true })
             {
                 // Whoever chooses an address that the hub calls gets the secrets that are sent there.
-                var own = property.PropertyType == typeof(Uri) ? Applies.OnServer : property.GetCustomAttribute<AppliesAttribute>()?.Applies ?? applies;
+                var own =
+                    property.PropertyType == typeof(Uri)
+                        ? Applies.OnServer
+                        : property.GetCustomAttribute<AppliesAttribute>()?.Applies ?? applies;
                 yield return new Setting(key, Text(property.GetValue(defaults)), own) { Property = property };
             }
         }
     }
 
-    private static Type? ItemOf(Type type) => type.IsGenericType && typeof(IEnumerable).IsAssignableFrom(type) ? type.GenericTypeArguments[0] : null;
+    private static Type? ItemOf(Type type) =>
+        type.IsGenericType && typeof(IEnumerable).IsAssignableFrom(type) ? type.GenericTypeArguments[0] : null;
 
     private object? Read(string text)
     {
@@ -129,7 +165,9 @@ public sealed partial class Setting(string key, string standard, Applies applies
         }
 
         var list = (IList)Activator.CreateInstance(typeof(List<>).MakeGenericType(item))!;
-        foreach (var part in text.Split([',', '，'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        foreach (
+            var part in text.Split([',', '，'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+        )
         {
             list.Add(Read(item, part));
         }
@@ -137,21 +175,24 @@ public sealed partial class Setting(string key, string standard, Applies applies
         return list;
     }
 
-    private static object? Read(Type type, string text) => type == typeof(DateOnly)
-        ? DateOnly.ParseExact(text, "yyyy-M-d", CultureInfo.InvariantCulture)
-        : TypeDescriptor.GetConverter(type).ConvertFromInvariantString(text);
+    private static object? Read(Type type, string text) =>
+        type == typeof(DateOnly)
+            ? DateOnly.ParseExact(text, "yyyy-M-d", CultureInfo.InvariantCulture)
+            : TypeDescriptor.GetConverter(type).ConvertFromInvariantString(text);
 
-    private static string Text(object? value) => value switch
-    {
-        string text => text,
-        bool yes => yes ? "true" : "false",
-        DateOnly day => day.ToString("O", CultureInfo.InvariantCulture),
-        Uri address => address.OriginalString,
-        IEnumerable list => string.Join(',', list.Cast<object>().Select(Text)),
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
-    };
+    private static string Text(object? value) =>
+        value switch
+        {
+            string text => text,
+            bool yes => yes ? "true" : "false",
+            DateOnly day => day.ToString("O", CultureInfo.InvariantCulture),
+            Uri address => address.OriginalString,
+            IEnumerable list => string.Join(',', list.Cast<object>().Select(Text)),
+            _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+        };
 
-    private string Range(Func<double, object> unit) => Bounds is null ? " from 0 up" : $" from {Text(unit(Bounds.Least))} to {Text(unit(Bounds.Most))}";
+    private string Range(Func<double, object> unit) =>
+        Bounds is null ? " from 0 up" : $" from {Text(unit(Bounds.Least))} to {Text(unit(Bounds.Most))}";
 
     [GeneratedRegex("(Secret|Password|Passphrase|Token|PrivateKey|^Database)$")]
     private static partial Regex SecretName();

@@ -24,8 +24,20 @@ public sealed record UndoSettings(string RequestId, long Save);
 /// <param name="Version">Changes with every save of it.</param>
 /// <param name="History">The newest first.</param>
 public sealed record SettingView(
-    string Key, string Value, string Default, SettingSource Source, string Place, SettingKind Kind, double? Least, double? Most, bool Secret, Applies Applies,
-    bool AwaitsRestart, long Version, IReadOnlyList<SettingChangeView> History);
+    string Key,
+    string Value,
+    string Default,
+    SettingSource Source,
+    string Place,
+    SettingKind Kind,
+    double? Least,
+    double? Most,
+    bool Secret,
+    Applies Applies,
+    bool AwaitsRestart,
+    long Version,
+    IReadOnlyList<SettingChangeView> History
+);
 
 /// <summary>A change of a setting in the console. An empty value is the default.</summary>
 /// <param name="Save">Names what was saved together.</param>
@@ -33,9 +45,16 @@ public sealed record SettingView(
 public sealed record SettingChangeView(long Save, string Before, string After, DateTimeOffset At, string By);
 
 /// <summary>The console's part of the settings: operators save them here, and every node follows.</summary>
-public sealed class SettingService(IEnumerable<Section> sections, ServerSettings server, HubDatabase database, CommandRunner commands, IServiceProvider services) : IFeature
+public sealed class SettingService(
+    IEnumerable<Section> sections,
+    ServerSettings server,
+    HubDatabase database,
+    CommandRunner commands,
+    IServiceProvider services
+) : IFeature
 {
-    private const int EditsMost = 50, HistoryMost = 20;
+    private const int EditsMost = 50,
+        HistoryMost = 20;
 
     private readonly Lock _following = new();
     private long _followed;
@@ -43,27 +62,53 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
     public async Task<IReadOnlyList<SettingView>> List(CancellationToken cancellation = default)
     {
         var history = await SettingHistory.Read(database, cancellation);
-        return [.. server.Resolve(sections, history.Values()).Select(it => View(it.Key, it.Setting, it.Value, history))];
+        return
+        [
+            .. server.Resolve(sections, history.Values()).Select(it => View(it.Key, it.Setting, it.Value, history)),
+        ];
     }
 
     /// <summary>Refused where somebody else has changed one of them since the operator saw it.</summary>
-    public Task<Refusal?> Save(string by, SaveSettings asked) => asked.Edits is not { Count: > 0 and <= EditsMost }
+    public Task<Refusal?> Save(string by, SaveSettings asked) =>
+        asked.Edits is not { Count: > 0 and <= EditsMost }
         || asked.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
         || asked.Edits.DistinctBy(static edit => edit.Key).Count() < asked.Edits.Count
-        ? Task.FromResult<Refusal?>(Rulebook.Invalid)
-        : Run(by, asked.RequestId, $"settings {string.Join(' ', asked.Edits.Select(static edit => $"{edit.Key}@{edit.Seen}"))}", _ => asked.Edits);
+            ? Task.FromResult<Refusal?>(Rulebook.Invalid)
+            : Run(
+                by,
+                asked.RequestId,
+                $"settings {string.Join(' ', asked.Edits.Select(static edit => $"{edit.Key}@{edit.Seen}"))}",
+                _ => asked.Edits
+            );
 
-    /// <summary>Gives each setting of a save the value that it had before. Refused where one of them was changed again since.</summary>
-    public Task<Refusal?> Undo(string by, UndoSettings asked) => Run(by, asked.RequestId, $"undo settings {asked.Save}", history =>
-    [
-        .. history.Changes.Where(change => change.Save == asked.Save).Select(change => new SettingEdit(
-            change.Name, history.Changes.LastOrDefault(before => before.Name == change.Name && before.Position < asked.Save)?.Value ?? "", change.Position)),
-    ]);
+    /// <summary>
+    /// Gives each setting of a save the value that it had before. Refused where one of them was changed again since.
+    /// </summary>
+    public Task<Refusal?> Undo(string by, UndoSettings asked) =>
+        Run(by, asked.RequestId, $"undo settings {asked.Save}", history =>
+            [
+                .. history
+                    .Changes.Where(change => change.Save == asked.Save)
+                    .Select(change => new SettingEdit(
+                        change.Name,
+                        history
+                            .Changes.LastOrDefault(before => before.Name == change.Name && before.Position < asked.Save)
+                            ?.Value
+                            ?? "",
+                        change.Position
+                    )),
+            ]
+        );
 
-    /// <summary>Takes over what was saved on any node since the last call. Each node calls it every two seconds.</summary>
+    /// <summary>
+    /// Takes over what was saved on any node since the last call. Each node calls it every two seconds.
+    /// </summary>
     public async Task Follow()
     {
-        if (await database.First<long>($"select coalesce(max(position), 0) from setting_change") <= Volatile.Read(ref _followed))
+        if (
+            await database.First<long>($"select coalesce(max(position), 0) from setting_change")
+            <= Volatile.Read(ref _followed)
+        )
         {
             return;
         }
@@ -73,7 +118,11 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
         {
             foreach (var (key, setting, value) in server.Resolve(sections, history.Values()))
             {
-                if (setting.Applies == Applies.AtOnce && value.Source >= SettingSource.Console && history.PositionOf(key) > _followed)
+                if (
+                    setting.Applies == Applies.AtOnce
+                    && value.Source >= SettingSource.Console
+                    && history.PositionOf(key) > _followed
+                )
                 {
                     setting.Write(SectionOf(setting).Running(services), value.Text);
                 }
@@ -83,7 +132,12 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
         }
     }
 
-    private async Task<Refusal?> Run(string by, string request, string subject, Func<SettingHistory, IReadOnlyList<SettingEdit>> edits)
+    private async Task<Refusal?> Run(
+        string by,
+        string request,
+        string subject,
+        Func<SettingHistory, IReadOnlyList<SettingEdit>> edits
+    )
     {
         var refusal = await commands.Run(by, request, subject, async now =>
         {
@@ -111,10 +165,16 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
 
             var typed = edit.Value.Trim();
             var value = typed.Length == 0 ? null : it.Setting.Check(typed);
-            if ((it.Setting.Applies == Applies.OnServer || it.Value.Source < SettingSource.Console ? SettingRefusals.Locked
-                : edit.Seen != history.PositionOf(edit.Key) ? SettingRefusals.Changed
-                : typed.Length > 0 && value is (null or Setting.Hidden) ? SettingRefusals.Value
-                : null) is { } refusal)
+            if (
+                (
+                    it.Setting.Applies == Applies.OnServer || it.Value.Source < SettingSource.Console
+                        ? SettingRefusals.Locked
+                    : edit.Seen != history.PositionOf(edit.Key) ? SettingRefusals.Changed
+                    : typed.Length > 0 && value is (null or Setting.Hidden) ? SettingRefusals.Value
+                    : null
+                ) is
+                { } refusal
+            )
             {
                 return refusal;
             }
@@ -129,28 +189,59 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
 
         // What is saved here must never keep a hub from starting.
         return saved.Count == 0 ? Rulebook.NotFound
-            : saved.Select(it => SectionOf(it.Setting)).Distinct().All(section => Starts(section, console)) ? history.Add(saved, by, now)
+            : saved.Select(it => SectionOf(it.Setting)).Distinct().All(section => Starts(section, console))
+                ? history.Add(saved, by, now)
             : SettingRefusals.Incomplete;
     }
 
-    private bool Starts(Section section, Dictionary<string, string> console) => section.Accepts(
-        services,
-        from it in server.Resolve([section], console)
-        where it.Value.Source != SettingSource.Default && it.Key == it.Setting.Key && section.Settings.Contains(it.Setting)
-        select (it.Setting, it.Value.Text));
+    private bool Starts(Section section, Dictionary<string, string> console) =>
+        section.Accepts(
+            services,
+            from it in server.Resolve([section], console)
+            where
+                it.Value.Source != SettingSource.Default
+                && it.Key == it.Setting.Key
+                && section.Settings.Contains(it.Setting)
+            select (it.Setting, it.Value.Text)
+        );
 
     private SettingView View(string key, Setting setting, SettingValue value, SettingHistory history)
     {
         var changes = history.Changes.Where(change => change.Name == key).ToList();
-        var waits = setting.Applies == Applies.AfterRestart && changes.Count > 0 && value.Source >= SettingSource.Console
+        var waits =
+            setting.Applies == Applies.AfterRestart
+            && changes.Count > 0
+            && value.Source >= SettingSource.Console
             && setting.ValueIn(SectionOf(setting).Running(services)) != value.Text;
         return new SettingView(
-            key, setting.Shown(value.Text), setting.Default, value.Source, value.Place, setting.Kind, setting.Bounds?.Least, setting.Bounds?.Most, setting.IsSecret,
-            setting.Applies, waits, history.PositionOf(key),
+            key,
+            setting.Shown(value.Text),
+            setting.Default,
+            value.Source,
+            value.Place,
+            setting.Kind,
+            setting.Bounds?.Least,
+            setting.Bounds?.Most,
+            setting.IsSecret,
+            setting.Applies,
+            waits,
+            history.PositionOf(key),
             [
-                .. changes.Select((change, nth) => new SettingChangeView(
-                    change.Save, setting.Shown(nth == 0 ? "" : changes[nth - 1].Value ?? ""), setting.Shown(change.Value ?? ""), change.At, change.Actor)).Reverse().Take(HistoryMost),
-            ]);
+                .. changes
+                    .Select(
+                        (change, nth) =>
+                            new SettingChangeView(
+                                change.Save,
+                                setting.Shown(nth == 0 ? "" : changes[nth - 1].Value ?? ""),
+                                setting.Shown(change.Value ?? ""),
+                                change.At,
+                                change.Actor
+                            )
+                    )
+                    .Reverse()
+                    .Take(HistoryMost),
+            ]
+        );
     }
 
     private Section SectionOf(Setting setting) => sections.First(section => section.Settings.Contains(setting));

@@ -15,7 +15,8 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
 
     private IEnumerable<string> Sheet(SheetPreview sheet)
     {
-        var name = sheet.Name.Length == 0 ? Say("表格", "the table") : Say($"工作表“{sheet.Name}”", $"sheet {sheet.Name}");
+        var name =
+            sheet.Name.Length == 0 ? Say("表格", "the table") : Say($"工作表“{sheet.Name}”", $"sheet {sheet.Name}");
         yield return sheet.Skipped is { } skip
             ? Say($"{name}：不读取，{Why(skip)}", $"{name}: not read, because {Why(skip)}")
             : Say($"{name}：读到 {sheet.Records} 行", $"{name}: {sheet.Records} line(s) read");
@@ -27,17 +28,22 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
         var columns = sheet.Columns.ToLookup(static it => it.Field is not null);
         if (columns[true].Any())
         {
-            yield return Say("  读取的列：", "  columns read: ") + string.Join(Say("，", ", "), columns[true].Select(it => $"{Heading(it)} → {Field(it.Field!)}"));
+            yield return Say("  读取的列：", "  columns read: ")
+                + string.Join(Say("，", ", "), columns[true].Select(it => $"{Heading(it)} → {Field(it.Field!)}"));
         }
 
         if (columns[false].Any())
         {
-            yield return Say("  不导入的列：", "  columns not read: ") + string.Join(Say("，", ", "), columns[false].Select(Heading));
+            yield return Say("  不导入的列：", "  columns not read: ")
+                + string.Join(Say("，", ", "), columns[false].Select(Heading));
         }
 
         foreach (var line in sheet.Passed)
         {
-            yield return Say($"  跳过第 {line.Line} 行（{Why(line.Kind)}）{line.Text}", $"  line {line.Line} passed over ({Why(line.Kind)}) {line.Text}");
+            yield return Say(
+                $"  跳过第 {line.Line} 行（{Why(line.Kind)}）{line.Text}",
+                $"  line {line.Line} passed over ({Why(line.Kind)}) {line.Text}"
+            );
         }
 
         if (sheet.PassedCount - sheet.Passed.Length is var more and > 0)
@@ -47,10 +53,13 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
     }
 
     private IEnumerable<string> Note(TableNote note) =>
-    [
-        Say(note.Zh, note.En), .. note.Items.Select(static it => $"  {it}"),
-        .. note.Items.Length > 0 && note.Count > note.Items.Length ? [$"  … +{note.Count - note.Items.Length}"] : Array.Empty<string>(),
-    ];
+        [
+            Say(note.Zh, note.En),
+            .. note.Items.Select(static it => $"  {it}"),
+            .. note.Items.Length > 0 && note.Count > note.Items.Length
+                ? [$"  … +{note.Count - note.Items.Length}"]
+                : Array.Empty<string>(),
+        ];
 
     private string Problem(ProblemGroup group)
     {
@@ -59,10 +68,23 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
             return Say(group.Zh, group.En);
         }
 
-        var sentence = new TableProblem(first.Line, group.Kind, group.Zh, group.En) { Sheet = first.Sheet }.Sentence(chinese);
-        var others = string.Join(Say("、", ", "), group.Places.Skip(1).Take(LinesListed)
-            .Select(it => TableProblem.Place(it.Sheet == first.Sheet ? "" : it.Sheet, it.Line, chinese))) + (group.Count > LinesListed + 1 ? " …" : "");
-        return group.Count == 1 ? sentence : Say($"{sentence}（共 {group.Count} 处，还有{others}）", $"{sentence} ({group.Count} times; also {others})");
+        var sentence = new TableProblem(first.Line, group.Kind, group.Zh, group.En) { Sheet = first.Sheet }.Sentence(
+            chinese
+        );
+        var others =
+            string.Join(
+                Say("、", ", "),
+                group
+                    .Places.Skip(1)
+                    .Take(LinesListed)
+                    .Select(it => TableProblem.Place(it.Sheet == first.Sheet ? "" : it.Sheet, it.Line, chinese))
+            ) + (group.Count > LinesListed + 1 ? " …" : "");
+        return group.Count == 1
+            ? sentence
+            : Say(
+                $"{sentence}（共 {group.Count} 处，还有{others}）",
+                $"{sentence} ({group.Count} times; also {others})"
+            );
     }
 
     private string Heading(ColumnPreview column) =>
@@ -70,25 +92,30 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
 
     private string Field(string id) => preview.Fields.Where(it => it.Id == id).Select(it => Say(it.Zh, it.En)).First();
 
-    private string Why(SheetSkip skip) => skip switch
-    {
-        SheetSkip.Empty => Say("它是空的", "it is empty"),
-        SheetSkip.Hidden => Say("它是隐藏的", "it is hidden"),
-        SheetSkip.Named => Say("从名称或标题看不是要导入的内容", "its name or title says that it lists something else"),
-        SheetSkip.Headings => Say("没有找到需要的表头", "it lacks the headings that are needed"),
-        _ => Say("已指定跳过", "it was left out"),
-    };
+    private string Why(SheetSkip skip) =>
+        skip switch
+        {
+            SheetSkip.Empty => Say("它是空的", "it is empty"),
+            SheetSkip.Hidden => Say("它是隐藏的", "it is hidden"),
+            SheetSkip.Named => Say(
+                "从名称或标题看不是要导入的内容",
+                "its name or title says that it lists something else"
+            ),
+            SheetSkip.Headings => Say("没有找到需要的表头", "it lacks the headings that are needed"),
+            _ => Say("已指定跳过", "it was left out"),
+        };
 
-    private string Why(LineKind kind) => kind switch
-    {
-        LineKind.Title => Say("标题", "title"),
-        LineKind.Headings => Say("重复的表头", "headings again"),
-        LineKind.Section => Say("小标题", "section"),
-        LineKind.Unfilled => Say("没有填写", "not filled in"),
-        LineKind.Total => Say("合计", "total"),
-        LineKind.Signature => Say("签名", "signature"),
-        LineKind.Aside => Say("在不导入的小标题下", "in a section that is not imported"),
-        LineKind.Note => Say("说明", "note"),
-        _ => Say("已指定跳过", "left out"),
-    };
+    private string Why(LineKind kind) =>
+        kind switch
+        {
+            LineKind.Title => Say("标题", "title"),
+            LineKind.Headings => Say("重复的表头", "headings again"),
+            LineKind.Section => Say("小标题", "section"),
+            LineKind.Unfilled => Say("没有填写", "not filled in"),
+            LineKind.Total => Say("合计", "total"),
+            LineKind.Signature => Say("签名", "signature"),
+            LineKind.Aside => Say("在不导入的小标题下", "in a section that is not imported"),
+            LineKind.Note => Say("说明", "note"),
+            _ => Say("已指定跳过", "left out"),
+        };
 }

@@ -33,7 +33,9 @@ public readonly record struct ColumnSet(UInt128 Bits)
     public ColumnSet With(int column) => column < Size ? new(Bits | (UInt128.One << column)) : this;
 }
 
-/// <summary>A sheet of a file. Its rows can be read again and again, each time from the first; blank ones are left out.</summary>
+/// <summary>
+/// A sheet of a file. Its rows can be read again and again, each time from the first; blank ones are left out.
+/// </summary>
 /// <param name="Sheet">Its name in the workbook; empty where the file is one sheet.</param>
 /// <param name="Count">How many rows it has, known before they are read.</param>
 public sealed record Table(string Sheet, int Count, IEnumerable<TableRow> Rows)

@@ -25,15 +25,26 @@ public sealed record TableChoices
 /// <summary>A column, by its heading in every sheet or by its place in one, and what it is to be read as.</summary>
 /// <param name="Column">From 0.</param>
 /// <param name="Field">Absent: it is not read.</param>
-public sealed record ColumnChoice(string? Heading = null, string? Sheet = null, int? Column = null, string? Field = null)
+public sealed record ColumnChoice(
+    string? Heading = null,
+    string? Sheet = null,
+    int? Column = null,
+    string? Field = null
+)
 {
-    /// <summary>Reads <c>联系人=姓名</c>, or <c>职务=</c> for a column that is left out; null where it names no field.</summary>
-    public static ColumnChoice? Parse(string text, TableKind kind) => text.Split('=', StringSplitOptions.TrimEntries) switch
-    {
-        [{ Length: > 0 } heading, ""] => new ColumnChoice(heading),
-        [{ Length: > 0 } heading, var name] when kind.Field(name) is { } field => new ColumnChoice(heading, Field: field.Id),
-        _ => null,
-    };
+    /// <summary>
+    /// Reads <c>联系人=姓名</c>, or <c>职务=</c> for a column that is left out; null where it names no field.
+    /// </summary>
+    public static ColumnChoice? Parse(string text, TableKind kind) =>
+        text.Split('=', StringSplitOptions.TrimEntries) switch
+        {
+            [{ Length: > 0 } heading, ""] => new ColumnChoice(heading),
+            [{ Length: > 0 } heading, var name] when kind.Field(name) is { } field => new ColumnChoice(
+                heading,
+                Field: field.Id
+            ),
+            _ => null,
+        };
 }
 
 /// <param name="Read">False leaves it out; true also reads a hidden one.</param>

@@ -17,8 +17,10 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
     /// <summary>Reads a tidied cell; null where it is no date, or one of which day and month could be either.</summary>
     public static TableDate? Read(string tidy)
     {
-        if (tidy is [_, _, _, _, '-', _, _, '-', _, _]
-            && DateOnly.TryParseExact(tidy, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var plain))
+        if (
+            tidy is [_, _, _, _, '-', _, _, '-', _, _]
+            && DateOnly.TryParseExact(tidy, "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var plain)
+        )
         {
             return new TableDate(plain, plain);
         }
@@ -40,9 +42,14 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
             return new TableDate(day, day);
         }
 
-        if (YearLast().Match(text) is { Success: true } either && (Number(either, "a"), Number(either, "b")) is var (a, b))
+        if (
+            YearLast().Match(text) is { Success: true } either
+            && (Number(either, "a"), Number(either, "b")) is var (a, b)
+        )
         {
-            return a > 12 || a == b ? Of(Number(either, "y"), b, a) : b > 12 ? Of(Number(either, "y"), a, b) : null;
+            return a > 12 || a == b ? Of(Number(either, "y"), b, a)
+                : b > 12 ? Of(Number(either, "y"), a, b)
+                : null;
         }
 
         return Part(text) ?? English(tidy);
@@ -52,15 +59,20 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
     /// Why a cell that is read as a date could mean two; null where it has one meaning. As a number 2005.10 loses its zero.
     /// </summary>
     /// <param name="isText">The workbook holds the cell as text.</param>
-    public static (string Zh, string En)? Doubt(string tidy, bool isText) => WithoutNoise(tidy) switch
-    {
-        [_, _, _, _, '.', '1'] and var text when !isText && int.TryParse(text[..4], CultureInfo.InvariantCulture, out _) => (
-            "写成“年.1”，可能是 1 月，也可能是丢了零的 10 月。请写成 2005-01 或 2005-10 的样子",
-            "ends in .1, which may be January or an October that lost its zero; write it like 2005-01 or 2005-10"),
-        var text when YearLast().IsMatch(text) && Read(text) is null =>
-            ("分不清哪个是月、哪个是日。请写成 2005-10-01 的样子", "does not show which is the day and which the month; write it like 2005-10-01"),
-        _ => null,
-    };
+    public static (string Zh, string En)? Doubt(string tidy, bool isText) =>
+        WithoutNoise(tidy) switch
+        {
+            [_, _, _, _, '.', '1']
+            and var text when !isText && int.TryParse(text[..4], CultureInfo.InvariantCulture, out _) => (
+                "写成“年.1”，可能是 1 月，也可能是丢了零的 10 月。请写成 2005-01 或 2005-10 的样子",
+                "ends in .1, which may be January or an October that lost its zero; write it like 2005-01 or 2005-10"
+            ),
+            var text when YearLast().IsMatch(text) && Read(text) is null => (
+                "分不清哪个是月、哪个是日。请写成 2005-10-01 的样子",
+                "does not show which is the day and which the month; write it like 2005-10-01"
+            ),
+            _ => null,
+        };
 
     private static TableDate? Of(int year, int month, int? day)
     {
@@ -69,7 +81,10 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
             return null;
         }
 
-        return new TableDate(new DateOnly(year, month, day ?? 1), new DateOnly(year, month, day ?? DateTime.DaysInMonth(year, month)));
+        return new TableDate(
+            new DateOnly(year, month, day ?? 1),
+            new DateOnly(year, month, day ?? DateTime.DaysInMonth(year, month))
+        );
     }
 
     private static TableDate? Part(string text)
@@ -79,38 +94,68 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
             return null;
         }
 
-        var (first, last) = part.Groups["q"].Success ? ((Number(part, "q") * 3) - 2, Number(part, "q") * 3)
-            : part.Groups["half"].Value switch { "上" => (1, 6), "下" => (7, 12), _ => (1, 12) };
-        return new TableDate(Of(Number(part, "y"), first, null)!.Value.First, Of(Number(part, "y"), last, null)!.Value.Last);
+        var (first, last) = part.Groups["q"].Success
+            ? ((Number(part, "q") * 3) - 2, Number(part, "q") * 3)
+            : part.Groups["half"].Value switch
+            {
+                "上" => (1, 6),
+                "下" => (7, 12),
+                _ => (1, 12),
+            };
+        return new TableDate(
+            Of(Number(part, "y"), first, null)!.Value.First,
+            Of(Number(part, "y"), last, null)!.Value.Last
+        );
     }
 
     // Excel writes a month into CSV as Jul-98.
     private static TableDate? English(string text) =>
-        DateOnly.TryParseExact(text, ["d-MMM-yyyy", "d MMM yyyy", "d MMMM yyyy", "MMM d, yyyy", "MMMM d, yyyy", "d-MMM-yy"],
-            CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? new TableDate(day, day)
-        : DateOnly.TryParseExact(text, ["MMM-yy", "MMM-yyyy", "MMM yyyy", "MMMM yyyy"], CultureInfo.InvariantCulture, DateTimeStyles.None, out day)
-            ? Of(day.Year, day.Month, null) : null;
+        DateOnly.TryParseExact(
+            text,
+            ["d-MMM-yyyy", "d MMM yyyy", "d MMMM yyyy", "MMM d, yyyy", "MMMM d, yyyy", "d-MMM-yy"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        )
+            ? new TableDate(day, day)
+        : DateOnly.TryParseExact(
+            text,
+            ["MMM-yy", "MMM-yyyy", "MMM yyyy", "MMMM yyyy"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out day
+        )
+            ? Of(day.Year, day.Month, null)
+        : null;
 
     // 1998.07 comes out of some programs as 1998.0699999999999.
     private static string WithoutNoise(string text) =>
-        text.Length > 15 && double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
-            ? number.ToString("G15", CultureInfo.InvariantCulture) : text;
+        text.Length > 15
+        && double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
+            ? number.ToString("G15", CultureInfo.InvariantCulture)
+            : text;
 
-    private static int Number(Match match, string group) => int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
+    private static int Number(Match match, string group) =>
+        int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"[ T]+(上午|下午)? ?[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)? ?([AP]M|Z|[+-][0-9]{2}:?[0-9]{2})?$")]
+    [GeneratedRegex(
+        @"[ T]+(上午|下午)? ?[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)? ?([AP]M|Z|[+-][0-9]{2}:?[0-9]{2})?$"
+    )]
     private static partial Regex TimeOfDay();
 
     /// <summary>98.07: no day or month is that large, and no date in a table is before 1932.</summary>
     [GeneratedRegex("^(?=(3[2-9]|[4-9][0-9])[-/.年][0-9]{1,2}([-/.月]|$))")]
     private static partial Regex LastCentury();
 
-    [GeneratedRegex("""
-        ^(?<y>[0-9]{4})
-        ( (?<m>[0-9]{2})(?<d>[0-9]{2})?
-        | \ *[-–—/.。、·年\ ]\ *(?<m>[0-9]{1,2})(\ *[-–—/.。、·月\ ]\ *(?<d>[0-9]{1,2})\ *[日号.]?|\ *(月份?|\.))? )
-        [底末]?([之以]?前|起)?$
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            ^(?<y>[0-9]{4})
+            ( (?<m>[0-9]{2})(?<d>[0-9]{2})?
+            | \ *[-–—/.。、·年\ ]\ *(?<m>[0-9]{1,2})(\ *[-–—/.。、·月\ ]\ *(?<d>[0-9]{1,2})\ *[日号.]?|\ *(月份?|\.))? )
+            [底末]?([之以]?前|起)?$
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex YearFirst();
 
     [GeneratedRegex(@"^(?<a>[0-9]{1,2})[-/.](?<b>[0-9]{1,2})[-/.](?<y>[0-9]{4})$")]
@@ -120,6 +165,8 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
     [GeneratedRegex(@"^(?<n>[1-5][0-9]{4})(\.[0-9]+)?$")]
     private static partial Regex Serial();
 
-    [GeneratedRegex("^(?<y>(19|20)[0-9]{2}) *(年 *(第?(?<q>[1-4])季度|(?<half>[上下])半年|全年|年|度)?)?[底末内]?([之以]?前)?$")]
+    [GeneratedRegex(
+        "^(?<y>(19|20)[0-9]{2}) *(年 *(第?(?<q>[1-4])季度|(?<half>[上下])半年|全年|年|度)?)?[底末内]?([之以]?前)?$"
+    )]
     private static partial Regex PartOfYear();
 }

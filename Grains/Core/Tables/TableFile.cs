@@ -12,7 +12,9 @@ public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposa
     /// <summary>A committee may keep a sheet for each of its branches.</summary>
     public const int SheetsMost = 1_000;
 
-    /// <summary><c>XLSX</c>, <c>XLS</c> (also for WPS's ET), <c>HTML</c>, <c>XML</c>, or the encoding of delimited text.</summary>
+    /// <summary>
+    /// <c>XLSX</c>, <c>XLS</c> (also for WPS's ET), <c>HTML</c>, <c>XML</c>, or the encoding of delimited text.
+    /// </summary>
     public string Form => form;
 
     public IReadOnlyList<Table> Tables => tables;

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Core;
 
-/// <summary>The headings of a sheet, which may stand below titles and take up to three rows, and the field of each column.</summary>
+/// <summary>
+/// The headings of a sheet, which may stand below titles and take up to three rows, and the field of each column.
+/// </summary>
 internal sealed partial class TableHeadings
 {
     /// <summary>Rows at the top of a sheet in which the headings are looked for.</summary>
@@ -10,8 +12,10 @@ internal sealed partial class TableHeadings
 
     private const int RowsMost = 3;
     private const int HeadingMost = 60;
+
     /// <summary>The rank of a column that somebody chose: before every heading.</summary>
     private const int Chosen = -1;
+
     /// <summary>The rank of a column that only its values gave away.</summary>
     private const int Guessed = 99;
 
@@ -44,7 +48,9 @@ internal sealed partial class TableHeadings
     /// <summary>Its column has the most exact of its headings, or was chosen.</summary>
     public bool IsExact(TableField field) => _columns.TryGetValue(field, out var it) && it.Rank <= 0;
 
-    /// <summary>The rows of which most columns are known. Where none is, the first of the widest, for somebody to assign.</summary>
+    /// <summary>
+    /// The rows of which most columns are known. Where none is, the first of the widest, for somebody to assign.
+    /// </summary>
     /// <param name="top">The first rows of the sheet; at least one.</param>
     /// <param name="choices">Those that concern this sheet.</param>
     public static TableHeadings Find(IReadOnlyList<TableRow> top, TableKind kind, IReadOnlyList<ColumnChoice> choices)
@@ -54,16 +60,31 @@ internal sealed partial class TableHeadings
         TableHeadings? best = null;
         // Rows up to here stand below one that has the needed headings itself, and say nothing without it.
         var below = 0;
-        for (var first = 0; first < top.Count && (best?.Shape is null || first <= best.First + RowsMost || best.Known < 2); first++)
+        for (
+            var first = 0;
+            first < top.Count && (best?.Shape is null || first <= best.First + RowsMost || best.Known < 2);
+            first++
+        )
         {
             var isWhole = false;
-            for (var rows = 1; rows <= RowsMost && first + rows <= top.Count && first >= below && CanHead(top[first + rows - 1], rows > 1); rows++)
+            for (
+                var rows = 1;
+                rows <= RowsMost
+                    && first + rows <= top.Count
+                    && first >= below
+                    && CanHead(top[first + rows - 1], rows > 1);
+                rows++
+            )
             {
                 var found = Read(top, first, rows, kind, named, ranks);
                 // A second row that adds nothing known still belongs to the headings; a title above them does not.
                 var isLonger = found.Score == best?.Score && best.First == first && found.Shape is not null;
-                var isShorter = found.Score == best?.Score && first + rows == best.First + best.Rows && top[first].Merged.IsEmpty;
-                best = found.Known > 0 && (best is null || found.Score > best.Score || isLonger || isShorter) ? found : best;
+                var isShorter =
+                    found.Score == best?.Score && first + rows == best.First + best.Rows && top[first].Merged.IsEmpty;
+                best =
+                    found.Known > 0 && (best is null || found.Score > best.Score || isLonger || isShorter)
+                        ? found
+                        : best;
                 isWhole |= rows == 1 && found.Shape is not null;
             }
 
@@ -80,31 +101,48 @@ internal sealed partial class TableHeadings
         return best.Finish(top, kind, choices);
     }
 
-    /// <summary>Whether a row below is these headings again: true where it has the same columns, false where it has others.</summary>
+    /// <summary>
+    /// Whether a row below is these headings again: true where it has the same columns, false where it has others.
+    /// </summary>
     public bool? IsRepeatedIn(TableRow row, TableKind kind)
     {
-        if (Rows == 0 || Shape is null || !row.Cells.Any(cell => cell.Length <= HeadingMost && Shape.Key.Rank(Words(cell).Bare) is not null))
+        if (
+            Rows == 0
+            || Shape is null
+            || !row.Cells.Any(cell => cell.Length <= HeadingMost && Shape.Key.Rank(Words(cell).Bare) is not null)
+        )
         {
             return null;
         }
 
         // One heading alone may be a value, as 党支部 is among the kinds of organisations.
         var again = Read([row], 0, 1, kind, [], []);
-        var isSame = again.ColumnOf(Shape.Key) == ColumnOf(Shape.Key) && again._columns.All(it => !Shape.Reads(it.Key) || Stands(it.Key, it.Value.Column));
-        return again.Known >= 2 || (isSame && again.Texts[ColumnOf(Shape.Key)] == Texts[ColumnOf(Shape.Key)]) ? isSame : null;
+        var isSame =
+            again.ColumnOf(Shape.Key) == ColumnOf(Shape.Key)
+            && again._columns.All(it => !Shape.Reads(it.Key) || Stands(it.Key, it.Value.Column));
+        return again.Known >= 2 || (isSame && again.Texts[ColumnOf(Shape.Key)] == Texts[ColumnOf(Shape.Key)])
+            ? isSame
+            : null;
 
         // The upper of two rows has only the beginning of a heading.
-        bool Stands(TableField field, int column) => ColumnOf(field) == column
-            || TableText.Squeeze(Texts.ElementAtOrDefault(column) ?? "").Contains(TableText.Squeeze(again.Texts[column]), StringComparison.Ordinal);
+        bool Stands(TableField field, int column) =>
+            ColumnOf(field) == column
+            || TableText
+                .Squeeze(Texts.ElementAtOrDefault(column) ?? "")
+                .Contains(TableText.Squeeze(again.Texts[column]), StringComparison.Ordinal);
     }
 
     private int Score => Known + (Shape is null ? 0 : Table.ColumnsMost);
 
-    private static int Filled(TableRow row) => row.Cells.Index().Count(it => !string.IsNullOrWhiteSpace(it.Item) && !row.Merged.Has(it.Index));
+    private static int Filled(TableRow row) =>
+        row.Cells.Index().Count(it => !string.IsNullOrWhiteSpace(it.Item) && !row.Merged.Has(it.Index));
 
     // No heading is a phone number or a date.
-    private static bool CanHead(TableRow row, bool isLower) => (!isLower || Filled(row) >= 2)
-        && !row.Cells.Any(cell => (isLower ? AnyNumber() : LongNumber()).IsMatch(TableText.Squeeze(TableText.Shorten(cell, HeadingMost))));
+    private static bool CanHead(TableRow row, bool isLower) =>
+        (!isLower || Filled(row) >= 2)
+        && !row.Cells.Any(cell =>
+            (isLower ? AnyNumber() : LongNumber()).IsMatch(TableText.Squeeze(TableText.Shorten(cell, HeadingMost)))
+        );
 
     // Whoever assigns a column by its place and not by a heading has seen that there is none.
     private static bool IsRecord(TableRow row, TableKind kind, IReadOnlyList<ColumnChoice> choices) =>
@@ -112,7 +150,13 @@ internal sealed partial class TableHeadings
         || row.Cells.Any(static cell => TableText.Squeeze(cell) is "男" or "女" or "1");
 
     private static TableHeadings Read(
-        IReadOnlyList<TableRow> top, int first, int rows, TableKind kind, List<ColumnChoice> named, Dictionary<string, int?[]> ranks)
+        IReadOnlyList<TableRow> top,
+        int first,
+        int rows,
+        TableKind kind,
+        List<ColumnChoice> named,
+        Dictionary<string, int?[]> ranks
+    )
     {
         var lines = top.Skip(first).Take(rows).ToList();
         var found = new TableHeadings(first, rows, new string[lines.Max(static it => it.Cells.Length)]);
@@ -121,25 +165,46 @@ internal sealed partial class TableHeadings
         var group = "";
         for (var column = 0; column < found.Texts.Length; column++)
         {
-            string[] parts = [.. lines.Select(it => TableText.Shorten(TableText.AsWritten(it[column]), HeadingMost)).Where(static it => it != "").Distinct()];
+            string[] parts =
+            [
+                .. lines
+                    .Select(it => TableText.Shorten(TableText.AsWritten(it[column]), HeadingMost))
+                    .Where(static it => it != "")
+                    .Distinct(),
+            ];
             var text = string.Join(' ', parts);
             // A heading above several columns stands in the first of them.
-            group = rows > 1 && string.IsNullOrWhiteSpace(lines[0][column]) ? group : parts.Length > 1 ? parts[0] : "";
+            group =
+                rows > 1 && string.IsNullOrWhiteSpace(lines[0][column]) ? group
+                : parts.Length > 1 ? parts[0]
+                : "";
             // Below 入党时间, both 申请 and 批准 may be the day of joining.
-            var isShared = group != "" && (Continues(column) || Continues(column + 1)) && RanksOf(group).Any(static it => it is not null);
+            var isShared =
+                group != ""
+                && (Continues(column) || Continues(column + 1))
+                && RanksOf(group).Any(static it => it is not null);
             var whole = found.Texts[column] = isShared && Continues(column) ? $"{group} {text}" : text;
             string[] names = [TableText.Squeeze(whole), TableText.Squeeze(isShared ? parts.LastOrDefault("") : text)];
             if (named.LastOrDefault(it => names.Contains(TableText.Squeeze(it.Heading!))) is { } choice)
             {
-                candidates.AddRange(kind.Fields.Where(it => choice.Field is not null && it == kind.Field(choice.Field)).Select(it => (it, column, Chosen)));
+                candidates.AddRange(
+                    kind.Fields.Where(it => choice.Field is not null && it == kind.Field(choice.Field))
+                        .Select(it => (it, column, Chosen))
+                );
                 continue;
             }
 
             foreach (var (nth, field) in parts.Length == 0 ? [] : kind.Fields.Index())
             {
-                var shared = isShared && field != kind.Shapes[0].Key && Holds(field, column, below, share: 0) ? RanksOf(group)[nth] : null;
-                if (new[] { shared, RanksOf(whole)[nth] ?? RanksOf(text)[nth] ?? RanksOf(parts[^1])[nth] }.Min() is { } rank
-                    && !field.Unless.Any(word => $"{group} {text}".Contains(word, StringComparison.Ordinal)))
+                var shared =
+                    isShared && field != kind.Shapes[0].Key && Holds(field, column, below, share: 0)
+                        ? RanksOf(group)[nth]
+                        : null;
+                if (
+                    new[] { shared, RanksOf(whole)[nth] ?? RanksOf(text)[nth] ?? RanksOf(parts[^1])[nth] }.Min()
+                        is { } rank
+                    && !field.Unless.Any(word => $"{group} {text}".Contains(word, StringComparison.Ordinal))
+                )
                 {
                     candidates.Add((field, column, rank));
                 }
@@ -150,14 +215,17 @@ internal sealed partial class TableHeadings
         found.Shape = found.ShapeIn(kind);
         return found;
 
-        bool Continues(int column) => string.IsNullOrWhiteSpace(lines[0][column]) && !string.IsNullOrWhiteSpace(lines[^1][column]);
+        bool Continues(int column) =>
+            string.IsNullOrWhiteSpace(lines[0][column]) && !string.IsNullOrWhiteSpace(lines[^1][column]);
 
         int?[] RanksOf(string heading)
         {
             if (!ranks.TryGetValue(heading, out var known))
             {
                 var (whole, bare) = Words(heading);
-                ranks[heading] = known = [.. kind.Fields.Select(it => new[] { it.Rank(whole), whole == bare ? null : it.Rank(bare) }.Min())];
+                ranks[heading] = known = [
+                    .. kind.Fields.Select(it => new[] { it.Rank(whole), whole == bare ? null : it.Rank(bare) }.Min()),
+                ];
             }
 
             return known;
@@ -167,12 +235,19 @@ internal sealed partial class TableHeadings
     // Of two columns for one field the one whose values fit comes first, then the more exact heading, then the preferred word.
     private void Assign(List<(TableField Field, int Column, int Rank)> candidates, List<TableRow> below)
     {
-        foreach (var (field, column, rank) in candidates.OrderBy(it => it.Rank != Chosen && !Holds(it.Field, it.Column, below, share: 0))
-            .ThenBy(static it => it.Rank).ThenBy(it => !IsPreferred(it.Field, it.Column)))
+        foreach (
+            var (field, column, rank) in candidates
+                .OrderBy(it => it.Rank != Chosen && !Holds(it.Field, it.Column, below, share: 0))
+                .ThenBy(static it => it.Rank)
+                .ThenBy(it => !IsPreferred(it.Field, it.Column))
+        )
         {
             if (_columns.TryGetValue(field, out var taken))
             {
-                var isAsGood = field.NeedsChoice && rank == taken.Rank && IsPreferred(field, column) == IsPreferred(field, taken.Column);
+                var isAsGood =
+                    field.NeedsChoice
+                    && rank == taken.Rank
+                    && IsPreferred(field, column) == IsPreferred(field, taken.Column);
                 if (Texts[taken.Column] == Texts[column] || (isAsGood && Values(column, below).Count > 0))
                 {
                     Rivals.Add((field, column));
@@ -186,7 +261,8 @@ internal sealed partial class TableHeadings
 
         Rivals.RemoveAll(it => it.Field.NeedsChoice && FieldOf(it.Column) is not null);
 
-        bool IsPreferred(TableField field, int column) => field.Prefers.Any(word => Texts[column].Contains(word, StringComparison.Ordinal));
+        bool IsPreferred(TableField field, int column) =>
+            field.Prefers.Any(word => Texts[column].Contains(word, StringComparison.Ordinal));
     }
 
     // Pasted cells: each field takes the first column whose values nearly all fit it.
@@ -206,7 +282,9 @@ internal sealed partial class TableHeadings
 
     private TableHeadings Finish(IReadOnlyList<TableRow> top, TableKind kind, IReadOnlyList<ColumnChoice> choices)
     {
-        foreach (var choice in choices.Where(static it => it is { Heading: null, Column: >= 0 and < Table.ColumnsMost }))
+        foreach (
+            var choice in choices.Where(static it => it is { Heading: null, Column: >= 0 and < Table.ColumnsMost })
+        )
         {
             if (FieldOf(choice.Column!.Value) is { } before)
             {
@@ -224,7 +302,9 @@ internal sealed partial class TableHeadings
 
         foreach (var field in kind.Fields.Where(it => it.IsKnownByValues && ColumnOf(it) < 0))
         {
-            Guess(field, [.. top.Skip(First + Rows)], column => !choices.Any(it => it.Column == column || it.Heading == Texts[column]));
+            Guess(field, [.. top.Skip(First + Rows)], column =>
+                !choices.Any(it => it.Column == column || it.Heading == Texts[column])
+            );
         }
 
         Shape = ShapeIn(kind);
@@ -239,22 +319,34 @@ internal sealed partial class TableHeadings
 
     private void Guess(TableField field, List<TableRow> rows, Func<int, bool> isFree)
     {
-        var column = Enumerable.Range(0, Texts.Length).FirstOrDefault(
-            it => FieldOf(it) is null && isFree(it) && Values(it, rows).Count > 0 && Holds(field, it, rows, share: 0.75), -1);
+        var column = Enumerable
+            .Range(0, Texts.Length)
+            .FirstOrDefault(
+                it =>
+                    FieldOf(it) is null
+                    && isFree(it)
+                    && Values(it, rows).Count > 0
+                    && Holds(field, it, rows, share: 0.75),
+                -1
+            );
         if (column >= 0)
         {
             _columns[field] = (column, Guessed);
         }
     }
 
-    private TableShape? ShapeIn(TableKind kind) => Array.Find(kind.Shapes, shape => Array.TrueForAll(shape.Needs, _columns.ContainsKey));
+    private TableShape? ShapeIn(TableKind kind) =>
+        Array.Find(kind.Shapes, shape => Array.TrueForAll(shape.Needs, _columns.ContainsKey));
 
     /// <summary>More than this share of a column's values fit the field, or there is nothing to tell by.</summary>
     private static bool Holds(TableField field, int column, List<TableRow> rows, double share) =>
         field.Fits is not { } fits || (Values(column, rows) is var values && values.Count(fits) > share * values.Count);
 
     private static List<string> Values(int column, List<TableRow> rows) =>
-        [.. rows.Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.CellMost))).Where(static it => !TableText.IsNothing(it))];
+        [
+            .. rows.Select(it => TableText.Tidy(TableText.Shorten(it[column], Table.CellMost)))
+                .Where(static it => !TableText.IsNothing(it)),
+        ];
 
     /// <summary>A heading as the patterns see it: with what stands in its brackets, and without.</summary>
     private static (string Whole, string Bare) Words(string heading)

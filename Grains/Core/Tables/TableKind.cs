@@ -11,7 +11,8 @@ namespace Grains.Core;
 /// </param>
 public sealed class TableField(string id, string zh, string en, params string[] headings)
 {
-    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
+    private const RegexOptions Options =
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
     private readonly Regex[] _headings = [.. headings.Select(static it => new Regex($"^({it})$", Options))];
 
@@ -21,16 +22,24 @@ public sealed class TableField(string id, string zh, string en, params string[] 
 
     public string En => en;
 
-    /// <summary>Words in a heading, or in the one above it, that make the column somebody else's: 配偶 above 姓名.</summary>
+    /// <summary>
+    /// Words in a heading, or in the one above it, that make the column somebody else's: 配偶 above 姓名.
+    /// </summary>
     public IReadOnlyList<string> Unless { get; init; } = [];
 
-    /// <summary>Words that decide between columns whose headings fit equally well: 合计 among the parts of a base.</summary>
+    /// <summary>
+    /// Words that decide between columns whose headings fit equally well: 合计 among the parts of a base.
+    /// </summary>
     public IReadOnlyList<string> Prefers { get; init; } = [];
 
-    /// <summary>A wrong column would pass for the right one, so somebody has to choose where nothing else decides.</summary>
+    /// <summary>
+    /// A wrong column would pass for the right one, so somebody has to choose where nothing else decides.
+    /// </summary>
     public bool NeedsChoice { get; init; }
 
-    /// <summary>Whether a tidied cell can be a value of it. This decides between two columns, and where there are no headings.</summary>
+    /// <summary>
+    /// Whether a tidied cell can be a value of it. This decides between two columns, and where there are no headings.
+    /// </summary>
     public Func<string, bool>? Fits { get; init; }
 
     /// <summary>Its values are unmistakable, so it takes a column of them under any heading.</summary>
@@ -40,7 +49,8 @@ public sealed class TableField(string id, string zh, string en, params string[] 
     public bool NamesPeople { get; init; }
 
     /// <summary>0 for the most exact of its headings; null where the heading is none of them.</summary>
-    internal int? Rank(string heading) => Array.FindIndex(_headings, it => it.IsMatch(heading)) is var rank and >= 0 ? rank : null;
+    internal int? Rank(string heading) =>
+        Array.FindIndex(_headings, it => it.IsMatch(heading)) is var rank and >= 0 ? rank : null;
 }
 
 /// <summary>A sheet that an import understands.</summary>
@@ -58,16 +68,22 @@ public sealed record TableShape(TableField[] Needs, TableField[] Takes)
 /// <param name="Shapes">A sheet has the first of them that fits.</param>
 public sealed record TableKind(int RowsMost, params TableShape[] Shapes)
 {
-    public IReadOnlyList<TableField> Fields { get; } = [.. Shapes.SelectMany(static it => it.Needs.Concat(it.Takes)).Distinct()];
+    public IReadOnlyList<TableField> Fields { get; } =
+    [.. Shapes.SelectMany(static it => it.Needs.Concat(it.Takes)).Distinct()];
 
-    /// <summary>Words in the name or title of a sheet, or in a section line, above records that are only read on request: 已转出.</summary>
+    /// <summary>
+    /// Words in the name or title of a sheet, or in a section line, above records that are only read on request: 已转出.
+    /// </summary>
     public IReadOnlyList<string> Aside { get; init; } = [];
 
     /// <summary>不含转出 and 转入转出 head an ordinary list.</summary>
-    internal bool SetsAside(string caption) => Aside.Any(word => caption.Contains(word, StringComparison.Ordinal))
-        && !caption.Contains('含') && !caption.Contains("转入", StringComparison.Ordinal);
+    internal bool SetsAside(string caption) =>
+        Aside.Any(word => caption.Contains(word, StringComparison.Ordinal))
+        && !caption.Contains('含')
+        && !caption.Contains("转入", StringComparison.Ordinal);
 
     /// <summary>By its id, its name, or any of its headings.</summary>
     public TableField? Field(string name) =>
-        Fields.FirstOrDefault(it => it.Id == name || it.Zh == name) ?? Fields.FirstOrDefault(it => it.Rank(name) is not null);
+        Fields.FirstOrDefault(it => it.Id == name || it.Zh == name)
+        ?? Fields.FirstOrDefault(it => it.Rank(name) is not null);
 }

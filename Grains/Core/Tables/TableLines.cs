@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Core;
 
-/// <summary>Tells records from the other lines below the headings: totals, signatures, notes, sections and unfilled lines.</summary>
+/// <summary>
+/// Tells records from the other lines below the headings: totals, signatures, notes, sections and unfilled lines.
+/// </summary>
 internal static partial class TableLines
 {
     private const int LabelMost = 200;
@@ -14,8 +16,15 @@ internal static partial class TableLines
         var (first, filled) = (-1, 0);
         for (var column = 0; column < row.Cells.Length && filled < 2; column++)
         {
-            if (!string.IsNullOrWhiteSpace(row.Cells[column]) && !row.Merged.Has(column) && !IsSerial(row, column, headings)
-                && !(row.Cells[column].Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(row.Cells[column]))))
+            if (
+                !string.IsNullOrWhiteSpace(row.Cells[column])
+                && !row.Merged.Has(column)
+                && !IsSerial(row, column, headings)
+                && !(
+                    row.Cells[column].Length <= TableText.NothingMost
+                    && TableText.IsNothing(TableText.Tidy(row.Cells[column]))
+                )
+            )
             {
                 (first, filled) = (first < 0 ? column : first, filled + 1);
             }
@@ -40,7 +49,11 @@ internal static partial class TableLines
         }
 
         // Where a name is expected, these words can only head a count or sign the table.
-        if (headings.Shape.Key.NamesPeople && !IsSerial(row, 0, headings) && (first == key || headings.FieldOf(first) is null))
+        if (
+            headings.Shape.Key.NamesPeople
+            && !IsSerial(row, 0, headings)
+            && (first == key || headings.FieldOf(first) is null)
+        )
         {
             if (Counted().IsMatch(label) && (CountAtEnd().IsMatch(label) || Count().IsMatch(NextAfter(row, first))))
             {
@@ -54,7 +67,12 @@ internal static partial class TableLines
         }
 
         // In a column that is read, beside a name, such words are somebody's department or job.
-        if (!hasKey || first == key || headings.FieldOf(first) is null || (first == 0 && label.Contains(':', StringComparison.Ordinal)))
+        if (
+            !hasKey
+            || first == key
+            || headings.FieldOf(first) is null
+            || (first == 0 && label.Contains(':', StringComparison.Ordinal))
+        )
         {
             if (Note().IsMatch(label))
             {
@@ -77,7 +95,8 @@ internal static partial class TableLines
         if (column == headings.ColumnOf(key))
         {
             // A name alone is a record; a sentence or the name of a branch in its place is not.
-            return key.Fits is null || IsSerial(row, 0, headings) || (key.Fits(label) && !Section().IsMatch(label)) ? null
+            return key.Fits is null || IsSerial(row, 0, headings) || (key.Fits(label) && !Section().IsMatch(label))
+                    ? null
                 : Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
                 : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
                 : Section().IsMatch(label) ? LineKind.Section
@@ -86,7 +105,10 @@ internal static partial class TableLines
 
         return Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
             : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
-            : !IsSerial(row, 0, headings) && !label.EndsWith(')') && headings.FieldOf(column)?.Fits?.Invoke(label) == true ? null
+            : !IsSerial(row, 0, headings)
+            && !label.EndsWith(')')
+            && headings.FieldOf(column)?.Fits?.Invoke(label) == true
+                ? null
             : column <= 1 && !IsSerial(row, 0, headings) && !Number().IsMatch(label) ? LineKind.Section
             : HasValues(row, headings) && Number().IsMatch(label) ? null
             : LineKind.Unfilled;
@@ -95,38 +117,68 @@ internal static partial class TableLines
     private static bool IsTotal(string cell) =>
         cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total().IsMatch(TableText.Squeeze(cell));
 
-    private static bool IsExample(string cell) => cell.Length <= LabelMost && cell.Contains('例') && Example().IsMatch(TableText.Squeeze(cell));
+    private static bool IsExample(string cell) =>
+        cell.Length <= LabelMost && cell.Contains('例') && Example().IsMatch(TableText.Squeeze(cell));
 
     private static string NextAfter(TableRow row, int column) =>
-        TableText.Squeeze(TableText.Shorten(row.Cells.Skip(column + 1).FirstOrDefault(static it => !string.IsNullOrWhiteSpace(it), ""), LabelMost));
+        TableText.Squeeze(
+            TableText.Shorten(
+                row.Cells.Skip(column + 1).FirstOrDefault(static it => !string.IsNullOrWhiteSpace(it), ""),
+                LabelMost
+            )
+        );
 
-    private static bool HasValues(TableRow row, TableHeadings headings) => row.Cells.Index().Any(it =>
-        !row.Merged.Has(it.Index) && headings.FieldOf(it.Index) is not null && !TableText.IsNothing(TableText.Tidy(it.Item)));
+    private static bool HasValues(TableRow row, TableHeadings headings) =>
+        row
+            .Cells.Index()
+            .Any(it =>
+                !row.Merged.Has(it.Index)
+                && headings.FieldOf(it.Index) is not null
+                && !TableText.IsNothing(TableText.Tidy(it.Item))
+            );
 
     public static bool IsSerial(TableRow row, int column, TableHeadings headings) =>
-        column == 0 && row[0] is { Length: > 0 and <= 8 } cell && char.IsDigit(cell[^1]) && cell.All(char.IsDigit) && headings.FieldOf(0) is null;
+        column == 0
+        && row[0] is { Length: > 0 and <= 8 } cell
+        && char.IsDigit(cell[^1])
+        && cell.All(char.IsDigit)
+        && headings.FieldOf(0) is null;
 
-    [GeneratedRegex(@"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
-        + "|^(以上|本支部|支部)?共(计|有)?(党员)?:?[0-9]+[人名个项].*")]
+    [GeneratedRegex(
+        @"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
+            + "|^(以上|本支部|支部)?共(计|有)?(党员)?:?[0-9]+[人名个项].*"
+    )]
     private static partial Regex Total();
 
-    [GeneratedRegex(@"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)")]
+    [GeneratedRegex(
+        @"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)"
+    )]
     private static partial Regex Note();
 
-    [GeneratedRegex(@"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)((人|员|单位|日期|时间)(:|$)|:))"
-        + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页")]
+    [GeneratedRegex(
+        @"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)((人|员|单位|日期|时间)(:|$)|:))"
+            + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页"
+    )]
     private static partial Regex Signature();
 
-    [GeneratedRegex(@"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$")]
+    [GeneratedRegex(
+        @"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$"
+    )]
     private static partial Regex Day();
 
-    [GeneratedRegex(@"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$")]
+    [GeneratedRegex(
+        @"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$"
+    )]
     private static partial Regex Section();
 
-    [GeneratedRegex(@"^\(?(填写|填表|[此本]行[为是]?)?[示样范举]?例(如|行|数据|[0-9])?($|\)|,.*删)|^[示样范]?例如?:\p{L}{0,4}$|\([示样范]例\)$")]
+    [GeneratedRegex(
+        @"^\(?(填写|填表|[此本]行[为是]?)?[示样范举]?例(如|行|数据|[0-9])?($|\)|,.*删)|^[示样范]?例如?:\p{L}{0,4}$|\([示样范]例\)$"
+    )]
     private static partial Regex Example();
 
-    [GeneratedRegex("^(其中|平均)|^([男女]性?|在职|在岗|离?退休|正式|预备|本科|大专|研究生|.*(党员|人数|总数|学历|民族|占比|比例|以上|以下|[0-9]岁))(:|[0-9]|$)")]
+    [GeneratedRegex(
+        "^(其中|平均)|^([男女]性?|在职|在岗|离?退休|正式|预备|本科|大专|研究生|.*(党员|人数|总数|学历|民族|占比|比例|以上|以下|[0-9]岁))(:|[0-9]|$)"
+    )]
     private static partial Regex Counted();
 
     [GeneratedRegex(@"^[0-9]{1,5}(\.[0-9]+)?[人名岁%]?$")]
@@ -135,7 +187,9 @@ internal static partial class TableLines
     [GeneratedRegex("^(其中|平均|[男女]).*[0-9][人名岁%]?。?$")]
     private static partial Regex CountAtEnd();
 
-    [GeneratedRegex("(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$|^(填表|制表|填报|审核|审批|复核|经办|负责|联系)人..")]
+    [GeneratedRegex(
+        "(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$|^(填表|制表|填报|审核|审批|复核|经办|负责|联系)人.."
+    )]
     private static partial Regex Issuer();
 
     [GeneratedRegex("(书记|委员|负责人)$")]

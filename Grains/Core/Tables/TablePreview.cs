@@ -7,16 +7,31 @@ namespace Grains.Core;
 /// <param name="Notes">What the import assumes and does; none of it stops the import.</param>
 /// <param name="Problems">What stops it, one entry for each kind.</param>
 public sealed record TablePreview(
-    string Form, SheetPreview[] Sheets, FieldName[] Fields, TableNote[] Notes, ProblemGroup[] Problems)
+    string Form,
+    SheetPreview[] Sheets,
+    FieldName[] Fields,
+    TableNote[] Notes,
+    ProblemGroup[] Problems
+)
 {
     /// <summary>Records of one sheet that are shown at a time.</summary>
     public const int PageSize = 50;
 
     /// <summary>For who may see how a file was read, but not whom it lists.</summary>
-    public TablePreview WithoutCells() => this with
-    {
-        Sheets = [.. Sheets.Select(static it => it with { Rows = [], Passed = [.. it.Passed.Select(static line => line with { Text = "" })] })],
-    };
+    public TablePreview WithoutCells() =>
+        this with
+        {
+            Sheets =
+            [
+                .. Sheets.Select(static it =>
+                    it with
+                    {
+                        Rows = [],
+                        Passed = [.. it.Passed.Select(static line => line with { Text = "" })],
+                    }
+                ),
+            ],
+        };
 }
 
 public sealed record FieldName(string Id, string Zh, string En);
@@ -27,14 +42,23 @@ public sealed record FieldName(string Id, string Zh, string En);
 /// <param name="Rows">One page of them, and those with a problem.</param>
 /// <param name="Passed">The first of <paramref name="PassedCount"/> lines that are no records.</param>
 public sealed record SheetPreview(
-    string Name, SheetSkip? Skipped, int Records, ColumnPreview[] Columns, RowPreview[] Rows, PassedLine[] Passed, int PassedCount);
+    string Name,
+    SheetSkip? Skipped,
+    int Records,
+    ColumnPreview[] Columns,
+    RowPreview[] Rows,
+    PassedLine[] Passed,
+    int PassedCount
+);
 
 public enum SheetSkip
 {
     Empty,
     Hidden,
+
     /// <summary>Its name or title says that it lists something else, such as those who left.</summary>
     Named,
+
     /// <summary>It lacks the column by which a record is recognised.</summary>
     Headings,
     Chosen,
@@ -54,15 +78,19 @@ public sealed record PassedLine(int Line, LineKind Kind, string Text);
 public enum LineKind
 {
     Title,
+
     /// <summary>The headings once more, as on each printed page.</summary>
     Headings,
+
     /// <summary>It names the part of the table below it.</summary>
     Section,
+
     /// <summary>It has a 序号 and nothing to import.</summary>
     Unfilled,
     Total,
     Signature,
     Note,
+
     /// <summary>It stands in a section that lists something else, such as those who left.</summary>
     Aside,
     Chosen,
@@ -83,16 +111,29 @@ public sealed record TableProblem(int Line, string Kind, string Zh, string En)
     /// <summary>The field whose cell is wrong; absent where it is no single one.</summary>
     public string? Field { get; init; }
 
-    public string Sentence(bool chinese) => chinese ? $"{Place(Sheet, Line, true)}：{Zh}" : $"{Place(Sheet, Line, false)}: {En}";
+    public string Sentence(bool chinese) =>
+        chinese ? $"{Place(Sheet, Line, true)}：{Zh}" : $"{Place(Sheet, Line, false)}: {En}";
 
     public TableProblem In(TableField field) => this with { Field = field.Id };
 
     /// <summary>As the refusal of a whole file: the rule and status of another, with this as its cause.</summary>
-    public Refusal Refusing(Refusal rule) => rule with { Zh = $"{Zh.TrimEnd('。')}。", En = $"{char.ToUpperInvariant(En[0])}{En[1..].TrimEnd('.')}." };
+    public Refusal Refusing(Refusal rule) =>
+        rule with
+        {
+            Zh = $"{Zh.TrimEnd('。')}。",
+            En = $"{char.ToUpperInvariant(En[0])}{En[1..].TrimEnd('.')}.",
+        };
 
-    internal static string Place(string sheet, int line, bool chinese) => chinese
-        ? string.Create(CultureInfo.InvariantCulture, $"{(sheet.Length == 0 ? "" : $"工作表“{sheet}”")}第 {line} 行")
-        : string.Create(CultureInfo.InvariantCulture, $"{(sheet.Length == 0 ? "" : $"sheet {sheet}, ")}line {line}");
+    internal static string Place(string sheet, int line, bool chinese) =>
+        chinese
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(sheet.Length == 0 ? "" : $"工作表“{sheet}”")}第 {line} 行"
+            )
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(sheet.Length == 0 ? "" : $"sheet {sheet}, ")}line {line}"
+            );
 
     internal static TableProblem MissingColumn(int line, TableField field) =>
         new TableProblem(line, "column-missing", $"缺少“{field.Zh}”列", $"the column {field.Zh} is missing").In(field);
@@ -101,11 +142,17 @@ public sealed record TableProblem(int Line, string Kind, string Zh, string En)
         new TableProblem(line, "blank", $"“{field.Zh}”没有填写", $"{field.Zh} is not filled in").In(field);
 
     internal static TableProblem Word(int line, TableField field) =>
-        new TableProblem(line, "word", $"“{field.Zh}”的写法无法识别", $"{field.Zh} is not a word the hub knows").In(field);
+        new TableProblem(line, "word", $"“{field.Zh}”的写法无法识别", $"{field.Zh} is not a word the hub knows").In(
+            field
+        );
 
-    internal static TableProblem Rounded(int line, TableField field) => new TableProblem(
-        line, "rounded", $"“{field.Zh}”被表格软件改成了科学计数，请把该列设为文本后重新导出",
-        $"{field.Zh} was rounded by the spreadsheet: format it as text and export again").In(field);
+    internal static TableProblem Rounded(int line, TableField field) =>
+        new TableProblem(
+            line,
+            "rounded",
+            $"“{field.Zh}”被表格软件改成了科学计数，请把该列设为文本后重新导出",
+            $"{field.Zh} was rounded by the spreadsheet: format it as text and export again"
+        ).In(field);
 
     internal static TableProblem Width(int line) =>
         new(line, "width", "单元格比表头多，可能有多余的分隔符", "more cells than headings: a separator may be stray");

@@ -19,13 +19,17 @@ public sealed class TableReading
 
     private const int PlacesMost = 200;
     private const int ItemsMost = 2_000;
-    /// <summary>Lines of a sheet that may be titles, headings and signatures, when its length is judged before it is read.</summary>
+
+    /// <summary>
+    /// Lines of a sheet that may be titles, headings and signatures, when its length is judged before it is read.
+    /// </summary>
     private const int OtherLines = 50;
 
     private readonly TableFile _file;
     private readonly TableKind _kind;
     private readonly List<TableSheet> _all = [];
-    private readonly OrderedDictionary<(string Kind, string Zh), (string En, int Count, List<string> Items)> _notes = [];
+    private readonly OrderedDictionary<(string Kind, string Zh), (string En, int Count, List<string> Items)> _notes =
+    [];
     private readonly long _count;
     private long _records;
 
@@ -47,8 +51,12 @@ public sealed class TableReading
         // Beside a table with headings, a sheet without any holds notes or sums.
         if (_all.Exists(static it => it is { Skipped: null, HasHeadings: true }))
         {
-            _all.FindAll(it => it is { Skipped: null, HasHeadings: false } && !Choices.Columns.Any(column => column.Sheet == it.Name)
-                && !Choices.Sheets.Any(sheet => sheet.Sheet == it.Name && sheet.Read == true)).ForEach(static it => it.Skipped = SheetSkip.Headings);
+            _all.FindAll(it =>
+                    it is { Skipped: null, HasHeadings: false }
+                    && !Choices.Columns.Any(column => column.Sheet == it.Name)
+                    && !Choices.Sheets.Any(sheet => sheet.Sheet == it.Name && sheet.Read == true)
+                )
+                .ForEach(static it => it.Skipped = SheetSkip.Headings);
         }
 
         Sheets = _all.FindAll(static it => it.Skipped is null);
@@ -73,7 +81,11 @@ public sealed class TableReading
     /// <summary>None where the sheet lacks a column that the import has said it needs.</summary>
     public IEnumerable<TableRecord> Records(TableSheet sheet)
     {
-        if (Problems.Exists(it => it.Sheet == sheet.Name && it.Kind is "column-missing" or "column-doubled" || it.Kind == "too-many"))
+        if (
+            Problems.Exists(it =>
+                it.Sheet == sheet.Name && it.Kind is "column-missing" or "column-doubled" || it.Kind == "too-many"
+            )
+        )
         {
             yield break;
         }
@@ -85,15 +97,23 @@ public sealed class TableReading
             var (record, before) = (records.Current, Problems.Count);
             if (record.Row.IsHidden)
             {
-                Note("hidden-lines", "有 {n} 行在表格里是隐藏的，也一并读取", "Hidden lines are read too: {n}", PlaceOf(record));
+                Note(
+                    "hidden-lines",
+                    "有 {n} 行在表格里是隐藏的，也一并读取",
+                    "Hidden lines are read too: {n}",
+                    PlaceOf(record)
+                );
             }
 
             isNumbered |= sheet.IsNumbered(record.Row);
             if (isNumbered && string.IsNullOrWhiteSpace(record.Row[0]))
             {
                 Note(
-                    "unnumbered", "有 {n} 行没有序号，也一并读取；不需要的请跳过那一行", "Lines without a 序号 are read too, unless they are left out: {n}",
-                    PlaceOf(record));
+                    "unnumbered",
+                    "有 {n} 行没有序号，也一并读取；不需要的请跳过那一行",
+                    "Lines without a 序号 are read too, unless they are left out: {n}",
+                    PlaceOf(record)
+                );
             }
 
             yield return record;
@@ -106,19 +126,33 @@ public sealed class TableReading
     }
 
     /// <summary>A problem for each sheet that lacks one of these columns.</summary>
-    public void Need(params TableField[] fields) => Problems.AddRange(
-        from sheet in Sheets
-        from field in fields
-        where !sheet.Has(field)
-        select TableProblem.MissingColumn(sheet.HeadingLine, field) with { Sheet = sheet.Name });
+    public void Need(params TableField[] fields) =>
+        Problems.AddRange(
+            from sheet in Sheets
+            from field in fields
+            where !sheet.Has(field)
+            select TableProblem.MissingColumn(sheet.HeadingLine, field) with
+            {
+                Sheet = sheet.Name,
+            }
+        );
 
-    /// <summary>A problem for each sheet that has this column but lacks a needed one, where a part of the records would mislead.</summary>
-    public void NeedEverySheetWith(TableField field) => Problems.AddRange(
-        from sheet in _all
-        where Sheets.Count > 0 && sheet is { Skipped: SheetSkip.Headings, HasHeadings: true } && sheet.Has(field)
-        select TableProblem.MissingColumn(sheet.HeadingLine, _kind.Shapes[0].Key) with { Sheet = sheet.Name });
+    /// <summary>
+    /// A problem for each sheet that has this column but lacks a needed one, where a part of the records would mislead.
+    /// </summary>
+    public void NeedEverySheetWith(TableField field) =>
+        Problems.AddRange(
+            from sheet in _all
+            where Sheets.Count > 0 && sheet is { Skipped: SheetSkip.Headings, HasHeadings: true } && sheet.Has(field)
+            select TableProblem.MissingColumn(sheet.HeadingLine, _kind.Shapes[0].Key) with
+            {
+                Sheet = sheet.Name,
+            }
+        );
 
-    /// <summary>Counts one more case of something that the import assumes or does. <c>{n}</c> stands for the count.</summary>
+    /// <summary>
+    /// Counts one more case of something that the import assumes or does. <c>{n}</c> stands for the count.
+    /// </summary>
     /// <param name="item">Whom or what it concerns.</param>
     public void Note(string kind, string zh, string en, string? item = null)
     {
@@ -134,20 +168,40 @@ public sealed class TableReading
     /// <summary>In the order of sheets and lines.</summary>
     public List<TableProblem> OrderedProblems()
     {
-        var order = _file.Tables.Select(static (table, at) => (table.Sheet, at)).DistinctBy(static it => it.Sheet).ToDictionary();
+        var order = _file
+            .Tables.Select(static (table, at) => (table.Sheet, at))
+            .DistinctBy(static it => it.Sheet)
+            .ToDictionary();
         return [.. Problems.OrderBy(it => order.GetValueOrDefault(it.Sheet)).ThenBy(static it => it.Line)];
     }
 
-    public TablePreview Preview() => new(
-        _file.Form, [.. _all.Select(static it => it.Preview())],
-        [.. _kind.Fields.Select(static it => new FieldName(it.Id, it.Zh, it.En))],
-        [.. _notes.Select(static it => new TableNote(
-            it.Key.Kind, Counted(it.Key.Zh, it.Value.Count), Counted(it.Value.En, it.Value.Count), it.Value.Count, [.. it.Value.Items]))],
-        // Sentences that differ only in the number of another line are one kind.
-        [.. OrderedProblems().GroupBy(static it => (it.Kind, it.Field, it.Kind.EndsWith("twice", StringComparison.Ordinal) ? "" : it.Zh))
-            .Take(PlacesMost).Select(Group)]);
+    public TablePreview Preview() =>
+        new(
+            _file.Form,
+            [.. _all.Select(static it => it.Preview())],
+            [.. _kind.Fields.Select(static it => new FieldName(it.Id, it.Zh, it.En))],
+            [
+                .. _notes.Select(static it => new TableNote(
+                    it.Key.Kind,
+                    Counted(it.Key.Zh, it.Value.Count),
+                    Counted(it.Value.En, it.Value.Count),
+                    it.Value.Count,
+                    [.. it.Value.Items]
+                )),
+            ],
+            // Sentences that differ only in the number of another line are one kind.
+            [
+                .. OrderedProblems()
+                    .GroupBy(static it =>
+                        (it.Kind, it.Field, it.Kind.EndsWith("twice", StringComparison.Ordinal) ? "" : it.Zh)
+                    )
+                    .Take(PlacesMost)
+                    .Select(Group),
+            ]
+        );
 
-    internal static string PlaceOf(TableRecord record) => TableProblem.Place(record.Sheet.Name, record.Line, chinese: true);
+    internal static string PlaceOf(TableRecord record) =>
+        TableProblem.Place(record.Sheet.Name, record.Line, chinese: true);
 
     private static string Counted(string sentence, int count) =>
         sentence.Replace("{n}", count.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
@@ -155,10 +209,16 @@ public sealed class TableReading
     private static TableProblem Doubled(TableSheet sheet, TableField field, string rival)
     {
         var taken = sheet.HeadingOf(field);
-        var (zh, en) = taken == rival
-            ? ($"有两列“{field.Zh}”：多余的请改为不导入；如果是左右两栏，请把右栏移到左栏下面",
-                $"two columns are headed {field.Zh}: leave one out, or move the second block of the table below the first")
-            : ($"“{taken}”和“{rival}”都可能是{field.Zh}，请指定用哪一列", $"both {taken} and {rival} could be the {field.En}; choose one");
+        var (zh, en) =
+            taken == rival
+                ? (
+                    $"有两列“{field.Zh}”：多余的请改为不导入；如果是左右两栏，请把右栏移到左栏下面",
+                    $"two columns are headed {field.Zh}: leave one out, or move the second block of the table below the first"
+                )
+                : (
+                    $"“{taken}”和“{rival}”都可能是{field.Zh}，请指定用哪一列",
+                    $"both {taken} and {rival} could be the {field.En}; choose one"
+                );
         return new TableProblem(sheet.HeadingLine, "column-doubled", zh, en) { Sheet = sheet.Name, Field = field.Id };
     }
 
@@ -166,8 +226,24 @@ public sealed class TableReading
     {
         var all = problems.ToList();
         var field = _kind.Fields.FirstOrDefault(it => it.Id == all[0].Field);
-        return new ProblemGroup(all[0].Kind, all[0].Zh, all[0].En, field?.Id, all.Count, [.. all.Take(PlacesMost).Select(it => new ProblemPlace(
-            it.Sheet, it.Line, field is not null && _all.Find(sheet => sheet.Name == it.Sheet)?.ColumnOf(field) is >= 0 and var column ? column : null))]);
+        return new ProblemGroup(
+            all[0].Kind,
+            all[0].Zh,
+            all[0].En,
+            field?.Id,
+            all.Count,
+            [
+                .. all.Take(PlacesMost)
+                    .Select(it => new ProblemPlace(
+                        it.Sheet,
+                        it.Line,
+                        field is not null
+                        && _all.Find(sheet => sheet.Name == it.Sheet)?.ColumnOf(field) is >= 0 and var column
+                            ? column
+                            : null
+                    )),
+            ]
+        );
     }
 
     private void Judge()
@@ -184,7 +260,11 @@ public sealed class TableReading
             Problems.AddRange(sheet.Rivals.Select(it => Doubled(sheet, it.Field, it.Heading)));
             if (!sheet.HasHeadings)
             {
-                Note("no-headings", "表格没有表头，各列是按内容认的", "The table has no headings; its columns were recognised by their values");
+                Note(
+                    "no-headings",
+                    "表格没有表头，各列是按内容认的",
+                    "The table has no headings; its columns were recognised by their values"
+                );
             }
         }
 
@@ -193,14 +273,31 @@ public sealed class TableReading
             return;
         }
 
-        var (needs, nearest) = (_kind.Shapes[0].Needs, _all.Where(static it => it.Skipped == SheetSkip.Headings).MaxBy(static it => it.KnownColumns));
+        var (needs, nearest) = (
+            _kind.Shapes[0].Needs,
+            _all.Where(static it => it.Skipped == SheetSkip.Headings).MaxBy(static it => it.KnownColumns)
+        );
         var names = string.Join('、', needs.Select(static it => it.Zh));
-        Problems.Add(nearest is { KnownColumns: > 0, HasHeadings: true }
-            ? TableProblem.MissingColumn(nearest.HeadingLine, needs.First(it => nearest.ColumnOf(it) < 0)) with { Sheet = nearest.Name }
+        Problems.Add(
+            nearest is { KnownColumns: > 0, HasHeadings: true }
+                ? TableProblem.MissingColumn(nearest.HeadingLine, needs.First(it => nearest.ColumnOf(it) < 0)) with
+                {
+                    Sheet = nearest.Name,
+                }
             : nearest is null && _all.Exists(static it => it.Skipped != SheetSkip.Empty)
-            ? new TableProblem(1, "no-sheet", "每个工作表都被跳过了，请选一个来读取", "every sheet is passed over; choose one to be read")
+                ? new TableProblem(
+                    1,
+                    "no-sheet",
+                    "每个工作表都被跳过了，请选一个来读取",
+                    "every sheet is passed over; choose one to be read"
+                )
             : new TableProblem(
-                1, "headings", $"前 {TableHeadings.Depth} 行里没有找到表头（{names}）", $"no headings ({names}) in the first {TableHeadings.Depth} lines"));
+                1,
+                "headings",
+                $"前 {TableHeadings.Depth} 行里没有找到表头（{names}）",
+                $"no headings ({names}) in the first {TableHeadings.Depth} lines"
+            )
+        );
     }
 
     private bool Next(IEnumerator<TableRecord> records, TableSheet sheet)
@@ -208,7 +305,8 @@ public sealed class TableReading
         var before = Problems.Count;
         try
         {
-            return records.MoveNext() && (++_records <= _kind.RowsMost ? true : throw TableException.TooMany(_kind.RowsMost));
+            return records.MoveNext()
+                && (++_records <= _kind.RowsMost ? true : throw TableException.TooMany(_kind.RowsMost));
         }
         catch (TableException fault)
         {

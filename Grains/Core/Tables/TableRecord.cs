@@ -10,17 +10,25 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
     public int Line => row.Line;
 
     /// <summary>Names and prose, as they were written.</summary>
-    public string Text(TableField field) => Raw(field) is { Length: > 0 } raw && TableText.AsWritten(raw) is var written
-        && !(written.Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(written))) ? written : "";
+    public string Text(TableField field) =>
+        Raw(field) is { Length: > 0 } raw
+        && TableText.AsWritten(raw) is var written
+        && !(written.Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(written)))
+            ? written
+            : "";
 
     /// <summary>Words and numbers, tidied.</summary>
     public string Plain(TableField field) =>
         Raw(field) is { Length: > 0 } raw && TableText.Tidy(raw) is var tidy && !TableText.IsNothing(tidy) ? tidy : "";
 
     /// <summary>A number with the digits that its format does not show.</summary>
-    public string Unrounded(TableField field) => row.Unrounded?.GetValueOrDefault(sheet.ColumnOf(field)) ?? Plain(field);
+    public string Unrounded(TableField field) =>
+        row.Unrounded?.GetValueOrDefault(sheet.ColumnOf(field)) ?? Plain(field);
 
-    /// <summary>The date in a cell; null where it is empty, and where it is none or could be two, which is added to the problems.</summary>
+    /// <summary>
+    /// The date in a cell; null where it is empty, and where it is none or could be two, which is added to the
+    /// problems.
+    /// </summary>
     public TableDate? Date(TableField field, List<TableProblem> problems)
     {
         if (Plain(field) is not { Length: > 0 } cell)
@@ -37,7 +45,11 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
         var date = TableDate.Read(cell);
         if (date is null)
         {
-            problems.Add(new TableProblem(Line, "date", $"{field.Zh}不是有效的日期", $"the {field.En} is no valid date").In(field));
+            problems.Add(
+                new TableProblem(Line, "date", $"{field.Zh}不是有效的日期", $"the {field.En} is no valid date").In(
+                    field
+                )
+            );
         }
 
         return date;
@@ -46,5 +58,6 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
     /// <summary>Leaves it out, as a line that says nothing to import. The preview lists it.</summary>
     public void PassOver() => sheet.PassOver(this);
 
-    private string Raw(TableField field) => sheet.ColumnOf(field) is var column and >= 0 ? row[column] : sheet.ValueOf(field) ?? "";
+    private string Raw(TableField field) =>
+        sheet.ColumnOf(field) is var column and >= 0 ? row[column] : sheet.ValueOf(field) ?? "";
 }

@@ -19,6 +19,7 @@ public sealed class TableSheet
     private readonly List<TableRow> _top;
     private readonly SortedDictionary<int, TableRow> _shown = [];
     private readonly List<PassedLine> _passed = [];
+
     /// <summary>Columns that have content in some record.</summary>
     private readonly bool[] _used = new bool[Table.ColumnsMost];
     private int _passedCount;
@@ -28,14 +29,20 @@ public sealed class TableSheet
     {
         (_table, _kind, _choices) = (table, kind, choices);
         var choice = choices.Sheets.LastOrDefault(it => it.Sheet == Name);
-        _corrected = choices.Cells.Where(it => it.Sheet == Name && it.Column is >= 0 and < Table.ColumnsMost).ToLookup(static it => it.Line);
+        _corrected = choices
+            .Cells.Where(it => it.Sheet == Name && it.Column is >= 0 and < Table.ColumnsMost)
+            .ToLookup(static it => it.Line);
         _leftOut = [.. choices.Lines.Where(it => it.Sheet == Name).Select(static it => it.Line)];
         _page = choice?.Page ?? 0;
         _top = [.. table.Rows.Take(TableHeadings.Depth)];
-        _headings = _top.Count == 0 ? null : TableHeadings.Find(_top, kind, [.. choices.Columns.Where(it => (it.Sheet ?? Name) == Name)]);
+        _headings =
+            _top.Count == 0
+                ? null
+                : TableHeadings.Find(_top, kind, [.. choices.Columns.Where(it => (it.Sheet ?? Name) == Name)]);
         Titles = [.. _top.Take(_headings?.First ?? 0).Select(TextOf)];
         _isAskedFor = choice?.Read == true;
-        Skipped = _headings is null ? SheetSkip.Empty
+        Skipped =
+            _headings is null ? SheetSkip.Empty
             : choice?.Read == false ? SheetSkip.Chosen
             : choice?.Read is null && table.IsHidden ? SheetSkip.Hidden
             : choice?.Read is null && Titles.Take(1).Prepend(Name).Any(kind.SetsAside) ? SheetSkip.Named
@@ -87,7 +94,8 @@ public sealed class TableSheet
 
     internal bool IsNumbered(TableRow row) => TableLines.IsSerial(row, 0, _headings!);
 
-    internal string? ValueOf(TableField field) => _choices.Values.Count == 0 ? null : _choices.Values.GetValueOrDefault(field.Id);
+    internal string? ValueOf(TableField field) =>
+        _choices.Values.Count == 0 ? null : _choices.Values.GetValueOrDefault(field.Id);
 
     /// <summary>Its records. Every other line is noted for the preview, or added to the problems.</summary>
     /// <exception cref="TableException">The rest of it cannot be read.</exception>
@@ -101,9 +109,11 @@ public sealed class TableSheet
         {
             var row = WithoutDittos(written, before);
             var repeats = MayBeHeadings(row, above) ? headings.IsRepeatedIn(row, _kind) : null;
-            above = _leftOut.Contains(row.Line) ? LineKind.Chosen
+            above =
+                _leftOut.Contains(row.Line) ? LineKind.Chosen
                 : repeats == true || (headingRowsLeft-- > 0 && IsLikeLowerHeadings(row)) ? LineKind.Headings
-                : repeats is null ? TableLines.KindOf(row, headings, above) : null;
+                : repeats is null ? TableLines.KindOf(row, headings, above)
+                : null;
             headingRowsLeft = repeats == true ? headings.Rows - 1 : headingRowsLeft;
             above ??= !_isAskedFor && Sections is [.., var section] && _kind.SetsAside(section) ? LineKind.Aside : null;
             if (above is { } kind)
@@ -115,13 +125,22 @@ public sealed class TableSheet
             Take(before = row);
             if (repeats == false)
             {
-                problems.Add(new TableProblem(
-                    row.Line, "second-table", "从这里起是另一张列不同的表，请把它放到单独的工作表里",
-                    "another table with other columns begins here; move it to a sheet of its own"));
+                problems.Add(
+                    new TableProblem(
+                        row.Line,
+                        "second-table",
+                        "从这里起是另一张列不同的表，请把它放到单独的工作表里",
+                        "another table with other columns begins here; move it to a sheet of its own"
+                    )
+                );
                 yield break;
             }
 
-            if (IsDelimited && HasHeadings && row.Cells.Skip(headings.Texts.Length).Any(static it => !string.IsNullOrWhiteSpace(it)))
+            if (
+                IsDelimited
+                && HasHeadings
+                && row.Cells.Skip(headings.Texts.Length).Any(static it => !string.IsNullOrWhiteSpace(it))
+            )
             {
                 problems.Add(TableProblem.Width(row.Line) with { Sheet = Name });
                 Show(row);
@@ -151,16 +170,37 @@ public sealed class TableSheet
     internal SheetPreview Preview()
     {
         // Of a sheet that was not read the first rows are shown, so that somebody can assign its columns.
-        TableRow[] rows = [.. Records + _passedCount > 0 || _headings is null ? _shown.Values : _top.Skip(_headings.First + _headings.Rows)];
+        TableRow[] rows =
+        [
+            .. Records + _passedCount > 0 || _headings is null
+                ? _shown.Values
+                : _top.Skip(_headings.First + _headings.Rows),
+        ];
         var texts = _headings?.Texts ?? [];
-        var columns = Enumerable.Range(0, Table.ColumnsMost)
-            .Where(it => texts.ElementAtOrDefault(it) is { Length: > 0 } || _used[it] || rows.Any(row => !string.IsNullOrWhiteSpace(row[it])))
-            .Select(it => new ColumnPreview(it, texts.ElementAtOrDefault(it) ?? "", Decided(_headings!.FieldOf(it))?.Id));
+        var columns = Enumerable
+            .Range(0, Table.ColumnsMost)
+            .Where(it =>
+                texts.ElementAtOrDefault(it) is { Length: > 0 }
+                || _used[it]
+                || rows.Any(row => !string.IsNullOrWhiteSpace(row[it]))
+            )
+            .Select(it => new ColumnPreview(
+                it,
+                texts.ElementAtOrDefault(it) ?? "",
+                Decided(_headings!.FieldOf(it))?.Id
+            ));
         return new SheetPreview(
-            Name, Skipped, Records, [.. columns],
-            [.. rows.Select(static it => new RowPreview(it.Line, Array.ConvertAll(it.Cells, Shown)))], [.. _passed], _passedCount);
+            Name,
+            Skipped,
+            Records,
+            [.. columns],
+            [.. rows.Select(static it => new RowPreview(it.Line, Array.ConvertAll(it.Cells, Shown)))],
+            [.. _passed],
+            _passedCount
+        );
 
-        TableField? Decided(TableField? field) => field is { NeedsChoice: true } && Rivals.Any(it => it.Field == field) ? null : field;
+        TableField? Decided(TableField? field) =>
+            field is { NeedsChoice: true } && Rivals.Any(it => it.Field == field) ? null : field;
 
         static string Shown(string cell) => TableText.Shorten(TableText.AsWritten(cell), ShownCellMost);
     }
@@ -169,16 +209,22 @@ public sealed class TableSheet
     private bool MayBeHeadings(TableRow row, LineKind? above)
     {
         var key = ColumnOf(Shape!.Key);
-        return above is not (null or LineKind.Aside) || (key < _headings!.Texts.Length && row[key].Length > 0 && _headings.Texts[key].StartsWith(row[key][0]))
+        return above is not (null or LineKind.Aside)
+            || (key < _headings!.Texts.Length && row[key].Length > 0 && _headings.Texts[key].StartsWith(row[key][0]))
             || !Array.Exists(row.Cells, static it => it.AsSpan().ContainsAnyInRange('0', '9'));
     }
 
-    private bool IsLikeLowerHeadings(TableRow row) => _top.Skip(_headings!.First + 1).Take(_headings.Rows - 1).Any(it => TextOf(it) == TextOf(row));
+    private bool IsLikeLowerHeadings(TableRow row) =>
+        _top.Skip(_headings!.First + 1).Take(_headings.Rows - 1).Any(it => TextOf(it) == TextOf(row));
 
     private static TableRow WithoutDittos(TableRow row, TableRow above)
     {
-        return !Array.Exists(row.Cells, IsDitto) ? row
-            : row with { Cells = [.. row.Cells.Select((cell, column) => IsDitto(cell) ? above[column] : cell)] };
+        return !Array.Exists(row.Cells, IsDitto)
+            ? row
+            : row with
+            {
+                Cells = [.. row.Cells.Select((cell, column) => IsDitto(cell) ? above[column] : cell)],
+            };
 
         static bool IsDitto(string cell) => cell.AsSpan().Trim() is "同上" or "同前" or "〃" or "″";
     }
@@ -196,7 +242,11 @@ public sealed class TableSheet
             cells[column] = _corrected[row.Line].LastOrDefault(it => it.Column == column)?.Text ?? row[column];
         }
 
-        return row with { Cells = cells, Unrounded = row.Unrounded?.Where(it => cells[it.Key] == row[it.Key]).ToDictionary() };
+        return row with
+        {
+            Cells = cells,
+            Unrounded = row.Unrounded?.Where(it => cells[it.Key] == row[it.Key]).ToDictionary(),
+        };
     }
 
     private void Take(TableRow row)
@@ -225,7 +275,14 @@ public sealed class TableSheet
         }
     }
 
-    private static string TextOf(TableRow row) => TableText.Shorten(string.Join(' ', row.Cells
-        .Where((_, column) => !row.Merged.Has(column))
-        .Select(static it => TableText.AsWritten(TableText.Shorten(it, ShownCellMost))).Where(static it => it != "")), ShownCellMost);
+    private static string TextOf(TableRow row) =>
+        TableText.Shorten(
+            string.Join(
+                ' ',
+                row.Cells.Where((_, column) => !row.Merged.Has(column))
+                    .Select(static it => TableText.AsWritten(TableText.Shorten(it, ShownCellMost)))
+                    .Where(static it => it != "")
+            ),
+            ShownCellMost
+        );
 }

@@ -5,7 +5,9 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Core;
 
-/// <summary>Bytes and characters as office software leaves them: encodings, full-width forms, invisible signs.</summary>
+/// <summary>
+/// Bytes and characters as office software leaves them: encodings, full-width forms, invisible signs.
+/// </summary>
 public static partial class TableText
 {
     /// <summary>Characters of the longest way to write that a cell is empty.</summary>
@@ -13,14 +15,39 @@ public static partial class TableText
 
     /// <summary>Spaces of every width, and marks of direction that enclose nothing at the end of a cell.</summary>
     private static readonly char[] Blank =
-        [' ', '\t', '\r', '\n', '\u001A', '\u3000', '\u00A0', '\u2002', '\u2003', '\u202F', '\u202E'];
+    [
+        ' ',
+        '\t',
+        '\r',
+        '\n',
+        '\u001A',
+        '\u3000',
+        '\u00A0',
+        '\u2002',
+        '\u2003',
+        '\u202F',
+        '\u202E',
+    ];
 
-    /// <summary>Zero-width signs, soft hyphens, and the marks that phones put around a number. None reverses text.</summary>
-    private static readonly SearchValues<char> Invisible =
-        SearchValues.Create("\u00AD\u200B\u200C\u200D\u200E\u200F\u202A\u202B\u202C\u202D\u2060\u2066\u2067\u2068\u2069\uFEFF");
+    /// <summary>
+    /// Zero-width signs, soft hyphens, and the marks that phones put around a number. None reverses text.
+    /// </summary>
+    private static readonly SearchValues<char> Invisible = SearchValues.Create(
+        "\u00AD\u200B\u200C\u200D\u200E\u200F\u202A\u202B\u202C\u202D\u2060\u2066\u2067\u2068\u2069\uFEFF"
+    );
 
     private static readonly FrozenSet<string> Nothing = FrozenSet.Create(
-        StringComparer.OrdinalIgnoreCase, "无", "暂无", "空", "未填", "未填写", "(空)", "(无)", "N/A", "NULL");
+        StringComparer.OrdinalIgnoreCase,
+        "无",
+        "暂无",
+        "空",
+        "未填",
+        "未填写",
+        "(空)",
+        "(无)",
+        "N/A",
+        "NULL"
+    );
 
     private static readonly SearchValues<char> Dashes = SearchValues.Create("-‐‑–—―─/\\_");
 
@@ -29,15 +56,16 @@ public static partial class TableText
     /// holds GBK and GB2312.
     /// </summary>
     /// <exception cref="TableException">It is none of these.</exception>
-    public static (string Text, string Encoding) Decode(ReadOnlySpan<byte> bytes) => bytes switch
-    {
-        [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..] => throw TableException.Encoding(),
-        [0xEF, 0xBB, 0xBF, .. var rest] => (Strict(new UTF8Encoding(false, true), rest), "UTF-8 with BOM"),
-        [0xFF, 0xFE, .. var rest] => (Strict(new UnicodeEncoding(false, false, true), rest), "UTF-16"),
-        [0xFE, 0xFF, .. var rest] => (Strict(new UnicodeEncoding(true, false, true), rest), "UTF-16"),
-        _ when System.Text.Unicode.Utf8.IsValid(bytes) => (Encoding.UTF8.GetString(bytes), "UTF-8"),
-        _ => (Strict(Chinese, bytes), "GB18030"),
-    };
+    public static (string Text, string Encoding) Decode(ReadOnlySpan<byte> bytes) =>
+        bytes switch
+        {
+            [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..] => throw TableException.Encoding(),
+            [0xEF, 0xBB, 0xBF, .. var rest] => (Strict(new UTF8Encoding(false, true), rest), "UTF-8 with BOM"),
+            [0xFF, 0xFE, .. var rest] => (Strict(new UnicodeEncoding(false, false, true), rest), "UTF-16"),
+            [0xFE, 0xFF, .. var rest] => (Strict(new UnicodeEncoding(true, false, true), rest), "UTF-16"),
+            _ when System.Text.Unicode.Utf8.IsValid(bytes) => (Encoding.UTF8.GetString(bytes), "UTF-8"),
+            _ => (Strict(Chinese, bytes), "GB18030"),
+        };
 
     /// <summary>
     /// A cell as its author wrote it, on one line: without the blanks around it, invisible signs, and the guards that keep a
@@ -45,11 +73,14 @@ public static partial class TableText
     /// </summary>
     public static string AsWritten(string cell) => OneLine(Unguarded(cell), joinsChinese: true);
 
-    /// <summary>The same for comparing and parsing: letters, digits, signs and spaces half-width, and a line break as a space.</summary>
+    /// <summary>
+    /// The same for comparing and parsing: letters, digits, signs and spaces half-width, and a line break as a space.
+    /// </summary>
     public static string Tidy(string cell)
     {
         var text = OneLine(Unguarded(cell), joinsChinese: false);
-        return !text.AsSpan().ContainsAnyInRange('\uFF01', '\uFF5E') && !text.AsSpan().ContainsAny('\u3000', '\u00A0') ? text
+        return !text.AsSpan().ContainsAnyInRange('\uFF01', '\uFF5E') && !text.AsSpan().ContainsAny('\u3000', '\u00A0')
+            ? text
             : string.Create(text.Length, text, static (half, full) =>
             {
                 for (var at = 0; at < half.Length; at++)
@@ -75,21 +106,35 @@ public static partial class TableText
     public static string Compact(string tidy) =>
         tidy.AsSpan().ContainsAny(" -\t") ? string.Concat(tidy.Where(static c => c is not (' ' or '-' or '\t'))) : tidy;
 
-    /// <summary>True where a control character, a broken surrogate or a sign that changes the direction hides in the text.</summary>
-    public static bool HasHidden(string text) => text.EnumerateRunes().Any(static rune =>
-        Rune.IsControl(rune) || rune == Rune.ReplacementChar
-        || rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0x200E or 0x200F);
+    /// <summary>
+    /// True where a control character, a broken surrogate or a sign that changes the direction hides in the text.
+    /// </summary>
+    public static bool HasHidden(string text) =>
+        text.EnumerateRunes()
+            .Any(static rune =>
+                Rune.IsControl(rune)
+                || rune == Rune.ReplacementChar
+                || rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0x200E or 0x200F
+            );
 
     /// <summary>1.38E+10: the spreadsheet has thrown digits away.</summary>
     public static bool IsRounded(string tidy) =>
         tidy.Length > 3 && char.IsAsciiDigit(tidy[0]) && tidy.Contains("E+", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>With digits for Chinese numerals below a hundred: 一九九八年十二月 becomes 1998年12月.</summary>
-    public static string Digits(string text) => Numeral().Replace(text, static match =>
-    {
-        var digits = string.Concat(match.Value.Select(static it => it == '十' ? it : (char)('0' + Math.Max(0, "〇一二三四五六七八九".IndexOf(it)))));
-        return digits.Split('十') is [var tens, var ones] ? $"{(tens == "" ? "1" : tens)}{(ones == "" ? "0" : ones)}" : digits;
-    });
+    public static string Digits(string text) =>
+        Numeral()
+            .Replace(text, static match =>
+            {
+                var digits = string.Concat(
+                    match.Value.Select(static it =>
+                        it == '十' ? it : (char)('0' + Math.Max(0, "〇一二三四五六七八九".IndexOf(it)))
+                    )
+                );
+                return digits.Split('十') is [var tens, var ones]
+                    ? $"{(tens == "" ? "1" : tens)}{(ones == "" ? "0" : ones)}"
+                    : digits;
+            });
 
     /// <summary>A tidied cell that says yes.</summary>
     public static bool IsYes(string tidy) => tidy is "是" or "Y" or "y" or "√" or "✓" or "✔" or "●" or "1";
@@ -102,18 +147,26 @@ public static partial class TableText
     private static partial Regex Numeral();
 
     private static Encoding Chinese =>
-        CodePagesEncodingProvider.Instance.GetEncoding(54936, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback)!;
+        CodePagesEncodingProvider.Instance.GetEncoding(
+            54936,
+            EncoderFallback.ExceptionFallback,
+            DecoderFallback.ExceptionFallback
+        )!;
 
     private static string Unguarded(string cell)
     {
-        var text = (cell.AsSpan().ContainsAny(Invisible) ? string.Concat(cell.Where(static it => !Invisible.Contains(it))) : cell).Trim(Blank);
+        var text = (
+            cell.AsSpan().ContainsAny(Invisible)
+                ? string.Concat(cell.Where(static it => !Invisible.Contains(it)))
+                : cell
+        ).Trim(Blank);
         return text switch
         {
             ['=', '"', .. var inner, '"'] => inner.Trim(Blank),
             ['\'' or '\u2018' or '\u2019', '=' or '+' or '-' or '@', ..] => text[1..],
             // Prose may begin with a quotation mark; a number or a code does not.
-            ['\'' or '\u2018' or '\u2019', .. var rest] when Ascii.IsValid(rest) && !rest.Contains('\'', StringComparison.Ordinal) =>
-                rest.Trim(Blank),
+            ['\'' or '\u2018' or '\u2019', .. var rest]
+                when Ascii.IsValid(rest) && !rest.Contains('\'', StringComparison.Ordinal) => rest.Trim(Blank),
             _ => text,
         };
     }
@@ -126,7 +179,12 @@ public static partial class TableText
         }
 
         var line = new StringBuilder(text.Length);
-        foreach (var part in text.Split(['\r', '\n', '\t'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        foreach (
+            var part in text.Split(
+                ['\r', '\n', '\t'],
+                StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
+            )
+        )
         {
             var joins = line.Length == 0 || (joinsChinese && !char.IsAscii(line[^1]) && !char.IsAscii(part[0]));
             line.Append(joins ? "" : " ").Append(part);

@@ -3,11 +3,14 @@ using System.Text;
 
 namespace Grains.Core;
 
-/// <summary>Texts as they are compared and searched: what reads the same is the same, whichever way it is written.</summary>
+/// <summary>
+/// Texts as they are compared and searched: what reads the same is the same, whichever way it is written.
+/// </summary>
 public static class Folded
 {
     /// <summary>Signs as wide as a Chinese character, and how far they stand behind the narrow ones.</summary>
-    private const char FirstWide = '！', LastWide = '～';
+    private const char FirstWide = '！',
+        LastWide = '～';
     private const int Wide = FirstWide - '!';
 
     private static readonly FrozenDictionary<char, string> Folds = Read();
@@ -32,9 +35,12 @@ public static class Folded
     }
 
     /// <summary>Whether a name stands in a text, also padded with spaces or in traditional characters.</summary>
-    public static bool Names(string text, string name) => Of(name) is { Length: > 0 } folded && Of(text).Contains(folded, StringComparison.Ordinal);
+    public static bool Names(string text, string name) =>
+        Of(name) is { Length: > 0 } folded && Of(text).Contains(folded, StringComparison.Ordinal);
 
-    /// <summary>All of it, with its signs, and a space for each gap; and which letter of the text each one comes from.</summary>
+    /// <summary>
+    /// All of it, with its signs, and a space for each gap; and which letter of the text each one comes from.
+    /// </summary>
     public static (string Text, List<int> From) Whole(string text)
     {
         var (folded, from) = (new StringBuilder(text.Length), new List<int>(text.Length));
@@ -46,7 +52,13 @@ public static class Folded
             }
             else
             {
-                folded.Append(char.IsWhiteSpace(text[i]) ? ' ' : char.ToLowerInvariant(text[i] is >= FirstWide and <= LastWide ? (char)(text[i] - Wide) : text[i]));
+                folded.Append(
+                    char.IsWhiteSpace(text[i])
+                        ? ' '
+                        : char.ToLowerInvariant(
+                            text[i] is >= FirstWide and <= LastWide ? (char)(text[i] - Wide) : text[i]
+                        )
+                );
             }
 
             while (from.Count < folded.Length)
@@ -62,7 +74,8 @@ public static class Folded
     {
         using var table = new StreamReader(typeof(Folded).Assembly.GetManifestResourceStream("folds.txt")!);
         _ = table.ReadLine();
-        return table.ReadToEnd()
+        return table
+            .ReadToEnd()
             .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
             .ToFrozenDictionary(static it => it[0], static it => it[1..]);
     }

@@ -35,7 +35,10 @@ public sealed class PairSet
         return common == 0 ? 0 : (double)common / (_pairs.Length + other._pairs.Length - common);
     }
 
-    /// <summary>Whether <see cref="Like"/> comes to <paramref name="share"/>. Of a text that has little in common the beginning says so.</summary>
+    /// <summary>
+    /// Whether <see cref="Like"/> comes to <paramref name="share"/>. Of a text that has little in common the beginning
+    /// says so.
+    /// </summary>
     public bool IsLike(PairSet other, double share)
     {
         var both = _pairs.Length + other._pairs.Length;
@@ -44,7 +47,9 @@ public sealed class PairSet
         return common > 0 && (double)common / (both - common) >= share;
     }
 
-    /// <param name="apart">With more than so many that only one of them has, it does not matter how many they share.</param>
+    /// <param name="apart">
+    /// With more than so many that only one of them has, it does not matter how many they share.
+    /// </param>
     private int Common(PairSet other, int apart = int.MaxValue)
     {
         var (mine, theirs, i, j, common) = (_pairs, other._pairs, 0, 0, 0);

@@ -9,10 +9,8 @@ namespace Grains.Core;
 /// </summary>
 public static class PlainText
 {
-
     /// <summary>Code points of a message, and of its draft.</summary>
     public const int MaxMessage = 2_000;
-
 
     private const int MaxLine = 200;
 
@@ -39,8 +37,10 @@ public static class PlainText
                 continue;
             }
 
-            combining = category is UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark ? combining + 1
-                : rune.Value == ZeroWidthJoiner ? combining : 0;
+            combining =
+                category is UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark ? combining + 1
+                : rune.Value == ZeroWidthJoiner ? combining
+                : 0;
             if (combining <= CombiningMost)
             {
                 clean.Append(rune.ToString());
@@ -52,21 +52,30 @@ public static class PlainText
 
     public static int CodePoints(string text) => text.EnumerateRunes().Count();
 
-
     /// <summary>A required line of text, cleaned; null if it is empty or too long.</summary>
-    public static string? Line(string? typed, int max = MaxLine) => Clean(typed) is { Length: > 0 } text && CodePoints(text) <= max ? text : null;
+    public static string? Line(string? typed, int max = MaxLine) =>
+        Clean(typed) is { Length: > 0 } text && CodePoints(text) <= max ? text : null;
 
-    private static bool Allowed(Rune rune, UnicodeCategory category, bool lines) => rune.Value switch
-    {
-        '\n' => lines,
-        // Zero-width joiner and variation selector hold emoji together.
-        ZeroWidthJoiner or 0xFE0F => true,
-        // Letters that nobody sees.
-        0x115F or 0x1160 or 0x3164 or 0xFFA0 => false,
-        _ => category is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator
-            or UnicodeCategory.ParagraphSeparator or UnicodeCategory.PrivateUse or UnicodeCategory.OtherNotAssigned),
-    };
+    private static bool Allowed(Rune rune, UnicodeCategory category, bool lines) =>
+        rune.Value switch
+        {
+            '\n' => lines,
+            // Zero-width joiner and variation selector hold emoji together.
+            ZeroWidthJoiner or 0xFE0F => true,
+            // Letters that nobody sees.
+            0x115F or 0x1160 or 0x3164 or 0xFFA0 => false,
+            _ => category
+                is not (
+                    UnicodeCategory.Control
+                    or UnicodeCategory.Format
+                    or UnicodeCategory.LineSeparator
+                    or UnicodeCategory.ParagraphSeparator
+                    or UnicodeCategory.PrivateUse
+                    or UnicodeCategory.OtherNotAssigned
+                ),
+        };
 
     /// <summary>With ASCII in place of the full-width digits, letters and signs of a Chinese keyboard.</summary>
-    public static string HalfWidth(string text) => string.Concat(text.Select(static c => c is >= '！' and <= '～' ? (char)(c - '！' + '!') : c));
+    public static string HalfWidth(string text) =>
+        string.Concat(text.Select(static c => c is >= '！' and <= '～' ? (char)(c - '！' + '!') : c));
 }

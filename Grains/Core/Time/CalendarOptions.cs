@@ -11,15 +11,31 @@ public sealed class CalendarOptions
     public IList<DateOnly> WorkedWeekends { get; set; } = [];
 }
 
-/// <summary>The State Council's calendar (国务院办公厅关于2026年部分节假日安排的通知). That of each year is published late in the year before.</summary>
+/// <summary>
+/// The State Council's calendar (国务院办公厅关于2026年部分节假日安排的通知). That of each year is published late in the year before.
+/// </summary>
 public static class OfficialCalendar
 {
     private static readonly DateOnly[] Holidays =
     [
-        .. Days(2026, 1, 1, 3), .. Days(2026, 2, 15, 23), .. Days(2026, 4, 4, 6), .. Days(2026, 5, 1, 5), .. Days(2026, 6, 19, 21), .. Days(2026, 9, 25, 27), .. Days(2026, 10, 1, 7),
+        .. Days(2026, 1, 1, 3),
+        .. Days(2026, 2, 15, 23),
+        .. Days(2026, 4, 4, 6),
+        .. Days(2026, 5, 1, 5),
+        .. Days(2026, 6, 19, 21),
+        .. Days(2026, 9, 25, 27),
+        .. Days(2026, 10, 1, 7),
     ];
 
-    private static readonly DateOnly[] Worked = [new(2026, 1, 4), new(2026, 2, 14), new(2026, 2, 28), new(2026, 5, 9), new(2026, 9, 20), new(2026, 10, 10)];
+    private static readonly DateOnly[] Worked =
+    [
+        new(2026, 1, 4),
+        new(2026, 2, 14),
+        new(2026, 2, 28),
+        new(2026, 5, 9),
+        new(2026, 9, 20),
+        new(2026, 10, 10),
+    ];
 
     /// <summary>The operator's days, on top of the official ones or, in later years, the statutory ones.</summary>
     public static WorkingDays With(HubCalendar calendar, DateOnly[] holidays, DateOnly[] worked)
@@ -27,8 +43,12 @@ public static class OfficialCalendar
         var named = holidays.Concat(worked).Select(static day => day.Year).ToHashSet();
         int[] later = [.. Enumerable.Range(Holidays[^1].Year + 1, StatutoryHolidays.LastYear - Holidays[^1].Year)];
         DateOnly[] off = [.. holidays, .. Holidays, .. later.SelectMany(StatutoryHolidays.Of)];
-        return new WorkingDays(calendar, off, worked.Concat(Worked.Except(holidays))) { ProvisionalYears = [.. later.Except(named)] };
+        return new WorkingDays(calendar, off, worked.Concat(Worked.Except(holidays)))
+        {
+            ProvisionalYears = [.. later.Except(named)],
+        };
     }
 
-    private static IEnumerable<DateOnly> Days(int year, int month, int first, int last) => Enumerable.Range(first, last - first + 1).Select(day => new DateOnly(year, month, day));
+    private static IEnumerable<DateOnly> Days(int year, int month, int first, int last) =>
+        Enumerable.Range(first, last - first + 1).Select(day => new DateOnly(year, month, day));
 }

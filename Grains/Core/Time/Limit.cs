@@ -1,7 +1,12 @@
 namespace Grains.Core;
 
 /// <summary>What a limit counts. The names are stored; never rename one.</summary>
-public enum LimitUnit { WorkingDays, CalendarDays, Months }
+public enum LimitUnit
+{
+    WorkingDays,
+    CalendarDays,
+    Months,
+}
 
 /// <summary>How long something may take. <see cref="WorkingDays.EndOf(DateTimeOffset, Limit)"/> says when that is over.</summary>
 public sealed record Limit(int Count, LimitUnit Unit)

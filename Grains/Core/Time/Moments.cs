@@ -7,5 +7,4 @@ public static class Moments
     public static bool Is(long milliseconds) => milliseconds is >= 0 and < 253_402_300_800_000;
 
     public static DateOnly FirstOfMonth(this DateOnly day) => new(day.Year, day.Month, 1);
-
 }

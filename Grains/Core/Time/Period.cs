@@ -4,7 +4,13 @@ using System.Text.RegularExpressions;
 namespace Grains.Core;
 
 /// <summary>How long a period is. The values are months; the names are stored and go over the wire.</summary>
-public enum Cycle { Month = 1, Quarter = 3, HalfYear = 6, Year = 12 }
+public enum Cycle
+{
+    Month = 1,
+    Quarter = 3,
+    HalfYear = 6,
+    Year = 12,
+}
 
 /// <summary>A month, quarter, half-year or year of the hub's calendar.</summary>
 public readonly partial record struct Period
@@ -22,15 +28,17 @@ public readonly partial record struct Period
     public Period Previous => new(Cycle, First.AddMonths(-(int)Cycle));
 
     /// <summary>As it is stored and sent: 2026-11, 2026-Q4, 2026-H2 or 2026.</summary>
-    public string Id => Cycle switch
-    {
-        Cycle.Month => string.Create(CultureInfo.InvariantCulture, $"{First:yyyy-MM}"),
-        Cycle.Quarter => $"{First.Year}-Q{(First.Month + 2) / 3}",
-        Cycle.HalfYear => $"{First.Year}-H{(First.Month + 5) / 6}",
-        _ => $"{First.Year}",
-    };
+    public string Id =>
+        Cycle switch
+        {
+            Cycle.Month => string.Create(CultureInfo.InvariantCulture, $"{First:yyyy-MM}"),
+            Cycle.Quarter => $"{First.Year}-Q{(First.Month + 2) / 3}",
+            Cycle.HalfYear => $"{First.Year}-H{(First.Month + 5) / 6}",
+            _ => $"{First.Year}",
+        };
 
-    public static Period Of(Cycle cycle, DateOnly day) => new(cycle, new DateOnly(day.Year, day.Month - ((day.Month - 1) % (int)cycle), 1));
+    public static Period Of(Cycle cycle, DateOnly day) =>
+        new(cycle, new DateOnly(day.Year, day.Month - ((day.Month - 1) % (int)cycle), 1));
 
     /// <summary>Null where the text is no <see cref="Id"/>.</summary>
     public static Period? Parse(string? id)
@@ -40,11 +48,16 @@ public readonly partial record struct Period
             return null;
         }
 
-        var cycle = match.Groups["month"].Success ? Cycle.Month
+        var cycle =
+            match.Groups["month"].Success ? Cycle.Month
             : match.Groups["quarter"].Success ? Cycle.Quarter
-            : match.Groups["half"].Success ? Cycle.HalfYear : Cycle.Year;
+            : match.Groups["half"].Success ? Cycle.HalfYear
+            : Cycle.Year;
         var number = cycle == Cycle.Year ? 1 : int.Parse(id.AsSpan(5).TrimStart("QH"), CultureInfo.InvariantCulture);
-        return new Period(cycle, new DateOnly(int.Parse(id.AsSpan(0, 4), CultureInfo.InvariantCulture), ((number - 1) * (int)cycle) + 1, 1));
+        return new Period(
+            cycle,
+            new DateOnly(int.Parse(id.AsSpan(0, 4), CultureInfo.InvariantCulture), ((number - 1) * (int)cycle) + 1, 1)
+        );
     }
 
     public bool Holds(DateOnly day) => day >= First && day <= Last;

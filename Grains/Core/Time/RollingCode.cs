@@ -11,11 +11,14 @@ public static class RollingCode
     private static readonly TimeSpan CodeGrace = TimeSpan.FromSeconds(5);
 
     /// <summary>The six digits on the hall's screen (RFC 6238). Every web node derives the same code, and nothing is stored.</summary>
-    public static string Code(string secret, DateTimeOffset at) => new Totp(Convert.FromHexString(secret), CodeSeconds, OtpHashMode.Sha256).ComputeTotp(at.UtcDateTime);
+    public static string Code(string secret, DateTimeOffset at) =>
+        new Totp(Convert.FromHexString(secret), CodeSeconds, OtpHashMode.Sha256).ComputeTotp(at.UtcDateTime);
 
     public static bool IsCode(string secret, string? typed, DateTimeOffset now)
     {
-        var digits = string.Concat((typed ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow));
+        var digits = string.Concat(
+            (typed ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow)
+        );
         return digits == Code(secret, now) || digits == Code(secret, now - CodeGrace);
     }
 }

@@ -19,8 +19,19 @@ public static class StatutoryHolidays
         var (spring, nth) = (Lunar(year, 1, 1), year % 100);
         DateOnly[] days =
         [
-            new(year, 1, 1), spring.AddDays(-1), spring, spring.AddDays(1), spring.AddDays(2), new(year, 4, (int)((nth * 0.2422) + 4.81) - (nth / 4)),
-            new(year, 5, 1), new(year, 5, 2), Lunar(year, 5, 5), Lunar(year, 8, 15), new(year, 10, 1), new(year, 10, 2), new(year, 10, 3),
+            new(year, 1, 1),
+            spring.AddDays(-1),
+            spring,
+            spring.AddDays(1),
+            spring.AddDays(2),
+            new(year, 4, (int)((nth * 0.2422) + 4.81) - (nth / 4)),
+            new(year, 5, 1),
+            new(year, 5, 2),
+            Lunar(year, 5, 5),
+            Lunar(year, 8, 15),
+            new(year, 10, 1),
+            new(year, 10, 2),
+            new(year, 10, 3),
         ];
         var weekdays = new HashSet<DateOnly>();
         foreach (var first in days.Order())
@@ -37,5 +48,15 @@ public static class StatutoryHolidays
 
     // .NET counts a leap month as a month of its own, which moves the numbers of those after it.
     private static DateOnly Lunar(int year, int month, int day) =>
-        DateOnly.FromDateTime(Moon.ToDateTime(year, Moon.GetLeapMonth(year) is > 0 and var leap && leap <= month ? month + 1 : month, day, 0, 0, 0, 0));
+        DateOnly.FromDateTime(
+            Moon.ToDateTime(
+                year,
+                Moon.GetLeapMonth(year) is > 0 and var leap && leap <= month ? month + 1 : month,
+                day,
+                0,
+                0,
+                0,
+                0
+            )
+        );
 }

@@ -1,6 +1,8 @@
 namespace Grains.Core;
 
-/// <summary>Counts again the deadlines that only stand on desks. A clock that acts on a deadline recounts it itself.</summary>
+/// <summary>
+/// Counts again the deadlines that only stand on desks. A clock that acts on a deadline recounts it itself.
+/// </summary>
 public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingDays days) : IFeature, IDueSource
 {
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Task.CompletedTask;

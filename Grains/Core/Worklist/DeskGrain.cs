@@ -2,7 +2,9 @@ using Storage;
 
 namespace Grains.Core;
 
-/// <summary>Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.TellDesk"/>.</summary>
+/// <summary>
+/// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.TellDesk"/>.
+/// </summary>
 [Alias("desk-grain")]
 public interface IDeskGrain : IGrainWithStringKey
 {
@@ -18,15 +20,34 @@ public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
     public const string Notice = "desk";
 
     /// <summary>Whether a notice for a node's page may also mean a line of its desk.</summary>
-    public static bool Follows(string kind) => kind is "transfer" or "card" or "correction" or "election" or NoticeKinds.Declarations or NoticeKinds.Development or NoticeKinds.Offices;
+    public static bool Follows(string kind) =>
+        kind
+            is "transfer"
+                or "card"
+                or "correction"
+                or "election"
+                or NoticeKinds.Declarations
+                or NoticeKinds.Development
+                or NoticeKinds.Offices;
 
-    /// <summary>Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.</summary>
+    /// <summary>
+    /// Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.
+    /// </summary>
     public async Task Changed(string node)
     {
         var line = NodePaths.Upwards(await database.First<string>($"select path from node where id = {node}") ?? "");
-        var posts = await database.Query<(string Member, string Node, Role Role)>($"select member, node, role from office where node in {line} and ended_at is null");
-        var above = Array.FindIndex(line, id => id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy));
-        foreach (var member in posts.Where(it => above < 0 || Array.IndexOf(line, it.Node) <= above).Select(static it => it.Member).Distinct())
+        var posts = await database.Query<(string Member, string Node, Role Role)>(
+            $"select member, node, role from office where node in {line} and ended_at is null"
+        );
+        var above = Array.FindIndex(line, id =>
+            id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy)
+        );
+        foreach (
+            var member in posts
+                .Where(it => above < 0 || Array.IndexOf(line, it.Node) <= above)
+                .Select(static it => it.Member)
+                .Distinct()
+        )
         {
             GrainFactory.Tell(member, new Notice(Notice, node));
         }

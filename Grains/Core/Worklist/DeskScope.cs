@@ -16,26 +16,33 @@ public static class DeskScope
     /// Where something waits for an officer of these nodes: there, right below, and further below as long as nobody nearer
     /// keeps the files. A group counts to its branch.
     /// </summary>
-    public static Sql Near(string[] nodes) => $"""
-        with recursive near (id, vacant) as (
-            select id, 1 from node where id in {nodes}
-            union
-            select n.id, case when exists (
-                select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy', 'Organisation') and o.ended_at is null) then 0 else 1 end
-            from near join node n on n.parent = near.id
-            where n.dissolved_at is null and (near.vacant = 1 or n.kind = 'Group'))
-        select id from near
-        """;
+    public static Sql Near(string[] nodes) =>
+        $"""
+            with recursive near (id, vacant) as (
+                select id, 1 from node where id in {nodes}
+                union
+                select n.id, case when exists (
+                    select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy', 'Organisation')
+                        and o.ended_at is null) then 0 else 1 end
+                from near join node n on n.parent = near.id
+                where n.dissolved_at is null and (near.vacant = 1 or n.kind = 'Group'))
+            select id from near
+            """;
 
-    /// <summary>The nodes for which an officer of these answers: they themselves, their groups, and below them as far as there is neither a secretary nor a deputy.</summary>
-    public static Sql Answered(string[] nodes) => $"""
-        with recursive answered (id) as (
-            select id from node where id in {nodes}
-            union
-            select n.id from answered join node n on n.parent = answered.id
-            where n.dissolved_at is null and not exists (select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and o.ended_at is null))
-        select id from answered
-        """;
+    /// <summary>
+    /// The nodes for which an officer of these answers: they themselves, their groups, and below them as far as there
+    /// is neither a secretary nor a deputy.
+    /// </summary>
+    public static Sql Answered(string[] nodes) =>
+        $"""
+            with recursive answered (id) as (
+                select id from node where id in {nodes}
+                union
+                select n.id from answered join node n on n.parent = answered.id
+                where n.dissolved_at is null and not exists (select 1 from office o where o.node = n.id
+                    and o.role in ('Secretary', 'Deputy') and o.ended_at is null))
+            select id from answered
+            """;
 
     /// <summary>Paths of the nodes whose files the actor keeps, without those that lie below another.</summary>
     public static string[] PathsOf(Actor actor) => PathsOf(actor, Rights.AskPersonnel);
@@ -43,8 +50,16 @@ public static class DeskScope
     /// <summary>Paths of the offices for which there is no refusal, without those that lie below another.</summary>
     public static string[] PathsOf(Actor actor, Func<Actor, string, Refusal?> ask)
     {
-        string[] paths = [.. actor.Offices.Select(static o => o.Path).Where(path => ask(actor, path) is null).Distinct()];
-        return [.. paths.Where(path => !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal)))];
+        string[] paths =
+        [
+            .. actor.Offices.Select(static o => o.Path).Where(path => ask(actor, path) is null).Distinct(),
+        ];
+        return
+        [
+            .. paths.Where(path =>
+                !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))
+            ),
+        ];
     }
 
     /// <summary>What is read of each of the subtrees.</summary>

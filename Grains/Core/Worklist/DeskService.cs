@@ -12,8 +12,21 @@ namespace Grains.Core;
 /// <param name="Theirs">All of them are somebody else's to do.</param>
 /// <param name="Until">When a line that was put off comes back.</param>
 public sealed record MatterView(
-    MatterKind Kind, string Node, int Count, int Own, int Late, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due, bool Theirs, string? Variant,
-    string? To, DateTimeOffset? Until, [property: JsonIgnore] bool Quiet);
+    MatterKind Kind,
+    string Node,
+    int Count,
+    int Own,
+    int Late,
+    string Id,
+    string? Title,
+    DateTimeOffset? Since,
+    DateTimeOffset? Due,
+    bool Theirs,
+    string? Variant,
+    string? To,
+    DateTimeOffset? Until,
+    [property: JsonIgnore] bool Quiet
+);
 
 /// <summary>What waits for the caller, the least time left first, and what they have put off.</summary>
 public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
@@ -22,71 +35,134 @@ public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
 public sealed record PutOffLine(string? RequestId, MatterKind? Kind, string? Node, int Days);
 
 /// <summary>工作台: the matters of all features as lines, one for each kind and post.</summary>
-public sealed class DeskService(CommandRunner commands, HubDatabase database, IEnumerable<IDesk> features, TimeProvider clock) : IFeature
+public sealed class DeskService(
+    CommandRunner commands,
+    HubDatabase database,
+    IEnumerable<IDesk> features,
+    TimeProvider clock
+) : IFeature
 {
     private const int DaysMost = 7;
 
     /// <summary>What nobody set a time for stands where it would stand with this much.</summary>
     private static readonly TimeSpan Untimed = TimeSpan.FromDays(7);
 
-    /// <summary>A deadline as close as this goes before everything that has none, however long that has waited.</summary>
+    /// <summary>
+    /// A deadline as close as this goes before everything that has none, however long that has waited.
+    /// </summary>
     private static readonly TimeSpan Near = TimeSpan.FromDays(7);
 
     public async Task<MattersView> Read(Actor officer, CancellationToken cancellation = default)
     {
         var now = clock.Now();
         var waiting = await Waiting(officer, now, cancellation);
-        var off = waiting.Length == 0 ? [] : (await database.Query<(MatterKind Kind, string Matter, DateTimeOffset Until)>(
-            $"select kind, matter, until from desk_put_off where member = {officer.Member} and until > {now}", cancellation))
-            .ToDictionary(static it => (it.Kind, it.Matter), static it => it.Until);
+        var off =
+            waiting.Length == 0
+                ? []
+                : (
+                    await database.Query<(MatterKind Kind, string Matter, DateTimeOffset Until)>(
+                        $"select kind, matter, until from desk_put_off where member = {officer.Member} and until > {now}",
+                        cancellation
+                    )
+                ).ToDictionary(static it => (it.Kind, it.Matter), static it => it.Until);
         // A deadline may have been moved since the line was put off.
-        DateTimeOffset? Until(Matter matter) => !(matter.Due <= now) && off.TryGetValue((matter.Kind, KeyOf(matter)), out var until) ? until : null;
+        DateTimeOffset? Until(Matter matter) =>
+            !(matter.Due <= now) && off.TryGetValue((matter.Kind, KeyOf(matter)), out var until) ? until : null;
         MatterView[] Lines(bool putOff) =>
-        [
-            .. waiting.Where(it => Until(it.Matter).HasValue == putOff).GroupBy(static it => (it.Node, it.Matter.Kind), static it => it.Matter)
-                .Select(same => LineOf(same.Key.Node, [.. same], now, same.Min(Until))),
-        ];
+            [
+                .. waiting
+                    .Where(it => Until(it.Matter).HasValue == putOff)
+                    .GroupBy(static it => (it.Node, it.Matter.Kind), static it => it.Matter)
+                    .Select(same => LineOf(same.Key.Node, [.. same], now, same.Min(Until))),
+            ];
         return new MattersView(Lines(putOff: false), Lines(putOff: true));
     }
 
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
-    public Task<Refusal?> PutOff(Actor by, PutOffLine asked) => commands.Run(by.Member, asked.RequestId, $"put off {asked.Kind} {asked.Node} {asked.Days}", async now =>
-    {
-        // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
-        Matter[] line = asked.Kind == MatterKind.Sealed ? []
-            : [.. (await Waiting(by, now, default)).Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind).Select(static it => it.Matter)];
-        var due = line.Min(static it => it.Due);
-        if ((asked.Days is < 0 or > DaysMost ? WorklistRefusals.PutOffDays : line is [] ? Rulebook.NotFound : asked.Days > 0 && due <= now ? WorklistRefusals.PutOffLate : null) is { } refusal)
+    public Task<Refusal?> PutOff(Actor by, PutOffLine asked) =>
+        commands.Run(by.Member, asked.RequestId, $"put off {asked.Kind} {asked.Node} {asked.Days}", async now =>
         {
-            return refusal;
-        }
+            // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
+            Matter[] line =
+                asked.Kind == MatterKind.Sealed
+                    ? []
+                    :
+                    [
+                        .. (await Waiting(by, now, default))
+                            .Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind)
+                            .Select(static it => it.Matter),
+                    ];
+            var due = line.Min(static it => it.Due);
+            if (
+                (
+                    asked.Days is < 0 or > DaysMost ? WorklistRefusals.PutOffDays
+                    : line is [] ? Rulebook.NotFound
+                    : asked.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
+                    : null
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var until = due < now.AddDays(asked.Days) ? due.Value : now.AddDays(asked.Days);
-        var changes = new Changes().Tell(by.Member, DeskGrain.Notice, asked.Node!).May($"delete from desk_put_off where member = {by.Member} and until <= {now}");
-        return line.Select(KeyOf).Distinct().Aggregate(changes, (all, matter) => all.May($"""
-            insert into desk_put_off (member, kind, matter, until) values ({by.Member}, {line[0].Kind}, {matter}, {until})
-            on conflict (member, kind, matter) do update set until = excluded.until
-            """));
-    });
+            var until = due < now.AddDays(asked.Days) ? due.Value : now.AddDays(asked.Days);
+            var changes = new Changes()
+                .Tell(by.Member, DeskGrain.Notice, asked.Node!)
+                .May($"delete from desk_put_off where member = {by.Member} and until <= {now}");
+            return line.Select(KeyOf)
+                .Distinct()
+                .Aggregate(changes, (all, matter) => all.May(
+                        $"""
+                        insert into desk_put_off (member, kind, matter, until) values ({by.Member}, {line[
+                            0
+                        ].Kind}, {matter}, {until})
+                        on conflict (member, kind, matter) do update set until = excluded.until
+                        """
+                    ));
+        });
 
-    /// <summary>The reader's own come first, and among them what is late or soon due, each by its deadline. The first of a line decides where that stands.</summary>
-    private async Task<(string Node, Matter Matter)[]> Waiting(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-    [
-        .. (await Task.WhenAll(features.Select(feature => ByPost(feature, officer, now, cancellation)))).SelectMany(static it => it)
-            .OrderBy(static it => it.Matter.Theirs).ThenByDescending(it => it.Matter.Due < now + Near)
-            .ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
-            .ThenBy(static it => it.Matter.Kind).ThenBy(static it => it.Matter.Id, StringComparer.Ordinal),
-    ];
+    /// <summary>
+    /// The reader's own come first, and among them what is late or soon due, each by its deadline. The first of a line
+    /// decides where that stands.
+    /// </summary>
+    private async Task<(string Node, Matter Matter)[]> Waiting(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await Task.WhenAll(features.Select(feature => ByPost(feature, officer, now, cancellation))))
+                .SelectMany(static it => it)
+                .OrderBy(static it => it.Matter.Theirs)
+                .ThenByDescending(it => it.Matter.Due < now + Near)
+                .ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
+                .ThenBy(static it => it.Matter.Kind)
+                .ThenBy(static it => it.Matter.Id, StringComparer.Ordinal),
+        ];
 
-    /// <summary>A matter belongs to the lowest post at which it would also wait for somebody who held no other.</summary>
-    private async Task<IEnumerable<(string Node, Matter Matter)>> ByPost(IDesk feature, Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>
+    /// A matter belongs to the lowest post at which it would also wait for somebody who held no other.
+    /// </summary>
+    private async Task<IEnumerable<(string Node, Matter Matter)>> ByPost(
+        IDesk feature,
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var left = await Owned([.. await feature.Waits(officer, now, cancellation)], officer, cancellation);
-        var posts = officer.Offices.GroupBy(static it => it.Node).OrderByDescending(static it => it.First().Path.AsSpan().Count('/')).ThenBy(static it => it.Key, StringComparer.Ordinal).ToArray();
+        var posts = officer
+            .Offices.GroupBy(static it => it.Node)
+            .OrderByDescending(static it => it.First().Path.AsSpan().Count('/'))
+            .ThenBy(static it => it.Key, StringComparer.Ordinal)
+            .ToArray();
         var placed = new List<(string, Matter)>();
         foreach (var post in posts.SkipLast(1).TakeWhile(_ => left.Count > 0))
         {
-            var here = (await feature.Waits(officer with { Offices = [.. post] }, now, cancellation)).Select(static it => (it.Kind, it.Id)).ToHashSet();
+            var here = (await feature.Waits(officer with { Offices = [.. post] }, now, cancellation))
+                .Select(static it => (it.Kind, it.Id))
+                .ToHashSet();
             placed.AddRange(left.Where(it => here.Contains((it.Kind, it.Id))).Select(it => (post.Key, it)));
             left.RemoveAll(it => here.Contains((it.Kind, it.Id)));
         }
@@ -97,17 +173,35 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     private async Task<List<Matter>> Owned(List<Matter> matters, Actor officer, CancellationToken cancellation)
     {
         string[] places = [.. matters.Select(static it => it.At).OfType<string>().Distinct()];
-        var own = places is [] ? [] : await database.Query<string>(
-            $"select id from node where id in {places} and id in ({DeskScope.Answered([.. officer.Offices.Select(static it => it.Node)])})", cancellation);
+        var own = places is []
+            ? []
+            : await database.Query<string>(
+                $"select id from node where id in {places} and id in ({DeskScope.Answered([.. officer.Offices.Select(static it => it.Node)])})",
+                cancellation
+            );
         return matters.ConvertAll(it => it.At is null || own.Contains(it.At) ? it : it with { Theirs = true });
     }
 
     // Some features give all matters of a node the node's id.
     private static string KeyOf(Matter matter) => $"{matter.Id} {(matter.Since ?? matter.Due)?.Ms()}";
 
-    private static MatterView LineOf(string node, Matter[] same, DateTimeOffset now, DateTimeOffset? until) => new(
-        same[0].Kind, node, same.Length, same.Count(static it => !it.Theirs), same.Count(it => !it.Theirs && it.Due < now), same[0].Id, same[0].Title,
-        same.Min(static it => it.Since),
-        // What is late shows its deadline, even where something without one has waited longer.
-        same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due ?? same[0].Due, same[0].Theirs, same[0].Variant, same[0].To, until, same.All(static it => it.Quiet || it.Theirs));
+    private static MatterView LineOf(string node, Matter[] same, DateTimeOffset now, DateTimeOffset? until) =>
+        new(
+            same[0].Kind,
+            node,
+            same.Length,
+            same.Count(static it => !it.Theirs),
+            same.Count(it => !it.Theirs && it.Due < now),
+            same[0].Id,
+            same[0].Title,
+            same.Min(static it => it.Since),
+            // What is late shows its deadline, even where something without one has waited longer.
+            same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due
+                ?? same[0].Due,
+            same[0].Theirs,
+            same[0].Variant,
+            same[0].To,
+            until,
+            same.All(static it => it.Quiet || it.Theirs)
+        );
 }

@@ -3,54 +3,112 @@ namespace Grains.Core;
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
 public enum MatterKind
 {
-    /// <summary>An activity to find a host for, to host or to mark; a project to report on or to decide about; a stint to confirm.</summary>
-    Activity, Project, Stint,
+    /// <summary>
+    /// An activity to find a host for, to host or to mark; a project to report on or to decide about; a stint to
+    /// confirm.
+    /// </summary>
+    Activity,
+    Project,
+    Stint,
+
     /// <summary>A branch's resolution on a person, and a request to leave members out of a base.</summary>
-    Admission, Exclusion,
-    /// <summary>A duty with nothing planned, one that was missed, a member who was not seen, and one who missed the last gathering.</summary>
-    Duty, DutyMissed, Unseen, Absent,
-    /// <summary>A half-year to confirm, the audit that a lower score proposes, an audit to conduct, and a step on a finding.</summary>
-    Assessment, AuditProposal, BranchAudit, Finding,
+    Admission,
+    Exclusion,
+
+    /// <summary>
+    /// A duty with nothing planned, one that was missed, a member who was not seen, and one who missed the last
+    /// gathering.
+    /// </summary>
+    Duty,
+    DutyMissed,
+    Unseen,
+    Absent,
+
+    /// <summary>
+    /// A half-year to confirm, the audit that a lower score proposes, an audit to conduct, and a step on a finding.
+    /// </summary>
+    Assessment,
+    AuditProposal,
+    BranchAudit,
+    Finding,
+
     /// <summary>A measure of a task book, and a goal, debrief or objection in a secretary's file.</summary>
-    Task, SecretaryFile,
+    Task,
+    SecretaryFile,
     Card,
+
     /// <summary>A case of any kind that runs on the engine of cases.</summary>
     Case,
     Census,
+
     /// <summary>Somebody has scanned the group's code and asks for their account.</summary>
     Claim,
+
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,
-    /// <summary>A contract change to answer, an attestation to consent to, a selection to go on with, and a candidate's disputed score.</summary>
-    Contract, Attestation, Selection, ScoreDispute,
-    Consultation, Correction, Declaration, Development,
+
+    /// <summary>
+    /// A contract change to answer, an attestation to consent to, a selection to go on with, and a candidate's disputed
+    /// score.
+    /// </summary>
+    Contract,
+    Attestation,
+    Selection,
+    ScoreDispute,
+    Consultation,
+    Correction,
+    Declaration,
+    Development,
+
     /// <summary>The worklist of dues, an entry to sign, and the yearly report to present.</summary>
-    Dues, Funds, FundReport,
+    Dues,
+    Funds,
+    FundReport,
+
     /// <summary>Candidates to consent to, a result to confirm, and grades to set or review.</summary>
-    Candidates, Elected, Evaluation,
+    Candidates,
+    Elected,
+    Evaluation,
+
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
+
     /// <summary>A report to send, and a result to confirm.</summary>
-    Form, Result,
+    Form,
+    Result,
+
     /// <summary>A member has left the company, and the relation has not followed.</summary>
     Leaver,
-    /// <summary>An enterprise whose instructor's post has ended: for its officers, and for those to whom it is offered.</summary>
-    Handover, Offered,
+
+    /// <summary>
+    /// An enterprise whose instructor's post has ended: for its officers, and for those to whom it is offered.
+    /// </summary>
+    Handover,
+    Offered,
+
     /// <summary>An enterprise that the reader has yet to visit in this period.</summary>
     Visit,
     Lesson,
     Minutes,
+
     /// <summary>For a 纪检委员: a passphrase to set, and what waits behind it.</summary>
-    Passphrase, Sealed,
+    Passphrase,
+    Sealed,
+
     /// <summary>A study item to remove from another platform by hand.</summary>
     Platform,
+
     /// <summary>A service that so many have asked for that its agency might come and explain it.</summary>
     Pool,
+
     /// <summary>Agenda items that members have proposed.</summary>
     Proposal,
+
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
-    Term, Transfer,
+    Term,
+    Transfer,
+
     /// <summary>A request for a venue to approve.</summary>
     Venue,
 }
@@ -77,10 +135,15 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
     public string? To { get; init; }
 }
 
-/// <summary>A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to keep.</summary>
+/// <summary>
+/// A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to
+/// keep.
+/// </summary>
 /// <remarks>A command after which a matter is new or finished says so by <see cref="Changes.TellDesk"/>.</remarks>
 public interface IDesk
 {
-    /// <summary>What the officer may act on now: the same that the feature's own page lists for them, and no more than that.</summary>
+    /// <summary>
+    /// What the officer may act on now: the same that the feature's own page lists for them, and no more than that.
+    /// </summary>
     Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation);
 }

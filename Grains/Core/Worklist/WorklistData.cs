@@ -4,5 +4,11 @@ public sealed class WorklistData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [PutOff];
 
-    private static MyDataPart PutOff => new("putOff", "工作台暂缓的事项", ["desk_put_off"], "select kind, until from desk_put_off where member = @Member order by until");
+    private static MyDataPart PutOff =>
+        new(
+            "putOff",
+            "工作台暂缓的事项",
+            ["desk_put_off"],
+            "select kind, until from desk_put_off where member = @Member order by until"
+        );
 }

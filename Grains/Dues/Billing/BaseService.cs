@@ -2,33 +2,70 @@ using Storage;
 
 namespace Grains.Dues;
 
-public sealed record EnterBase(string? RequestId, IncomeKind? Income, long? Fen = null, string? Currency = null, DateOnly? Since = null);
+public sealed record EnterBase(
+    string? RequestId,
+    IncomeKind? Income,
+    long? Fen = null,
+    string? Currency = null,
+    DateOnly? Since = null
+);
 
 /// <summary>What a file holds. With any problem, nothing is written.</summary>
 /// <param name="Fen">The sum of its bases in yuan.</param>
-public sealed record BaseImport(int People, long Fen, IReadOnlyList<TableProblem> Problems, bool Imported, TablePreview Preview);
+public sealed record BaseImport(
+    int People,
+    long Fen,
+    IReadOnlyList<TableProblem> Problems,
+    bool Imported,
+    TablePreview Preview
+);
 
 /// <summary>The finance officer enters bases, one by one or from a file.</summary>
-public sealed class BaseService(CommandRunner commands, HubDatabase database, DuesAccounts accounts, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class BaseService(
+    CommandRunner commands,
+    HubDatabase database,
+    DuesAccounts accounts,
+    BooksDirectory directory,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int Attempts = 5;
 
-    public Task<Refusal?> Enter(Actor by, string member, EnterBase asked) => commands.Run(by.Member, asked.RequestId, $"base {member}", async now =>
-    {
-        var rights = await directory.RightsOf(by);
-        if (await accounts.Load(member, now) is not { HasEnded: false } account || !rights.Serves(account.Payer.Node))
+    public Task<Refusal?> Enter(Actor by, string member, EnterBase asked) =>
+        commands.Run(by.Member, asked.RequestId, $"base {member}", async now =>
         {
-            return rights.Denied;
-        }
+            var rights = await directory.RightsOf(by);
+            if (
+                await accounts.Load(member, now) is not { HasEnded: false } account
+                || !rights.Serves(account.Payer.Node)
+            )
+            {
+                return rights.Denied;
+            }
 
-        var entered = asked is { Income: { } kind, Since: { } since }
-            ? new DuesBase(member, since.FirstOfMonth(), kind, Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1, asked.Currency ?? Money.Currency, by.Name, now) : null;
-        return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today) ? DuesRefusals.Base
-            : member == by.Member && IsNew(account, entered) ? DuesRefusals.OwnBase
-            : Enter([account], [entered]).Then(await directory.TellDesks(account.Map, account.Payer.Node)).Audit(DuesActions.Base, "");
-    });
+            var entered = asked is { Income: { } kind, Since: { } since }
+                ? new DuesBase(
+                    member,
+                    since.FirstOfMonth(),
+                    kind,
+                    Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1,
+                    asked.Currency ?? Money.Currency,
+                    by.Name,
+                    now
+                )
+                : null;
+            return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today)
+                    ? DuesRefusals.Base
+                : member == by.Member && IsNew(account, entered) ? DuesRefusals.OwnBase
+                : Enter([account], [entered])
+                    .Then(await directory.TellDesks(account.Map, account.Payer.Node))
+                    .Audit(DuesActions.Base, "");
+        });
 
-    /// <summary>The Party members whom a finance officer serves at and below an organisation. Null for anybody else.</summary>
+    /// <summary>
+    /// The Party members whom a finance officer serves at and below an organisation. Null for anybody else.
+    /// </summary>
     public async Task<IReadOnlyList<BasePerson>?> People(Actor by, string node)
     {
         var rights = await directory.RightsOf(by);
@@ -37,20 +74,33 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
             return null;
         }
 
-        var paths = rights.ServedBelow(rights.Map.Branch(node)!).ToDictionary(static it => it, it => string.Join('/', rights.Map.Upwards(it).Reverse().Select(static step => step.Name)));
-        var people = await database.Query<BasePerson>($"""
+        var paths = rights
+            .ServedBelow(rights.Map.Branch(node)!)
+            .ToDictionary(
+                static it => it,
+                it => string.Join('/', rights.Map.Upwards(it).Reverse().Select(static step => step.Name))
+            );
+        var people = await database.Query<BasePerson>(
+            $"""
             select id, number, name, node as path, relation,
                 (select b.kind from dues_base b where b.member = member.id order by b.since desc limit 1) as income
             from member
-            where node in {paths.Keys.ToArray()} and category in ('Full', 'Probationary', 'Disciplined') order by node, name, id
-            """);
+            where node in {paths.Keys.ToArray()} and category in ('Full', 'Probationary', 'Disciplined')
+                order by node, name, id
+            """
+        );
         return [.. people.Select(it => it with { Path = paths[it.Path] })];
     }
 
     /// <param name="people">As <see cref="People"/> returned them.</param>
     /// <param name="write">False only checks the file.</param>
     public async Task<(Refusal?, BaseImport?)> Import(
-        Actor by, IReadOnlyList<BasePerson> people, TableFile file, bool write, TableChoices? choices = null)
+        Actor by,
+        IReadOnlyList<BasePerson> people,
+        TableFile file,
+        bool write,
+        TableChoices? choices = null
+    )
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
@@ -59,15 +109,31 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
         var sheet = new BaseSheet(reading, people, (await directory.Map()).PolicyOf(today), today, by, own, now).Read();
         var members = sheet.Bases.ToLookup(static it => it.Member);
         var result = new BaseImport(
-            members.Count, sheet.Bases.Where(static it => it.Currency == Money.Currency).Sum(static it => it.Fen), reading.OrderedProblems(),
-            write && reading.Problems.Count == 0, reading.Preview());
+            members.Count,
+            sheet.Bases.Where(static it => it.Currency == Money.Currency).Sum(static it => it.Fen),
+            reading.OrderedProblems(),
+            write && reading.Problems.Count == 0,
+            reading.Preview()
+        );
         var refusal = result.Imported ? Rulebook.Overtaken : null;
         for (var attempt = 0; attempt < Attempts && refusal == Rulebook.Overtaken; attempt++)
         {
-            var changed = (await accounts.Load([.. members.Select(static it => it.Key)], now, sheet.Bases.Min(static it => it.Since)))
-                .FindAll(account => members[account.Payer.Id].Any(it => IsNew(account, it)));
-            refusal = changed.Count == 0 ? null
-                : await commands.Run(Enter(changed, sheet.Bases).Audit(DuesActions.Base, "").Tell(by.Member, BooksDirectory.Notice, by.Node), by.Member);
+            var changed = (
+                await accounts.Load(
+                    [.. members.Select(static it => it.Key)],
+                    now,
+                    sheet.Bases.Min(static it => it.Since)
+                )
+            ).FindAll(account => members[account.Payer.Id].Any(it => IsNew(account, it)));
+            refusal =
+                changed.Count == 0
+                    ? null
+                    : await commands.Run(
+                        Enter(changed, sheet.Bases)
+                            .Audit(DuesActions.Base, "")
+                            .Tell(by.Member, BooksDirectory.Notice, by.Node),
+                        by.Member
+                    );
         }
 
         return (refusal, result);
@@ -86,12 +152,22 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
             account.Reprice();
         }
 
-        return DuesAccounts.Save(changed)
+        return DuesAccounts
+            .Save(changed)
             .Insert(
-                $"dues_base (member, since, kind, fen, currency, entered_by, at)", news,
+                $"dues_base (member, since, kind, fen, currency, entered_by, at)",
+                news,
                 static it => $"{it.Member}, {it.Since}, {it.Kind}, {it.Fen}, {it.Currency}, {it.EnteredBy}, {it.At}",
-                $"on conflict (member, since) do update set kind = excluded.kind, fen = excluded.fen, currency = excluded.currency, entered_by = excluded.entered_by, at = excluded.at")
-            .Then(DuesAccounts.Notify([.. news.Select(static it => it.Member).Distinct()], DuesNoticeKind.Base, bases[0].At, bases[0].EnteredBy));
+                $"on conflict (member, since) do update set kind = excluded.kind, fen = excluded.fen, currency = excluded.currency, entered_by = excluded.entered_by, at = excluded.at"
+            )
+            .Then(
+                DuesAccounts.Notify(
+                    [.. news.Select(static it => it.Member).Distinct()],
+                    DuesNoticeKind.Base,
+                    bases[0].At,
+                    bases[0].EnteredBy
+                )
+            );
     }
 
     private static bool IsNew(DuesAccount account, DuesBase entered) => IsNew(account.Bases, entered);

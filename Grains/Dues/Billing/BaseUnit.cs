@@ -8,18 +8,43 @@ namespace Grains.Dues;
 internal sealed partial record BaseUnit(int Times, string? Currency, bool IsYearly)
 {
     private static readonly (string Word, string Code)[] Currencies =
-        [("美元", "USD"), ("美金", "USD"), ("港元", "HKD"), ("港币", "HKD"), ("欧元", "EUR"), ("日元", "JPY"), ("英镑", "GBP"), ("澳门元", "MOP")];
+    [
+        ("美元", "USD"),
+        ("美金", "USD"),
+        ("港元", "HKD"),
+        ("港币", "HKD"),
+        ("欧元", "EUR"),
+        ("日元", "JPY"),
+        ("英镑", "GBP"),
+        ("澳门元", "MOP"),
+    ];
 
     public static BaseUnit Of(string heading, IEnumerable<string> titles)
     {
-        var said = string.Join(' ', titles.SelectMany(static it => Unit().Matches(TableText.Squeeze(it))).Select(static it => it.Value)
-            .Prepend(TableText.Squeeze(heading)));
-        return new BaseUnit(said.Contains('万') ? 10_000 : said.Contains("千元", StringComparison.Ordinal) ? 1_000 : 1, CodeIn(said), Yearly().IsMatch(said));
+        var said = string.Join(
+            ' ',
+            titles
+                .SelectMany(static it => Unit().Matches(TableText.Squeeze(it)))
+                .Select(static it => it.Value)
+                .Prepend(TableText.Squeeze(heading))
+        );
+        return new BaseUnit(
+            said.Contains('万') ? 10_000
+                : said.Contains("千元", StringComparison.Ordinal) ? 1_000
+                : 1,
+            CodeIn(said),
+            Yearly().IsMatch(said)
+        );
     }
 
     /// <summary>The code of the foreign currency that a text names.</summary>
     public static string? CodeIn(string text) =>
-        Array.Find(Currencies, it => text.Contains(it.Word, StringComparison.Ordinal) || text.Contains(it.Code, StringComparison.OrdinalIgnoreCase)).Code;
+        Array
+            .Find(Currencies, it =>
+                text.Contains(it.Word, StringComparison.Ordinal)
+                || text.Contains(it.Code, StringComparison.OrdinalIgnoreCase)
+            )
+            .Code;
 
     [GeneratedRegex("(?<=(单位|币种):)(人民币)?[万千]?(元|美元|美金|港元|港币|欧元|日元|英镑)(/[年月])?")]
     private static partial Regex Unit();

@@ -8,8 +8,14 @@ namespace Grains.Dues;
 /// what differs, so a run that was cut off simply starts again.
 /// </summary>
 public sealed class Billing(
-    CommandRunner commands, HubDatabase database, DuesAccounts accounts, Receipts receipts, BooksDirectory directory, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IExpiring
+    CommandRunner commands,
+    HubDatabase database,
+    DuesAccounts accounts,
+    Receipts receipts,
+    BooksDirectory directory,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IExpiring
 {
     private const int Some = 500;
     private const int VouchersAtOnce = 100;
@@ -18,15 +24,23 @@ public sealed class Billing(
     internal const int FinanceStep = 3;
     private const int SecretaryStep = 5;
 
-    /// <summary>For a command that changes books, policies or rates: everybody's months from this one on are worked out again.</summary>
-    public static Sql Again(DateOnly from) => $"""
-        update dues_run set settings = settings + 1, billed = case when billed < {from} then billed else {from.AddMonths(-1)} end,
-            seq = case when billed is null then (select coalesce(max(seq), 0) from organisation_change) else seq end
-        """;
+    /// <summary>
+    /// For a command that changes books, policies or rates: everybody's months from this one on are worked out again.
+    /// </summary>
+    public static Sql Again(DateOnly from) =>
+        $"""
+            update dues_run set settings = settings + 1, billed = case when billed < {from} then billed else {from.AddMonths(
+                -1
+            )} end,
+                seq = case when billed is null then (select coalesce(max(seq), 0) from organisation_change) else seq end
+            """;
 
     internal async Task Run()
     {
-        if (await database.First<Progress>($"select settings, billed, seq from dues_run") is not { Billed: { } billed } run)
+        if (
+            await database.First<Progress>($"select settings, billed, seq from dues_run")
+            is not { Billed: { } billed } run
+        )
         {
             return;
         }
@@ -35,18 +49,34 @@ public sealed class Billing(
         if (billed < month)
         {
             await UseCredits();
-            for (var last = ""; await database.Query<string>($"""
-                select id from member m where id > {last} and (relation = 'Registered' or exists (select 1 from dues_account a where a.member = m.id)) order by id limit {Some}
-                """) is { Count: > 0 } members; last = members[^1])
+            for (
+                var last = "";
+                await database.Query<string>(
+                    $"""
+                    select id from member m where id > {last} and (relation = 'Registered' or exists (select 1
+                        from dues_account a where a.member = m.id)) order by id limit {Some}
+                    """
+                )
+                    is { Count: > 0 } members;
+                last = members[^1]
+            )
             {
                 await Bill([.. members], billed);
             }
 
-            await commands.Run(new Changes().May($"update dues_run set billed = {month} where settings = {run.Settings}"));
+            await commands.Run(
+                new Changes().May($"update dues_run set billed = {month} where settings = {run.Settings}")
+            );
         }
 
-        for (var seq = run.Seq; await database.Query<(long Seq, string Subject)>(
-            $"select seq, subject from organisation_change where seq > {seq} order by seq limit {Some}") is { Count: > 0 } changes; seq = changes[^1].Seq)
+        for (
+            var seq = run.Seq;
+            await database.Query<(long Seq, string Subject)>(
+                $"select seq, subject from organisation_change where seq > {seq} order by seq limit {Some}"
+            )
+                is { Count: > 0 } changes;
+            seq = changes[^1].Seq
+        )
         {
             await Bill([.. changes.Select(static it => it.Subject)], default);
             await commands.Run(new Changes().May($"update dues_run set seq = {changes[^1].Seq}"));
@@ -63,23 +93,44 @@ public sealed class Billing(
         var replaced = map.PolicyOf(bases).Yearly ? new DateOnly(bases.Year, 1, 1) : bases;
         Sql unused = $"""
             since < {bases} and (
-                exists (select 1 from dues_base n where n.member = dues_base.member and n.since > dues_base.since and n.since <= {replaced})
+                exists (select 1 from dues_base n where n.member = dues_base.member and n.since > dues_base.since
+                    and n.since <= {replaced})
                 or not exists (select 1 from dues_month m where m.member = dues_base.member and m.month >= {bases}))
             """;
-        Sql old = $"from books b cross join voucher v where v.books = b.node and v.month < {month.AddYears(-policy.VoucherYears)} and v.month < b.open_month";
+        Sql old =
+            $"from books b cross join voucher v where v.books = b.node and v.month < {month.AddYears(-policy.VoucherYears)} and v.month < b.open_month";
         Sql oldest = $"select min(month) from voucher";
         Sql due = $"select count(*) {old}";
         return
         [
             Expiry.Rows(database, DataKind.DuesBases, basesKept, "dues_base", "since", unused),
-            Expiry.Rows(database, DataKind.DuesBases, basesKept, "dues_request", "since", $"kind in ('Base', 'OwnBase') and since < {bases}") with { Oldest = $"null" },
+            Expiry.Rows(
+                database,
+                DataKind.DuesBases,
+                basesKept,
+                "dues_request",
+                "since",
+                $"kind in ('Base', 'OwnBase') and since < {bases}"
+            ) with
+            {
+                Oldest = $"null",
+            },
             new Expiry(DataKind.Vouchers, new Kept(policy.VoucherYears, KeptUnit.Years), oldest, due, async () =>
             {
                 var ids = await database.Query<string>($"select v.id {old} limit {VouchersAtOnce}");
-                return ids.Count > 0 && await commands.Run(ids.Aggregate(new Changes(), static (changes, id) => changes
-                    .May($"update fund_entry set attachment = null where id = {id}")
-                    .May($"delete from voucher_line where voucher = {id}")
-                    .May($"delete from voucher where id = {id}"))) is null ? ids.Count : 0;
+                return
+                    ids.Count > 0
+                    && await commands.Run(
+                        ids.Aggregate(new Changes(), static (changes, id) =>
+                            changes
+                                .May($"update fund_entry set attachment = null where id = {id}")
+                                .May($"delete from voucher_line where voucher = {id}")
+                                .May($"delete from voucher where id = {id}")
+                        )
+                    )
+                        is null
+                    ? ids.Count
+                    : 0;
             }),
         ];
     }
@@ -93,28 +144,63 @@ public sealed class Billing(
         }
 
         var overdue = account.Overdue.Select(static it => it.Month).ToList();
-        return overdue.Where(first => !overdue.Contains(first.AddMonths(-1)) && Enumerable.Range(1, CaseMonths - 1).All(it => overdue.Contains(first.AddMonths(it)))
-            && !account.Requests.Exists(it => it.Kind == DuesRequestKind.Case && (it.DecidedAt is null || it.Since == first))).Cast<DateOnly?>().FirstOrDefault();
+        return overdue
+            .Where(first =>
+                !overdue.Contains(first.AddMonths(-1))
+                && Enumerable.Range(1, CaseMonths - 1).All(it => overdue.Contains(first.AddMonths(it)))
+                && !account.Requests.Exists(it =>
+                    it.Kind == DuesRequestKind.Case && (it.DecidedAt is null || it.Since == first)
+                )
+            )
+            .Cast<DateOnly?>()
+            .FirstOrDefault();
     }
 
     /// <summary>A policy, an exchange rate or the end of relief has changed the amount.</summary>
-    private static bool HasNewAmount(DuesAccount it) => it.Months.GetValueOrDefault(it.ThisMonth)?.Fen is { } fen
-        && (it.Stored.GetValueOrDefault(it.ThisMonth) ?? it.Stored.GetValueOrDefault(it.ThisMonth.AddMonths(-1))) is { } before && before.Fen != fen;
+    private static bool HasNewAmount(DuesAccount it) =>
+        it.Months.GetValueOrDefault(it.ThisMonth)?.Fen is { } fen
+        && (it.Stored.GetValueOrDefault(it.ThisMonth) ?? it.Stored.GetValueOrDefault(it.ThisMonth.AddMonths(-1)))
+            is { } before
+        && before.Fen != fen;
 
-    /// <summary>Pays the months that an overpayment covers in full, so that nobody falls into arrears over a bill of 0.00.</summary>
+    /// <summary>
+    /// Pays the months that an overpayment covers in full, so that nobody falls into arrears over a bill of 0.00.
+    /// </summary>
     private async Task UseCredits()
     {
-        foreach (var members in (await database.Query<string>($"select distinct member from dues_month where paid > fen")).Chunk(Some))
+        foreach (
+            var members in (
+                await database.Query<string>($"select distinct member from dues_month where paid > fen")
+            ).Chunk(Some)
+        )
         {
-            await Parallel.ForEachAsync(await accounts.Load(members, clock.Now(), default), new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (account, _) =>
-            {
-                var covered = account.Payable().Where(it => it.Month <= account.ThisMonth).Select(it => account.BillUpTo(it.Month)).LastOrDefault(static it => it.Total() == 0);
-                if (covered is not null && account.Home is { } home)
+            await Parallel.ForEachAsync(
+                await accounts.Load(members, clock.Now(), default),
+                new ParallelOptions { MaxDegreeOfParallelism = 8 },
+                async (account, _) =>
                 {
-                    // If the account changed meanwhile, the credit stays on the member's bill.
-                    await commands.Run(await receipts.Issue(account, Orders.NewId(), account.Map.Books(home.Id)!.Id, home.Id, PayChannel.Credit, covered, account.Now));
+                    var covered = account
+                        .Payable()
+                        .Where(it => it.Month <= account.ThisMonth)
+                        .Select(it => account.BillUpTo(it.Month))
+                        .LastOrDefault(static it => it.Total() == 0);
+                    if (covered is not null && account.Home is { } home)
+                    {
+                        // If the account changed meanwhile, the credit stays on the member's bill.
+                        await commands.Run(
+                            await receipts.Issue(
+                                account,
+                                Orders.NewId(),
+                                account.Map.Books(home.Id)!.Id,
+                                home.Id,
+                                PayChannel.Credit,
+                                covered,
+                                account.Now
+                            )
+                        );
+                    }
                 }
-            });
+            );
         }
     }
 
@@ -127,7 +213,13 @@ public sealed class Billing(
             var (changes, changed, reminded) = (new Changes(), new List<DuesAccount>(), new List<string>());
             foreach (var account in await accounts.Load(members, now, from))
             {
-                var step = account.Overdue.Count() switch { >= SecretaryStep => SecretaryStep, >= FinanceStep => FinanceStep, >= 1 => 1, _ => 0 };
+                var step = account.Overdue.Count() switch
+                {
+                    >= SecretaryStep => SecretaryStep,
+                    >= FinanceStep => FinanceStep,
+                    >= 1 => 1,
+                    _ => 0,
+                };
                 var (reminds, first) = (step > account.Reminder.Step, NewCase(account));
                 if (reminds)
                 {
@@ -140,16 +232,34 @@ public sealed class Billing(
                     changes.Then(await Escalate(account, reminds ? step : 0, first));
                 }
 
-                if (reminds || first is not null || DuesAccounts.Changed(account).Any() || DuesAccounts.Removed(account).Any()
-                    || (account.HasEnded && account.Requests.Exists(static it => it.DecidedAt is null)))
+                if (
+                    reminds
+                    || first is not null
+                    || DuesAccounts.Changed(account).Any()
+                    || DuesAccounts.Removed(account).Any()
+                    || (account.HasEnded && account.Requests.Exists(static it => it.DecidedAt is null))
+                )
                 {
                     changed.Add(account);
                 }
             }
 
-            refusal = changed.Count == 0 ? null : await commands.Run(DuesAccounts.Save(changed).Then(changes)
-                .Then(DuesAccounts.Notify(reminded, DuesNoticeKind.Reminder, now))
-                .Then(DuesAccounts.Notify([.. changed.Where(HasNewAmount).Select(static it => it.Payer.Id)], DuesNoticeKind.Amount, now)));
+            refusal =
+                changed.Count == 0
+                    ? null
+                    : await commands.Run(
+                        DuesAccounts
+                            .Save(changed)
+                            .Then(changes)
+                            .Then(DuesAccounts.Notify(reminded, DuesNoticeKind.Reminder, now))
+                            .Then(
+                                DuesAccounts.Notify(
+                                    [.. changed.Where(HasNewAmount).Select(static it => it.Payer.Id)],
+                                    DuesNoticeKind.Amount,
+                                    now
+                                )
+                            )
+                    );
         }
 
         if (refusal is not null)
@@ -167,9 +277,35 @@ public sealed class Billing(
             officers.Find(it => step >= FinanceStep && it.Role == Role.Finance),
             officers.Find(it => step >= SecretaryStep && it.Role != Role.Finance && it.Member != account.Payer.Id),
         ];
-        var changes = DuesAccounts.Ring(told.OfType<FundOfficer>().Select(static it => it.Member), DuesDesk.Place, $"{DuesDesk.Place}/{account.ThisMonth:O}", Urgency.Digest, account.Now);
-        return caseFrom is not { } since ? changes : changes.Must(DuesRequests.Insert(DuesRequests.Route(
-            new DuesRequest(Ids.New("d-"), account.Payer.Id, DuesRequestKind.Case, DuesRequestState.Pending, branch, since, since.AddMonths(CaseMonths - 1), 0, "", "", account.Now), officers)));
+        var changes = DuesAccounts.Ring(
+            told.OfType<FundOfficer>().Select(static it => it.Member),
+            DuesDesk.Place,
+            $"{DuesDesk.Place}/{account.ThisMonth:O}",
+            Urgency.Digest,
+            account.Now
+        );
+        return caseFrom is not { } since
+            ? changes
+            : changes.Must(
+                DuesRequests.Insert(
+                    DuesRequests.Route(
+                        new DuesRequest(
+                            Ids.New("d-"),
+                            account.Payer.Id,
+                            DuesRequestKind.Case,
+                            DuesRequestState.Pending,
+                            branch,
+                            since,
+                            since.AddMonths(CaseMonths - 1),
+                            0,
+                            "",
+                            "",
+                            account.Now
+                        ),
+                        officers
+                    )
+                )
+            );
     }
 
     [method: ExplicitConstructor]

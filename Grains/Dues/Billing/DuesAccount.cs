@@ -8,12 +8,18 @@ public enum DuesState
 {
     /// <summary>待核定.</summary>
     Unpriced,
-    Due, Overdue,
+    Due,
+    Overdue,
+
     /// <summary>So late that paying it needs the secretary's consent.</summary>
     NeedsConsent,
-    Paid, Waived, ReliefPending,
+    Paid,
+    Waived,
+    ReliefPending,
+
     /// <summary>The member is abroad.</summary>
     Resting,
+
     /// <summary>It has not begun, and can be paid ahead.</summary>
     Ahead,
 }
@@ -21,7 +27,16 @@ public enum DuesState
 /// <summary>A member's month. Once it has a receipt it stays paid, whatever a correction does to its price.</summary>
 [method: ExplicitConstructor]
 internal sealed record DuesMonth(
-    string Member, DateOnly Month, string Node, long? Fen = null, int Policy = 0, DateOnly? FirstDue = null, DateOnly? Due = null, long Paid = 0, string? Receipt = null);
+    string Member,
+    DateOnly Month,
+    string Node,
+    long? Fen = null,
+    int Policy = 0,
+    DateOnly? FirstDue = null,
+    DateOnly? Due = null,
+    long Paid = 0,
+    string? Receipt = null
+);
 
 /// <summary>A month on a bill or a receipt.</summary>
 /// <param name="PaidBefore">Set where the line is the difference on a month that was already paid.</param>
@@ -44,11 +59,28 @@ public sealed record DuesBill(BillLine[] Lines, long Extra = 0, string Note = ""
 
 [method: ExplicitConstructor]
 internal sealed record Payer(
-    string Id, string Name, string Node, Category Category, Relation Relation, DateOnly? JoinedOn, DateTimeOffset CreatedAt, long Version, DateOnly? Billed, int Step, DateOnly? StepMonth);
+    string Id,
+    string Name,
+    string Node,
+    Category Category,
+    Relation Relation,
+    DateOnly? JoinedOn,
+    DateTimeOffset CreatedAt,
+    long Version,
+    DateOnly? Billed,
+    int Step,
+    DateOnly? StepMonth
+);
 
 /// <summary>What a member was until a change.</summary>
 [method: ExplicitConstructor]
-internal sealed record PastStanding(string Member, DateTimeOffset Until, string Node, Category Category, Relation Relation);
+internal sealed record PastStanding(
+    string Member,
+    DateTimeOffset Until,
+    string Node,
+    Category Category,
+    Relation Relation
+);
 
 /// <summary>The day of the branch's meeting, and the moment of the approval.</summary>
 [method: ExplicitConstructor]
@@ -89,15 +121,31 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
     public IEnumerable<DuesMonth> Overdue => Months.Values.Where(it => it.Receipt is null && it.Due < Today);
 
     /// <summary>The branch that takes the member's money: their own, or the last one that keeps books.</summary>
-    public BooksNode? Home => HasEnded ? null
-        : map.Branch(Months.Values.Reverse().Select(static it => it.Node).Prepend(payer.Node).FirstOrDefault(it => map.Books(it) is not null));
+    public BooksNode? Home =>
+        HasEnded
+            ? null
+            : map.Branch(
+                Months
+                    .Values.Reverse()
+                    .Select(static it => it.Node)
+                    .Prepend(payer.Node)
+                    .FirstOrDefault(it => map.Books(it) is not null)
+            );
 
     public DuesPrice? PriceOf(DateOnly month) => Pricing.Of(month, Bases, map.PolicyOf, map.Rates);
 
-    /// <summary>A later stay abroad replaces an earlier one from its first month, so a member can come back early.</summary>
+    /// <summary>
+    /// A later stay abroad replaces an earlier one from its first month, so a member can come back early.
+    /// </summary>
     public DuesRequest? Granted(DuesRequestKind kind, DateOnly month) =>
-        Requests.FindLast(it => it.State == DuesRequestState.Granted && (kind == DuesRequestKind.Abroad ? it.Kind == kind && it.Since <= month : it.Covers(kind, month)))
-            is { } last && last.Covers(kind, month) ? last : null;
+        Requests.FindLast(it =>
+            it.State == DuesRequestState.Granted
+            && (kind == DuesRequestKind.Abroad ? it.Kind == kind && it.Since <= month : it.Covers(kind, month))
+        )
+            is { } last
+        && last.Covers(kind, month)
+            ? last
+            : null;
 
     public DuesState StateOf(DuesMonth it) =>
         it.Receipt is not null ? DuesState.Paid
@@ -107,16 +155,30 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
         : it.Month > ThisMonth ? DuesState.Ahead
         : AwaitsRelief(it.Month) ? DuesState.ReliefPending
         : !(it.Due < Today) ? DuesState.Due
-        : Today > it.Month.EndOfMonth(LateMonths) && Granted(DuesRequestKind.Late, it.Month) is null ? DuesState.NeedsConsent
+        : Today > it.Month.EndOfMonth(LateMonths) && Granted(DuesRequestKind.Late, it.Month) is null
+            ? DuesState.NeedsConsent
         : DuesState.Overdue;
 
-    public IEnumerable<DuesMonth> Payable() => Months.Values.Where(it => StateOf(it) is DuesState.Due or DuesState.Overdue or DuesState.ReliefPending or DuesState.Ahead);
+    public IEnumerable<DuesMonth> Payable() =>
+        Months.Values.Where(it =>
+            StateOf(it) is DuesState.Due or DuesState.Overdue or DuesState.ReliefPending or DuesState.Ahead
+        );
 
-    /// <summary>The open months up to this one, oldest first, with the differences on paid months. A credit larger than the bill waits for the next.</summary>
+    /// <summary>
+    /// The open months up to this one, oldest first, with the differences on paid months. A credit larger than the bill
+    /// waits for the next.
+    /// </summary>
     public DuesBill BillUpTo(DateOnly? last)
     {
-        var lines = Payable().Where(it => it.Month <= last).Select(static it => new BillLine(it.Month, it.Fen!.Value - it.Paid, null)).ToList();
-        foreach (var month in Months.Values.Where(it => lines.Count > 0 && it is { Receipt: not null, Fen: not null }).OrderBy(static it => it.Fen < it.Paid))
+        var lines = Payable()
+            .Where(it => it.Month <= last)
+            .Select(static it => new BillLine(it.Month, it.Fen!.Value - it.Paid, null))
+            .ToList();
+        foreach (
+            var month in Months
+                .Values.Where(it => lines.Count > 0 && it is { Receipt: not null, Fen: not null })
+                .OrderBy(static it => it.Fen < it.Paid)
+        )
         {
             if (Math.Max(month.Fen!.Value - month.Paid, -lines.Sum(static it => it.Fen)) is not 0 and var difference)
             {
@@ -132,10 +194,24 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
     {
         var owed = ordered with
         {
-            Lines = [.. ordered.Lines.Where(line => Months.GetValueOrDefault(line.Month) is { } month
-                && (line.PaidBefore is null ? month is { Receipt: null, Fen: not 0 } : month.Receipt is not null && month.Paid == line.PaidBefore))],
+            Lines =
+            [
+                .. ordered.Lines.Where(line =>
+                    Months.GetValueOrDefault(line.Month) is { } month
+                    && (
+                        line.PaidBefore is null
+                            ? month is { Receipt: null, Fen: not 0 }
+                            : month.Receipt is not null && month.Paid == line.PaidBefore
+                    )
+                ),
+            ],
         };
-        return (ordered.Lines.Length > 0 && owed.Lines.All(static it => it.PaidBefore is not null)) || owed.Total() <= 0 || owed.Total() > ordered.Total() ? null : owed;
+        return
+            (ordered.Lines.Length > 0 && owed.Lines.All(static it => it.PaidBefore is not null))
+            || owed.Total() <= 0
+            || owed.Total() > ordered.Total()
+            ? null
+            : owed;
     }
 
     public DuesAccount Reprice()
@@ -157,7 +233,11 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
         }
 
         var first = map.FirstMonth > LoadedFrom ? map.FirstMonth.Value : LoadedFrom;
-        for (var month = first; map.FirstMonth is not null && !HasEnded && month <= ThisMonth.AddMonths(MonthsAhead); month = month.AddMonths(1))
+        for (
+            var month = first;
+            map.FirstMonth is not null && !HasEnded && month <= ThisMonth.AddMonths(MonthsAhead);
+            month = month.AddMonths(1)
+        )
         {
             // A branch that moves into older books does not come to owe their earlier months.
             var isNew = !(month <= payer.Billed) || IsBeforeApproval(month) || payer.Relation == Relation.ActivityCard;
@@ -170,36 +250,49 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
         return this;
     }
 
-
     /// <summary>See <see cref="IdentityLock"/>.</summary>
-    public bool IsLocked => Requests.Exists(static request => request is { Kind: DuesRequestKind.Identity, State: DuesRequestState.Pending or DuesRequestState.Refused });
+    public bool IsLocked =>
+        Requests.Exists(static request =>
+            request is { Kind: DuesRequestKind.Identity, State: DuesRequestState.Pending or DuesRequestState.Refused }
+        );
 
     private DateTimeOffset StartOf(DateOnly month) => calendar.At(month, TimeOnly.MinValue);
 
-    private bool IsBeforeApproval(DateOnly month) => Admission is { } it && month >= it.Day.FirstOfMonth() && StartOf(month) < it.At;
+    private bool IsBeforeApproval(DateOnly month) =>
+        Admission is { } it && month >= it.Day.FirstOfMonth() && StartOf(month) < it.At;
 
-    private bool AwaitsRelief(DateOnly month) => Requests.Exists(it => it.DecidedAt is null && it.Covers(DuesRequestKind.Relief, month));
+    private bool AwaitsRelief(DateOnly month) =>
+        Requests.Exists(it => it.DecidedAt is null && it.Covers(DuesRequestKind.Relief, month));
 
-    private bool Rests(DateOnly month) => Granted(DuesRequestKind.Abroad, month) is { } stay && !(stay.Until < ThisMonth);
+    private bool Rests(DateOnly month) =>
+        Granted(DuesRequestKind.Abroad, month) is { } stay && !(stay.Until < ThisMonth);
 
     private PastStanding StandingIn(DateOnly month)
     {
         var at = IsBeforeApproval(month) ? Admission!.At : StartOf(month);
-        return Past.FirstOrDefault(it => it.Until > at) ?? new PastStanding(payer.Id, now, payer.Node, payer.Category, payer.Relation);
+        return Past.FirstOrDefault(it => it.Until > at)
+            ?? new PastStanding(payer.Id, now, payer.Node, payer.Category, payer.Relation);
     }
 
     /// <summary>The branch to which the month belongs; null if the member owes nothing for it.</summary>
     private string? OwnerOf(DateOnly month)
     {
         var standing = StandingIn(month);
-        if (!Rights.IsPartyMember(standing.Category) || map.Books(standing.Node) is not { } books || month < books.FirstMonth)
+        if (
+            !Rights.IsPartyMember(standing.Category)
+            || map.Books(standing.Node) is not { } books
+            || month < books.FirstMonth
+        )
         {
             return null;
         }
 
         // Those on the roster when the books were opened are taken to have been there since their first month.
-        var wasHere = (payer.CreatedAt <= StartOf(month) || payer.CreatedAt <= books.OpenedAt) && !(payer.JoinedOn > month.EndOfMonth());
-        var owes = IsBeforeApproval(month)
+        var wasHere =
+            (payer.CreatedAt <= StartOf(month) || payer.CreatedAt <= books.OpenedAt)
+            && !(payer.JoinedOn > month.EndOfMonth());
+        var owes =
+            IsBeforeApproval(month)
             || (standing.Relation == Relation.Registered && wasHere)
             || (standing.Relation == Relation.ActivityCard && Bases.Exists(it => it.Since <= month));
         return owes ? map.Branch(standing.Node)!.Id : null;
@@ -213,9 +306,19 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
         var isRecent = it.Month >= ThisMonth.AddYears(-map.PolicyOf(ThisMonth).BaseYears);
         if ((it.Fen is null || isRecent) && PriceOf(it.Month) is { } price)
         {
-            var priced = calendar.DateOf(new[] { price.Base.At, price.Rate?.At, IsBeforeApproval(it.Month) ? Admission!.At : null }.Max()!.Value);
-            var due = priced > it.Month.EndOfMonth() || IsBeforeApproval(it.Month) ? priced.EndOfMonth(1) : it.Month.EndOfMonth();
-            it = it with { Fen = Pricing.Relieved(price.Fen, quarters, policy), Policy = policy.Version, FirstDue = it.FirstDue ?? due };
+            var priced = calendar.DateOf(
+                new[] { price.Base.At, price.Rate?.At, IsBeforeApproval(it.Month) ? Admission!.At : null }.Max()!.Value
+            );
+            var due =
+                priced > it.Month.EndOfMonth() || IsBeforeApproval(it.Month)
+                    ? priced.EndOfMonth(1)
+                    : it.Month.EndOfMonth();
+            it = it with
+            {
+                Fen = Pricing.Relieved(price.Fen, quarters, policy),
+                Policy = policy.Version,
+                FirstDue = it.FirstDue ?? due,
+            };
         }
         else if (isRecent && it.Receipt is null && Bases.Exists(one => one.Since <= it.Month))
         {
@@ -234,11 +337,15 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
             return null;
         }
 
-        var refused = Requests.FindLast(request => request.State == DuesRequestState.Refused && request.Covers(DuesRequestKind.Relief, it.Month));
+        var refused = Requests.FindLast(request =>
+            request.State == DuesRequestState.Refused && request.Covers(DuesRequestKind.Relief, it.Month)
+        );
         return new[]
         {
             it.FirstDue,
-            Granted(DuesRequestKind.Quarterly, it.Month) is null ? null : it.Month.EndOfMonth((12 - it.Month.Month) % 3),
+            Granted(DuesRequestKind.Quarterly, it.Month) is null
+                ? null
+                : it.Month.EndOfMonth((12 - it.Month.Month) % 3),
             refused is null ? null : calendar.DateOf(refused.DecidedAt!.Value).EndOfMonth(1),
             Granted(DuesRequestKind.Abroad, it.Month)?.Until?.EndOfMonth(1),
         }.Max();

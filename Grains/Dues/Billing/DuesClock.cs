@@ -3,10 +3,19 @@ using Storage;
 
 namespace Grains.Dues;
 
-/// <summary>Starts the work that is due. Each kind runs on its own, so a slow provider or a new month holds up nothing else.</summary>
+/// <summary>
+/// Starts the work that is due. Each kind runs on its own, so a slow provider or a new month holds up nothing else.
+/// </summary>
 public sealed partial class DuesClock(
-    HubDatabase database, Orders orders, Refunds refunds, Statements statements, Billing billing, BranchMoves moves, RestoreHold hold, ILogger<DuesClock> logger)
-    : IFeature, IDueSource
+    HubDatabase database,
+    Orders orders,
+    Refunds refunds,
+    Statements statements,
+    Billing billing,
+    BranchMoves moves,
+    RestoreHold hold,
+    ILogger<DuesClock> logger
+) : IFeature, IDueSource
 {
     private readonly Dictionary<string, Task> _running = [];
 

@@ -5,7 +5,14 @@ using Storage.Queries;
 
 namespace Grains.Dues;
 
-public enum PayerFilter { All, Unpaid, Paid, Unpriced, Arrears }
+public enum PayerFilter
+{
+    All,
+    Unpaid,
+    Paid,
+    Unpriced,
+    Arrears,
+}
 
 /// <summary>A name in a list. Lists never hold amounts.</summary>
 /// <param name="Overdue">How many months are overdue.</param>
@@ -20,12 +27,20 @@ internal static class MoneyPages
 {
     public static Sql Limit(int page) => $"limit {Paging.Default + 1} offset {Math.Max(0L, page) * Paging.Default}";
 
-    public static MoneyPage<T> ToPage<T>(this IReadOnlyList<T> rows, int page) => new([.. rows.Take(Paging.Default)], rows.Count > Paging.Default ? Math.Max(0, page) + 1 : null);
+    public static MoneyPage<T> ToPage<T>(this IReadOnlyList<T> rows, int page) =>
+        new([.. rows.Take(Paging.Default)], rows.Count > Paging.Default ? Math.Max(0, page) + 1 : null);
 }
 
 /// <summary>Money that arrived with another amount than was ordered, or without an order.</summary>
 [method: ExplicitConstructor]
-public sealed record UnmatchedPayment(string Id, string Books, PayChannel Channel, long Fen, long Paid, DateTimeOffset PaidAt);
+public sealed record UnmatchedPayment(
+    string Id,
+    string Books,
+    PayChannel Channel,
+    long Fen,
+    long Paid,
+    DateTimeOffset PaidAt
+);
 
 [method: ExplicitConstructor]
 public sealed record UnbankedCash(string Node, string Name, DateTimeOffset Since);
@@ -36,13 +51,25 @@ public sealed record WrongReceipt(string Member, string Name, int Year, long Num
 
 /// <summary>What waits for an officer. A secretary gets only the requests and the wrong receipts.</summary>
 public sealed record DuesWorklist(
-    IReadOnlyList<DuesRequest> Requests, IReadOnlyList<WrongReceipt> WrongReceipts, int MissingBases, IReadOnlyList<UnmatchedPayment> Unmatched,
-    IReadOnlyList<StatementLine> Lines, IReadOnlyList<UnbankedCash> Cash, IReadOnlyList<DuesRefund> Refunds);
+    IReadOnlyList<DuesRequest> Requests,
+    IReadOnlyList<WrongReceipt> WrongReceipts,
+    int MissingBases,
+    IReadOnlyList<UnmatchedPayment> Unmatched,
+    IReadOnlyList<StatementLine> Lines,
+    IReadOnlyList<UnbankedCash> Cash,
+    IReadOnlyList<DuesRefund> Refunds
+);
 
 public sealed record DuesDeskView(DateOnly Month, DuesWorklist Worklist, IReadOnlyList<DuesSum> Sums);
 
 /// <summary>What officers see of dues: the worklist, names without amounts, and sums without names.</summary>
-public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, DuesSums sums, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+public sealed class DuesDesk(
+    HubDatabase database,
+    BooksDirectory directory,
+    DuesSums sums,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     public const string Place = "arrears";
     public const string Path = "/org/dues?tab=arrears";
@@ -65,13 +92,31 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
 
     /// <summary>The first of the sums that <see cref="Read"/> gives, for the same readers.</summary>
     public async Task<DuesSum?> Sum(Actor by, string id, DateOnly month) =>
-        await directory.RightsOf(by) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node ? (await sums.Of(rights, node, month, Today))[0] : null;
+        await directory.RightsOf(by) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node
+            ? (await sums.Of(rights, node, month, Today))[0]
+            : null;
 
-    private static BooksNode? Opens(FundRights rights, string id) => rights.Map.Find(id) is { DissolvedAt: null } node
-        && (rights.Leads(id) || rights.Serves(id) || (Rights.AskOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path))) ? node : null;
+    private static BooksNode? Opens(FundRights rights, string id) =>
+        rights.Map.Find(id) is { DissolvedAt: null } node
+        && (
+            rights.Leads(id)
+            || rights.Serves(id)
+            || (
+                Rights.AskOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path)
+            )
+        )
+            ? node
+            : null;
 
     /// <summary>A secretary sees only who is overdue in their own branch.</summary>
-    public async Task<MoneyPage<PayerLine>?> Payers(Actor by, string id, PayerFilter filter, DateOnly? month, string? name, int page)
+    public async Task<MoneyPage<PayerLine>?> Payers(
+        Actor by,
+        string id,
+        PayerFilter filter,
+        DateOnly? month,
+        string? name,
+        int page
+    )
     {
         var rights = await directory.RightsOf(by);
         if (!rights.Serves(id) && !(rights.Leads(id) && filter == PayerFilter.Arrears))
@@ -95,13 +140,20 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
             """;
         Sql some = $"select member from dues_month where node in {nodes} and {which}";
         var word = name?.Trim() ?? "";
-        return (await database.Query<PayerLine>($"""
-            select m.id as member, m.name, n.name as branch, (select count(*) from dues_month where member = m.id and node || '' in {nodes} and {overdue}) as overdue
-            from member m join node n on n.id = m.node
-            where m.id in ({(filter == PayerFilter.All ? everybody : some)}) and m.category in ('Full', 'Probationary', 'Disciplined')
-                and ({word} = '' or replace(m.name, {word}, '') <> m.name)
-            order by n.name, m.name, m.id {MoneyPages.Limit(page)}
-            """)).ToPage(page);
+        return (
+            await database.Query<PayerLine>(
+                $"""
+                select m.id as member, m.name, n.name as branch, (select count(*) from dues_month where member = m.id
+                    and node || '' in {nodes} and {overdue}) as overdue
+                from member m join node n on n.id = m.node
+                where m.id in ({(
+                    filter == PayerFilter.All ? everybody : some
+                )}) and m.category in ('Full', 'Probationary', 'Disciplined')
+                    and ({word} = '' or replace(m.name, {word}, '') <> m.name)
+                order by n.name, m.name, m.id {MoneyPages.Limit(page)}
+                """
+            )
+        ).ToPage(page);
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
@@ -111,7 +163,9 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
         {
             if (rights.Map.FirstMonth is null)
             {
-                var checks = (await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []))).Where(it => DuesRequests.MayDecide(rights, it));
+                var checks = (await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []))).Where(
+                    it => DuesRequests.MayDecide(rights, it)
+                );
                 matters.AddRange(checks.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)));
                 continue;
             }
@@ -119,10 +173,16 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
             var list = await Worklist(rights, node);
             DateTimeOffset[] since =
             [
-                .. list.Requests.Select(static it => it.At), .. list.Unmatched.Select(static it => it.PaidAt), .. list.Cash.Select(static it => it.Since),
-                .. list.Refunds.Select(static it => it.At), .. list.Lines.Select(it => calendar.At(it.Day, TimeOnly.MinValue)),
+                .. list.Requests.Select(static it => it.At),
+                .. list.Unmatched.Select(static it => it.PaidAt),
+                .. list.Cash.Select(static it => it.Since),
+                .. list.Refunds.Select(static it => it.At),
+                .. list.Lines.Select(it => calendar.At(it.Day, TimeOnly.MinValue)),
                 .. list.WrongReceipts.Select(static it => it.Since),
-                .. Enumerable.Repeat(calendar.At(Today.FirstOfMonth(), TimeOnly.MinValue), Math.Min(1, list.MissingBases)),
+                .. Enumerable.Repeat(
+                    calendar.At(Today.FirstOfMonth(), TimeOnly.MinValue),
+                    Math.Min(1, list.MissingBases)
+                ),
             ];
             matters.AddRange(since.Select(at => new Matter(MatterKind.Dues, node.Id, null, at, null)));
         }
@@ -135,33 +195,64 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
         var served = rights.Serves(node.Id) ? rights.ServedBelow(node) : [];
         var books = rights.Map.BooksKeptBy(served);
         string[] paying = [.. served.Append(node.Id).Where(it => rights.Map.Books(it) is not null)];
-        var requests = (await database.Query<DuesRequest>($"""
-            select r.*, m.name from dues_request r join member m on m.id = r.member
-            where r.decided_at is null and (r.desk = {node.Id} and r.kind not in ('Base', 'Identity') or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
-            """)).Concat(await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, paying))).Where(it => DuesRequests.MayDecide(rights, it))
+        var requests = (
+            await database.Query<DuesRequest>(
+                $"""
+                select r.*, m.name from dues_request r join member m on m.id = r.member
+                where r.decided_at is null and (r.desk = {node.Id} and r.kind not in ('Base', 'Identity')
+                    or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
+                """
+            )
+        )
+            .Concat(await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, paying)))
+            .Where(it => DuesRequests.MayDecide(rights, it))
             // What a member writes about a base is shown only with a recorded look.
-            .Select(static it => it.Kind == DuesRequestKind.Base ? it with { Note = "" } : it).ToList();
+            .Select(static it => it.Kind == DuesRequestKind.Base ? it with { Note = "" } : it)
+            .ToList();
         // It stays with the secretary too, because the finance officer who has to void it may be the one who got it wrong.
-        var wrong = await database.Query<WrongReceipt>($"""
-            select c.member, c.name, c.year, c.number, min(r.decided_at) as since from dues_request r cross join dues_receipt c
-            where r.kind = 'Dispute' and r.state = 'Granted' and c.id = r.receipt and c.voided_at is null and (r.desk = {(rights.Leads(node.Id) ? node.Id : "")} or c.node in {served})
+        var wrong = await database.Query<WrongReceipt>(
+            $"""
+            select c.member, c.name, c.year, c.number, min(r.decided_at) as since from dues_request r
+                cross join dues_receipt c
+            where r.kind = 'Dispute' and r.state = 'Granted' and c.id = r.receipt and c.voided_at is null and (r.desk = {(
+                rights.Leads(node.Id) ? node.Id : ""
+            )} or c.node in {served})
             group by c.member, c.name, c.year, c.number order by since limit {Paging.Default}
-            """);
-        return served.Length == 0 ? new DuesWorklist(requests, wrong, 0, [], [], [], []) : new DuesWorklist(
-            requests, wrong,
-            await database.First<int>($"select count(distinct member) from dues_month where node in {served} and receipt is null and due is null and fen is null"),
-            await database.Query<UnmatchedPayment>($"""
-                select id, books, channel, fen, paid, paid_at from dues_order
-                where books in {books} and state in ('Open', 'Unmatched') and state <> 'Open' order by paid_at limit {Paging.Default}
-                """),
-            await database.Query<StatementLine>($"select * from statement_line where books in {books} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"),
-            await database.Query<UnbankedCash>($"""
-                select node, max(branch) as name, min(at) as since from dues_receipt
-                where node in {served} and channel = 'Cash' and banked_at is null and voided_at is null group by node having min(at) <= {clock.Now().AddDays(-CashDays)}
-                """),
-            await database.Query<DuesRefund>($"""
-                select r.id, o.channel, r.fen, r.at from dues_refund r cross join dues_order o
-                where o.id = r.payment and r.next_at is not null and r.tries >= {Refunds.StuckAfter} and o.books in {books} order by r.at limit {Paging.Default}
-                """));
+            """
+        );
+        return served.Length == 0
+            ? new DuesWorklist(requests, wrong, 0, [], [], [], [])
+            : new DuesWorklist(
+                requests,
+                wrong,
+                await database.First<int>(
+                    $"select count(distinct member) from dues_month where node in {served} and receipt is null and due is null and fen is null"
+                ),
+                await database.Query<UnmatchedPayment>(
+                    $"""
+                    select id, books, channel, fen, paid, paid_at from dues_order
+                    where books in {books} and state in ('Open', 'Unmatched') and state <> 'Open'
+                        order by paid_at limit {Paging.Default}
+                    """
+                ),
+                await database.Query<StatementLine>(
+                    $"select * from statement_line where books in {books} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"
+                ),
+                await database.Query<UnbankedCash>(
+                    $"""
+                    select node, max(branch) as name, min(at) as since from dues_receipt
+                    where node in {served} and channel = 'Cash' and banked_at is null and voided_at is null group by node having min(at) <= {clock.Now().AddDays(
+                        -CashDays
+                    )}
+                    """
+                ),
+                await database.Query<DuesRefund>(
+                    $"""
+                    select r.id, o.channel, r.fen, r.at from dues_refund r cross join dues_order o
+                    where o.id = r.payment and r.next_at is not null and r.tries >= {Refunds.StuckAfter}
+                        and o.books in {books} order by r.at limit {Paging.Default}
+                    """
+                )
+            );
     }
 }

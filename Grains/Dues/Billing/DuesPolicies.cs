@@ -7,7 +7,11 @@ public sealed record SetDuesPolicy(string? RequestId, DuesPolicy? Policy);
 
 public sealed record SetExchangeRate(string? RequestId, string? Currency, DateOnly? Month, long? Millionths);
 
-public sealed record DuesPoliciesView(IReadOnlyList<DuesPolicy> Policies, IReadOnlyList<ExchangeRate> Rates, bool MaySet);
+public sealed record DuesPoliciesView(
+    IReadOnlyList<DuesPolicy> Policies,
+    IReadOnlyList<ExchangeRate> Rates,
+    bool MaySet
+);
 
 /// <summary>The root's secretary sets policies, always from a coming month, and enters exchange rates.</summary>
 public sealed class DuesPolicies(CommandRunner commands, BooksDirectory directory, HubCalendar calendar) : IFeature
@@ -18,29 +22,66 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
         return new DuesPoliciesView(map.Policies, map.Rates, await AskMaySet(by) is null);
     }
 
-    public async Task<Refusal?> Set(Actor by, SetDuesPolicy asked) => await AskMaySet(by) ?? await commands.Run(by.Member, asked.RequestId, $"dues policy {asked.Policy?.Version}", async now =>
-    {
-        var policy = asked.Policy is { } it ? it with { Since = it.Since.FirstOfMonth(), Source = PlainText.Clean(it.Source) } : null;
-        var before = (await directory.Map()).Policies;
-        return policy is not
+    public async Task<Refusal?> Set(Actor by, SetDuesPolicy asked) =>
+        await AskMaySet(by)
+        ?? await commands.Run(by.Member, asked.RequestId, $"dues policy {asked.Policy?.Version}", async now =>
         {
-            Source.Length: > 0 and <= DuesService.NoteMost, FarmerFen: >= 20 and <= 100, LeastFen: >= 1 and <= 100, RemitPercent: >= 0 and <= 100,
-            ReportMonth: >= 1 and <= 12, BaseYears: >= 1 and <= 30, VoucherYears: >= 10 and <= 100,
-        } || policy.Since <= calendar.DateOf(now) ? DuesRefusals.Policy
-            : !AccountRule.AreValid(policy.Accounts ?? [], before[^1].Accounts ?? []) ? FundsRefusals.Accounts
-            : policy.Version != before.Count ? FundsRefusals.State
-            : new Changes().Must($"insert into dues_policy (version, body) values ({policy.Version}, {JsonSerializer.Serialize(policy)})")
-                .Must(Billing.Again(calendar.DateOf(now).FirstOfMonth())).Audit(DuesActions.Policy, "", $"{policy.Version}");
-    });
+            var policy = asked.Policy is { } it
+                ? it with
+                {
+                    Since = it.Since.FirstOfMonth(),
+                    Source = PlainText.Clean(it.Source),
+                }
+                : null;
+            var before = (await directory.Map()).Policies;
+            return policy
+                    is not {
+                        Source.Length: > 0 and <= DuesService.NoteMost,
+                        FarmerFen: >= 20 and <= 100,
+                        LeastFen: >= 1 and <= 100,
+                        RemitPercent: >= 0 and <= 100,
+                        ReportMonth: >= 1 and <= 12,
+                        BaseYears: >= 1 and <= 30,
+                        VoucherYears: >= 10 and <= 100,
+                    }
+                || policy.Since <= calendar.DateOf(now)
+                    ? DuesRefusals.Policy
+                : !AccountRule.AreValid(policy.Accounts ?? [], before[^1].Accounts ?? []) ? FundsRefusals.Accounts
+                : policy.Version != before.Count ? FundsRefusals.State
+                : new Changes()
+                    .Must(
+                        $"insert into dues_policy (version, body) values ({policy.Version}, {JsonSerializer.Serialize(policy)})"
+                    )
+                    .Must(Billing.Again(calendar.DateOf(now).FirstOfMonth()))
+                    .Audit(DuesActions.Policy, "", $"{policy.Version}");
+        });
 
-    public async Task<Refusal?> SetRate(Actor by, SetExchangeRate asked) => await AskMaySet(by) ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", now =>
-        Task.FromResult(
-            asked is not { Month: { Year: >= 2000 } month, Millionths: > 0 and <= 1_000_000_000, Currency: not Money.Currency } || !Pricing.IsCurrency(asked.Currency)
-            || month > calendar.DateOf(now).EndOfMonth(1) ? DuesRefusals.Rate
-            : new Changes().Must($"""
-                insert into dues_rate (currency, month, millionths, at) values ({asked.Currency}, {month.FirstOfMonth()}, {asked.Millionths}, {now})
-                on conflict (currency, month) do update set millionths = excluded.millionths
-                """).Must(Billing.Again(month.FirstOfMonth())).Audit(DuesActions.Policy, "", asked.Currency!)));
+    public async Task<Refusal?> SetRate(Actor by, SetExchangeRate asked) =>
+        await AskMaySet(by)
+        ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", now =>
+            Task.FromResult(
+                asked
+                    is not {
+                        Month: { Year: >= 2000 } month,
+                        Millionths: > 0 and <= 1_000_000_000,
+                        Currency: not Money.Currency
+                    }
+                || !Pricing.IsCurrency(asked.Currency)
+                || month > calendar.DateOf(now).EndOfMonth(1)
+                    ? DuesRefusals.Rate
+                    : new Changes()
+                        .Must(
+                            $"""
+                            insert into dues_rate (currency, month, millionths, at)
+                                values ({asked.Currency}, {month.FirstOfMonth()}, {asked.Millionths}, {now})
+                            on conflict (currency, month) do update set millionths = excluded.millionths
+                            """
+                        )
+                        .Must(Billing.Again(month.FirstOfMonth()))
+                        .Audit(DuesActions.Policy, "", asked.Currency!)
+            )
+        );
 
-    private async Task<Refusal?> AskMaySet(Actor by) => await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AskPolicy(by);
+    private async Task<Refusal?> AskMaySet(Actor by) =>
+        await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AskPolicy(by);
 }

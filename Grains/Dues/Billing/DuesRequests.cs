@@ -10,18 +10,27 @@ public enum DuesRequestKind
 {
     /// <summary>A base that the member worked out, or a correction of one (有误).</summary>
     Base,
-    Quarterly, Relief,
+    Quarterly,
+    Relief,
+
     /// <summary>Consent to pay months that are more than six months late.</summary>
     Late,
     Abroad,
+
     /// <summary>「不对」 on a cash receipt.</summary>
     Dispute,
+
     /// <summary>Opened by Hub after six months in a row without payment.</summary>
     Case,
+
     /// <summary>Opened by Hub with a new sign-in code: see <see cref="IdentityLock"/>.</summary>
     Identity,
-    /// <summary>The base of a finance officer who has no colleague to confirm it. The secretary countersigns without seeing it.</summary>
+
+    /// <summary>
+    /// The base of a finance officer who has no colleague to confirm it. The secretary countersigns without seeing it.
+    /// </summary>
     OwnBase,
+
     /// <summary>
     /// A finance officer's own cash, for the open months up to the one named. It is booked when the secretary countersigns.
     /// </summary>
@@ -29,144 +38,271 @@ public enum DuesRequestKind
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum DuesRequestState { Pending, AtCommittee, Granted, Refused, Closed }
+public enum DuesRequestState
+{
+    Pending,
+    AtCommittee,
+    Granted,
+    Refused,
+    Closed,
+}
 
 /// <summary>Something about a member's dues that an officer decides. A proposed base is never sent with it.</summary>
 [method: ExplicitConstructor]
 public sealed record DuesRequest(
-    string Id, string Member, DuesRequestKind Kind, DuesRequestState State, [property: JsonIgnore] string Desk, DateOnly Since, DateOnly? Until,
-    int Quarters, string Note, string Answer, DateTimeOffset At, DateTimeOffset? DecidedAt = null, string? Receipt = null, [property: JsonIgnore] string? Barred = null,
-    [property: JsonIgnore] IncomeKind? Income = null, [property: JsonIgnore] long? Fen = null, [property: JsonIgnore] string? Currency = null)
+    string Id,
+    string Member,
+    DuesRequestKind Kind,
+    DuesRequestState State,
+    [property: JsonIgnore] string Desk,
+    DateOnly Since,
+    DateOnly? Until,
+    int Quarters,
+    string Note,
+    string Answer,
+    DateTimeOffset At,
+    DateTimeOffset? DecidedAt = null,
+    string? Receipt = null,
+    [property: JsonIgnore] string? Barred = null,
+    [property: JsonIgnore] IncomeKind? Income = null,
+    [property: JsonIgnore] long? Fen = null,
+    [property: JsonIgnore] string? Currency = null
+)
 {
     /// <summary>The member's name, in officers' lists.</summary>
     public string? Name { get; init; }
 
     internal bool Covers(DuesRequestKind kind, DateOnly month) => Kind == kind && Since <= month && !(Until < month);
 
-    internal DuesBase ToBase(string officer, DateTimeOffset at) => new(Member, Since, Income!.Value, Fen ?? -1, Currency!, officer, at);
+    internal DuesBase ToBase(string officer, DateTimeOffset at) =>
+        new(Member, Since, Income!.Value, Fen ?? -1, Currency!, officer, at);
 }
 
 /// <summary>A member's request.</summary>
 /// <param name="Quarters">Relief: 0 to waive, or 1 to 3 quarters of the normal dues.</param>
 public sealed record AskDues(
-    string? RequestId, DuesRequestKind? Kind, DateOnly? Since = null, int? Months = null, int? Quarters = null, string? Note = null,
-    IncomeKind? Income = null, long? Fen = null, string? Currency = null, string? Receipt = null);
+    string? RequestId,
+    DuesRequestKind? Kind,
+    DateOnly? Since = null,
+    int? Months = null,
+    int? Quarters = null,
+    string? Note = null,
+    IncomeKind? Income = null,
+    long? Fen = null,
+    string? Currency = null,
+    string? Receipt = null
+);
 
 public sealed record DecideDues(string? RequestId, bool? Grant, string? Answer = null);
 
 /// <summary>Members ask and officers decide. Nobody decides on their own request.</summary>
-public sealed class DuesRequests(CommandRunner commands, HubDatabase database, DuesAccounts accounts, BooksDirectory directory, Receipts receipts) : IFeature
+public sealed class DuesRequests(
+    CommandRunner commands,
+    HubDatabase database,
+    DuesAccounts accounts,
+    BooksDirectory directory,
+    Receipts receipts
+) : IFeature
 {
     private const int ReliefMonthsMost = 12;
     private const int AbroadMonthsMost = 60;
 
-    public Task<Refusal?> Ask(Actor by, AskDues asked) => commands.Run(by.Member, asked.RequestId, $"dues {asked.Kind}", async now =>
-    {
-        if (asked.Kind is not { } kind || kind is DuesRequestKind.Case or DuesRequestKind.Identity or DuesRequestKind.OwnBase)
+    public Task<Refusal?> Ask(Actor by, AskDues asked) =>
+        commands.Run(by.Member, asked.RequestId, $"dues {asked.Kind}", async now =>
         {
-            return Rulebook.Invalid;
-        }
+            if (
+                asked.Kind is not { } kind
+                || kind is DuesRequestKind.Case or DuesRequestKind.Identity or DuesRequestKind.OwnBase
+            )
+            {
+                return Rulebook.Invalid;
+            }
 
-        if (await IdentityLock.IsOn(database, by.Member))
+            if (await IdentityLock.IsOn(database, by.Member))
+            {
+                return DuesRefusals.Locked;
+            }
+
+            if (
+                await accounts.Load(by.Member, now) is not { Home: { } home } account
+                || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard)
+            )
+            {
+                return DuesRefusals.Nothing;
+            }
+
+            if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(by)).Serves(home.Id))
+            {
+                return Rulebook.Invalid;
+            }
+
+            var (refusal, request) = await Complete(
+                account,
+                asked,
+                new DuesRequest(
+                    Ids.New("d-"),
+                    by.Member,
+                    kind,
+                    DuesRequestState.Pending,
+                    home.Id,
+                    account.ThisMonth,
+                    null,
+                    0,
+                    PlainText.Clean(asked.Note),
+                    "",
+                    now
+                )
+            );
+            if (kind == DuesRequestKind.Base && await IsOnlyFinanceOfficer(by, home.Id))
+            {
+                kind = DuesRequestKind.OwnBase;
+                request = request with { Kind = kind, Note = "" };
+            }
+
+            refusal ??=
+                PlainText.CodePoints(request.Note) > DuesService.NoteMost
+                || (kind == DuesRequestKind.Relief && request.Note.Length == 0)
+                    ? DuesRefusals.Note
+                : account.Requests.Exists(it =>
+                    it.Kind == kind && it.DecidedAt is null && it.Receipt == request.Receipt
+                )
+                    ? DuesRefusals.Asked
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            request =
+                kind == DuesRequestKind.Base
+                    ? request
+                    : Route(request, await directory.Officers(account.Map, request.Desk));
+            account.Requests.Add(request);
+            return DuesAccounts
+                .Save(account.Reprice())
+                .Must(Insert(request))
+                .Then(await directory.TellDesks(account.Map, request.Desk));
+        });
+
+    public Task<Refusal?> Decide(Actor by, string id, DecideDues asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{id} {asked.Grant}", async now =>
         {
-            return DuesRefusals.Locked;
-        }
+            var rights = await directory.RightsOf(by);
+            if (
+                await accounts.Load(
+                    await database.First<string>($"select member from dues_request where id = {id}"),
+                    now
+                )
+                    is not { } account
+                || account.Requests.Find(it => it.Id == id) is not { } request
+                || !MayDecide(rights, request)
+                || (request.Kind == DuesRequestKind.Base && asked.Grant == true && !rights.Serves(account.Payer.Node))
+            )
+            {
+                return rights.Denied;
+            }
 
-        if (await accounts.Load(by.Member, now) is not { Home: { } home } account || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard))
+            var answer = PlainText.Clean(asked.Answer);
+            var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
+            var refusal =
+                asked.Grant is null ? Rulebook.Invalid
+                : request.DecidedAt is not null ? FundsRefusals.State
+                : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0)
+                    ? DuesRefusals.Note
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var next =
+                asked.Grant == true && NextCommittee(account, request) is { } committee
+                    ? Route(
+                        request with
+                        {
+                            State = DuesRequestState.AtCommittee,
+                            Desk = committee,
+                            Barred = by.Member,
+                        },
+                        await directory.Officers(account.Map, committee)
+                    )
+                    : request with
+                    {
+                        State = asked.Grant == true ? DuesRequestState.Granted : DuesRequestState.Refused,
+                        DecidedAt = now,
+                    };
+            account.Requests[account.Requests.IndexOf(request)] = next;
+            return new Changes()
+                .Must(
+                    $"""
+                    update dues_request set state = {next.State}, desk = {next.Desk}, barred = {next.Barred},
+                        answer = {answer}, decided_at = {next.DecidedAt}, fen = null
+                    where id = {id} and state = {request.State}
+                    """
+                )
+                .Then(await Apply(account, next, by))
+                .Then(
+                    DuesAccounts.Notify(
+                        request.Kind == DuesRequestKind.Case ? [] : [request.Member],
+                        DuesNoticeKind.Decision,
+                        now,
+                        by.Name,
+                        Urgency.Soon
+                    )
+                )
+                .Then(await directory.TellDesks(account.Map, request.Desk))
+                .Audit(DuesActions.Decide, id);
+        });
+
+    internal static bool MayDecide(FundRights rights, DuesRequest it) =>
+        rights.By.Member != it.Member
+        && rights.By.Member != it.Barred
+        && it.Kind switch
         {
-            return DuesRefusals.Nothing;
-        }
-
-        if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(by)).Serves(home.Id))
-        {
-            return Rulebook.Invalid;
-        }
-
-        var (refusal, request) = await Complete(
-            account, asked, new DuesRequest(Ids.New("d-"), by.Member, kind, DuesRequestState.Pending, home.Id, account.ThisMonth, null, 0, PlainText.Clean(asked.Note), "", now));
-        if (kind == DuesRequestKind.Base && await IsOnlyFinanceOfficer(by, home.Id))
-        {
-            kind = DuesRequestKind.OwnBase;
-            request = request with { Kind = kind, Note = "" };
-        }
-
-        refusal ??= PlainText.CodePoints(request.Note) > DuesService.NoteMost || (kind == DuesRequestKind.Relief && request.Note.Length == 0) ? DuesRefusals.Note
-            : account.Requests.Exists(it => it.Kind == kind && it.DecidedAt is null && it.Receipt == request.Receipt) ? DuesRefusals.Asked
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        request = kind == DuesRequestKind.Base ? request : Route(request, await directory.Officers(account.Map, request.Desk));
-        account.Requests.Add(request);
-        return DuesAccounts.Save(account.Reprice()).Must(Insert(request)).Then(await directory.TellDesks(account.Map, request.Desk));
-    });
-
-    public Task<Refusal?> Decide(Actor by, string id, DecideDues asked) => commands.Run(by.Member, asked.RequestId, $"{id} {asked.Grant}", async now =>
-    {
-        var rights = await directory.RightsOf(by);
-        if (await accounts.Load(await database.First<string>($"select member from dues_request where id = {id}"), now) is not { } account
-            || account.Requests.Find(it => it.Id == id) is not { } request || !MayDecide(rights, request)
-            || (request.Kind == DuesRequestKind.Base && asked.Grant == true && !rights.Serves(account.Payer.Node)))
-        {
-            return rights.Denied;
-        }
-
-        var answer = PlainText.Clean(asked.Answer);
-        var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
-        var refusal = asked.Grant is null ? Rulebook.Invalid
-            : request.DecidedAt is not null ? FundsRefusals.State
-            : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0) ? DuesRefusals.Note
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var next = asked.Grant == true && NextCommittee(account, request) is { } committee
-            ? Route(request with { State = DuesRequestState.AtCommittee, Desk = committee, Barred = by.Member }, await directory.Officers(account.Map, committee))
-            : request with { State = asked.Grant == true ? DuesRequestState.Granted : DuesRequestState.Refused, DecidedAt = now };
-        account.Requests[account.Requests.IndexOf(request)] = next;
-        return new Changes()
-            .Must($"""
-                update dues_request set state = {next.State}, desk = {next.Desk}, barred = {next.Barred}, answer = {answer}, decided_at = {next.DecidedAt}, fen = null
-                where id = {id} and state = {request.State}
-                """)
-            .Then(await Apply(account, next, by))
-            .Then(DuesAccounts.Notify(request.Kind == DuesRequestKind.Case ? [] : [request.Member], DuesNoticeKind.Decision, now, by.Name, Urgency.Soon))
-            .Then(await directory.TellDesks(account.Map, request.Desk))
-            .Audit(DuesActions.Decide, id);
-    });
-
-    internal static bool MayDecide(FundRights rights, DuesRequest it) => rights.By.Member != it.Member && rights.By.Member != it.Barred && it.Kind switch
-    {
-        DuesRequestKind.Base => rights.Serves(it.Desk),
-        DuesRequestKind.Identity => rights.Oversees(it.Desk),
-        _ => rights.Leads(it.Desk),
-    };
+            DuesRequestKind.Base => rights.Serves(it.Desk),
+            DuesRequestKind.Identity => rights.Oversees(it.Desk),
+            _ => rights.Leads(it.Desk),
+        };
 
     /// <summary>Sends it to the nearest organisation with a secretary or deputy who may decide it.</summary>
     internal static DuesRequest Route(DuesRequest request, List<FundOfficer> officers) =>
-        request with { Desk = officers.Find(it => it.Role != Role.Finance && it.Member != request.Member && it.Member != request.Barred)?.Node ?? request.Desk };
+        request with
+        {
+            Desk = officers
+                .Find(it => it.Role != Role.Finance && it.Member != request.Member && it.Member != request.Barred)
+                ?.Node
+                ?? request.Desk,
+        };
 
-    internal static Sql Insert(DuesRequest it) => $"""
-        insert into dues_request (id, member, kind, state, desk, since, until, quarters, income, fen, currency, receipt, barred, note, answer, at)
-        values ({it.Id}, {it.Member}, {it.Kind}, {it.State}, {it.Desk}, {it.Since}, {it.Until}, {it.Quarters}, {it.Income}, {it.Fen}, {it.Currency}, {it.Receipt}, {it.Barred}, {it.Note}, '', {it.At})
-        """;
+    internal static Sql Insert(DuesRequest it) =>
+        $"""
+            insert into dues_request (id, member, kind, state, desk, since, until, quarters, income, fen, currency,
+                receipt, barred, note, answer, at)
+            values ({it.Id}, {it.Member}, {it.Kind}, {it.State}, {it.Desk}, {it.Since}, {it.Until}, {it.Quarters},
+                {it.Income}, {it.Fen}, {it.Currency}, {it.Receipt}, {it.Barred}, {it.Note}, '', {it.At})
+            """;
 
     private static string? NextCommittee(DuesAccount account, DuesRequest request) =>
         request is { Kind: DuesRequestKind.Relief, State: DuesRequestState.Pending }
-        && !(account.Map.PolicyOf(account.ThisMonth).RetiredByBranch && account.PriceOf(request.Since)?.Base.Kind == IncomeKind.Retired)
-        && account.Map.Committee(request.Desk) is { } committee && committee.Id != request.Desk ? committee.Id : null;
+        && !(
+            account.Map.PolicyOf(account.ThisMonth).RetiredByBranch
+            && account.PriceOf(request.Since)?.Base.Kind == IncomeKind.Retired
+        )
+        && account.Map.Committee(request.Desk) is { } committee
+        && committee.Id != request.Desk
+            ? committee.Id
+            : null;
 
-    private async Task<Changes> Apply(DuesAccount account, DuesRequest decided, Actor by) => (decided.State, decided.Kind) switch
-    {
-        (DuesRequestState.Granted, DuesRequestKind.Base or DuesRequestKind.OwnBase) =>
-            BaseService.Enter([account], [decided.ToBase(by.Name, account.Now)]),
-        (DuesRequestState.Granted, DuesRequestKind.OwnCash) => await BookCash(account, decided, by),
-        _ => DuesAccounts.Save(account.Reprice()),
-    };
+    private async Task<Changes> Apply(DuesAccount account, DuesRequest decided, Actor by) =>
+        (decided.State, decided.Kind) switch
+        {
+            (DuesRequestState.Granted, DuesRequestKind.Base or DuesRequestKind.OwnBase) => BaseService.Enter(
+                [account],
+                [decided.ToBase(by.Name, account.Now)]
+            ),
+            (DuesRequestState.Granted, DuesRequestKind.OwnCash) => await BookCash(account, decided, by),
+            _ => DuesAccounts.Save(account.Reprice()),
+        };
 
     private async Task<Changes> BookCash(DuesAccount account, DuesRequest request, Actor by)
     {
@@ -185,34 +321,76 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         var rights = await directory.RightsOf(member);
         var officers = (await directory.Officers(rights.Map, branch)).FindAll(static it => it.Role == Role.Finance);
         return rights.Serves(branch)
-            && !officers.Exists(it => it.Member != member.Member && (it.Node == officers[0].Node || rights.Map.Committee(it.Node) == rights.Map.Committee(branch)));
+            && !officers.Exists(it =>
+                it.Member != member.Member
+                && (it.Node == officers[0].Node || rights.Map.Committee(it.Node) == rights.Map.Committee(branch))
+            );
     }
 
     private async Task<(Refusal?, DuesRequest)> Complete(DuesAccount account, AskDues asked, DuesRequest it)
     {
-        var (since, policy) = (asked.Since?.FirstOfMonth() ?? account.ThisMonth, account.Map.PolicyOf(account.ThisMonth));
+        var (since, policy) = (
+            asked.Since?.FirstOfMonth() ?? account.ThisMonth,
+            account.Map.PolicyOf(account.ThisMonth)
+        );
         switch (it.Kind)
         {
             case DuesRequestKind.Base:
-                it = it with { Since = since, Income = asked.Income, Fen = asked.Income is { } kind && Pricing.IsFlat(kind) ? 0 : asked.Fen, Currency = asked.Currency ?? Money.Currency };
-                return (it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today) ? null : DuesRefusals.Base, it);
+                it = it with
+                {
+                    Since = since,
+                    Income = asked.Income,
+                    Fen = asked.Income is { } kind && Pricing.IsFlat(kind) ? 0 : asked.Fen,
+                    Currency = asked.Currency ?? Money.Currency,
+                };
+                return (
+                    it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today)
+                        ? null
+                        : DuesRefusals.Base,
+                    it
+                );
             case DuesRequestKind.OwnCash:
                 var (unpayable, bill) = DuesService.Bill(account, since, asked.Fen, 0, "");
-                return unpayable is not null ? (unpayable, it)
+                return unpayable is not null
+                    ? (unpayable, it)
                     : (null, it with { Since = bill.Lines[0].Month, Until = since, Fen = asked.Fen, Note = "" });
             case DuesRequestKind.Abroad when !policy.AbroadRests:
                 return (DuesRefusals.Abroad, it);
             case DuesRequestKind.Relief or DuesRequestKind.Abroad:
                 var relief = it.Kind == DuesRequestKind.Relief;
-                return asked.Months is not { } months || months < 1 || months > (relief ? ReliefMonthsMost : AbroadMonthsMost) || (relief && asked.Quarters is not (>= 0 and <= 3))
-                    || since < account.ThisMonth.AddYears(-1) || since > account.ThisMonth.AddYears(1)
-                    ? (DuesRefusals.Period, it) : (null, it with { Since = since, Until = since.AddMonths(months - 1), Quarters = relief ? asked.Quarters!.Value : 0 });
+                return
+                    asked.Months is not { } months
+                    || months < 1
+                    || months > (relief ? ReliefMonthsMost : AbroadMonthsMost)
+                    || (relief && asked.Quarters is not (>= 0 and <= 3))
+                    || since < account.ThisMonth.AddYears(-1)
+                    || since > account.ThisMonth.AddYears(1)
+                    ? (DuesRefusals.Period, it)
+                    : (
+                        null,
+                        it with
+                        {
+                            Since = since,
+                            Until = since.AddMonths(months - 1),
+                            Quarters = relief ? asked.Quarters!.Value : 0,
+                        }
+                    );
             case DuesRequestKind.Late:
                 return account.Overdue.Any(month => account.StateOf(month) == DuesState.NeedsConsent)
-                    ? (null, it with { Since = account.Overdue.First().Month, Until = account.Overdue.Last().Month }) : (DuesRefusals.Nothing, it);
+                    ? (null, it with { Since = account.Overdue.First().Month, Until = account.Overdue.Last().Month })
+                    : (DuesRefusals.Nothing, it);
             case DuesRequestKind.Dispute:
-                return await receipts.Find(asked.Receipt) is not { } receipt || receipt.Member != it.Member ? (Rulebook.NotFound, it)
-                    : (receipt.DisputeUntil >= it.At ? null : DuesRefusals.Dispute, it with { Receipt = receipt.Id, Barred = receipt.EnteredBy, Desk = receipt.Node });
+                return await receipts.Find(asked.Receipt) is not { } receipt || receipt.Member != it.Member
+                    ? (Rulebook.NotFound, it)
+                    : (
+                        receipt.DisputeUntil >= it.At ? null : DuesRefusals.Dispute,
+                        it with
+                        {
+                            Receipt = receipt.Id,
+                            Barred = receipt.EnteredBy,
+                            Desk = receipt.Node,
+                        }
+                    );
             default:
                 return (account.Granted(it.Kind, account.ThisMonth) is null ? null : DuesRefusals.Asked, it);
         }

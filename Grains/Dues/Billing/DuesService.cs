@@ -11,9 +11,22 @@ namespace Grains.Dues;
 /// <summary>Pays the open months up to <paramref name="UpTo"/>. Sent again, it returns the same order.</summary>
 /// <param name="Fen">The total that the payer was shown. It is checked, never used.</param>
 /// <param name="Host">A branch for which the member holds an activity card.</param>
-public sealed record PayDues(PayChannel? Channel = null, DateOnly? UpTo = null, long? Fen = null, long? Extra = null, string? Note = null, string? Host = null);
+public sealed record PayDues(
+    PayChannel? Channel = null,
+    DateOnly? UpTo = null,
+    long? Fen = null,
+    long? Extra = null,
+    string? Note = null,
+    string? Host = null
+);
 
-public sealed record TakeCash(string? RequestId, DateOnly? UpTo = null, long? Fen = null, long? Extra = null, string? Note = null);
+public sealed record TakeCash(
+    string? RequestId,
+    DateOnly? UpTo = null,
+    long? Fen = null,
+    long? Extra = null,
+    string? Note = null
+);
 
 public sealed record MakePayLink(DateOnly? UpTo);
 
@@ -26,7 +39,17 @@ public sealed record PayLinkView(string Surname, long Fen, PayChannel[] Channels
 
 /// <summary>A month, named by its first day.</summary>
 /// <param name="Quarters">Set under relief: so many quarters of the normal dues.</param>
-public sealed record DuesMonthView(DateOnly Month, DuesState State, string Branch, long? Fen, long Paid, DateOnly? Due, int Policy, int? Quarters, string? Receipt);
+public sealed record DuesMonthView(
+    DateOnly Month,
+    DuesState State,
+    string Branch,
+    long? Fen,
+    long Paid,
+    DateOnly? Due,
+    int Policy,
+    int? Quarters,
+    string? Receipt
+);
 
 /// <summary>What it costs to pay everything up to a month.</summary>
 public sealed record BillChoice(DateOnly UpTo, long Fen, BillLine[] Lines);
@@ -39,8 +62,20 @@ public sealed record Payee(string Id, string Name, bool Host, PayChannel[] Chann
 /// <param name="Confirming">An order waits for the provider's word, or for the finance officer.</param>
 /// <param name="Locked">Amounts are left out: see DuesLock.</param>
 public sealed record DuesView(
-    string Name, DateOnly Month, bool Elsewhere, bool Confirming, PayChannel? LastChannel, Payee[] Payees, DuesMonthView[] Months, BillChoice[] Bills,
-    IReadOnlyList<DuesReceipt> Receipts, IReadOnlyList<DuesRefund> Refunds, DuesRequest[] Requests, IReadOnlyList<DuesNotice> Notices, bool Locked = false);
+    string Name,
+    DateOnly Month,
+    bool Elsewhere,
+    bool Confirming,
+    PayChannel? LastChannel,
+    Payee[] Payees,
+    DuesMonthView[] Months,
+    BillChoice[] Bills,
+    IReadOnlyList<DuesReceipt> Receipts,
+    IReadOnlyList<DuesRefund> Refunds,
+    DuesRequest[] Requests,
+    IReadOnlyList<DuesNotice> Notices,
+    bool Locked = false
+);
 
 public sealed record PriceView(DuesPrice? Price, DuesPolicy Policy);
 
@@ -55,23 +90,55 @@ public sealed record GiftsView(Gift[] Gifts);
 
 /// <summary>One member's dues: reading them, and paying them by phone, through a relative or in cash.</summary>
 public sealed class DuesService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, DuesAccounts accounts, BooksDirectory directory, Orders orders, Receipts receipts,
-    Merchants merchants, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    DuesAccounts accounts,
+    BooksDirectory directory,
+    Orders orders,
+    Receipts receipts,
+    Merchants merchants,
+    TimeProvider clock
+) : IFeature
 {
     internal const int NoteMost = 200;
     private const long ExtraMost = 100_000_000;
-    private static readonly string[] DoubleSurnames = ["欧阳", "司马", "上官", "诸葛", "东方", "皇甫", "尉迟", "公孙", "慕容", "司徒", "夏侯", "令狐"];
+    private static readonly string[] DoubleSurnames =
+    [
+        "欧阳",
+        "司马",
+        "上官",
+        "诸葛",
+        "东方",
+        "皇甫",
+        "尉迟",
+        "公孙",
+        "慕容",
+        "司徒",
+        "夏侯",
+        "令狐",
+    ];
 
     public async Task<DuesView> Own(Actor by)
     {
         var account = (await accounts.Load(by.Member, clock.Now()))!;
         var view = await View(account, by);
         // Somebody who has no dues here is not asked to get confirmed.
-        return !account.IsLocked ? view
-            : view with { Locked = view is not { Payees: [], Months: [], Receipts: [] }, Months = [], Bills = [], Receipts = [], Refunds = [], Requests = [] };
+        return !account.IsLocked
+            ? view
+            : view with
+            {
+                Locked = view is not { Payees: [], Months: [], Receipts: [] },
+                Months = [],
+                Bills = [],
+                Receipts = [],
+                Refunds = [],
+                Requests = [],
+            };
     }
 
-    public async Task<DuesReceipt?> Receipt(Actor by, string id) => await receipts.Find(id) is { } receipt && receipt.Member == by.Member && !await IsLocked(by) ? receipt : null;
+    public async Task<DuesReceipt?> Receipt(Actor by, string id) =>
+        await receipts.Find(id) is { } receipt && receipt.Member == by.Member && !await IsLocked(by) ? receipt : null;
 
     public async Task<PriceView> Price(Actor by, DateOnly? month)
     {
@@ -85,7 +152,13 @@ public sealed class DuesService(
         asked.Host is not null && !HostsOf(by).Contains(asked.Host) ? (Rulebook.NotFound, null)
         : await IsLocked(by) ? (DuesRefusals.Locked, null)
         : await orders.Place(
-            by.Member, asked.Channel, asked.Host, it => Bill(it, asked.UpTo, asked.Fen, asked.Extra, asked.Note), id => $"{origin}{DuesAccounts.Path}?order={id}", payerAddress);
+            by.Member,
+            asked.Channel,
+            asked.Host,
+            it => Bill(it, asked.UpTo, asked.Fen, asked.Extra, asked.Note),
+            id => $"{origin}{DuesAccounts.Path}?order={id}",
+            payerAddress
+        );
 
     /// <summary>A new link replaces the old one. Any payment of a month ends it.</summary>
     public async Task<(Refusal?, PayLink?)> MakeLink(Actor by, MakePayLink asked)
@@ -96,31 +169,58 @@ public sealed class DuesService(
         }
 
         var link = new PayLink(Ids.New(""), clock.Now().AddHours(24));
-        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0 ? (DuesRefusals.Nothing, null)
-            : (await commands.Run(new Changes().Must($"""
-                insert into dues_link (member, sha256, last_month, expires_at) values ({by.Member}, {Hash(link.Token)}, {asked.UpTo}, {link.ExpiresAt})
-                on conflict (member) do update set sha256 = excluded.sha256, last_month = excluded.last_month, expires_at = excluded.expires_at
-                """), by.Member), link);
+        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0
+            ? (DuesRefusals.Nothing, null)
+            : (
+                await commands.Run(
+                    new Changes().Must(
+                        $"""
+                        insert into dues_link (member, sha256, last_month, expires_at) values ({by.Member}, {Hash(
+                            link.Token
+                        )}, {asked.UpTo}, {link.ExpiresAt})
+                        on conflict (member) do update set sha256 = excluded.sha256, last_month = excluded.last_month,
+                            expires_at = excluded.expires_at
+                        """
+                    ),
+                    by.Member
+                ),
+                link
+            );
     }
 
     public async Task<(Refusal?, PayLinkView?)> OpenLink(UsePayLink asked)
     {
-        if (await LinkOf(asked) is not { } link || await accounts.Load(link.Member, clock.Now()) is not { Home: { } home } account
-            || account.BillUpTo(link.LastMonth).Total() is not (> 0 and var fen))
+        if (
+            await LinkOf(asked) is not { } link
+            || await accounts.Load(link.Member, clock.Now()) is not { Home: { } home } account
+            || account.BillUpTo(link.LastMonth).Total() is not (> 0 and var fen)
+        )
         {
             return (DuesRefusals.Link, null);
         }
 
         var (name, payee) = (account.Payer.Name, PayeeOf(account.Map, home.Id, host: false)!);
-        var surname = Array.Find(DoubleSurnames, it => name.Length > 2 && name.StartsWith(it, StringComparison.Ordinal)) ?? name.EnumerateRunes().First().ToString();
+        var surname = Array.Find(DoubleSurnames, it => name.Length > 2 && name.StartsWith(it, StringComparison.Ordinal))
+            ?? name.EnumerateRunes().First().ToString();
         return (null, new PayLinkView(surname, fen, payee.Channels, payee.Simulated));
     }
 
-    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress, string origin) => await LinkOf(asked) is { } link
-        ? await orders.Place(link.Member, asked.Channel, null, it => Bill(it, link.LastMonth, asked.Fen, 0, ""), _ => $"{origin}/pay", payerAddress)
-        : (DuesRefusals.Link, null);
+    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress, string origin) =>
+        await LinkOf(asked) is { } link
+            ? await orders.Place(
+                link.Member,
+                asked.Channel,
+                null,
+                it => Bill(it, link.LastMonth, asked.Fen, 0, ""),
+                _ => $"{origin}/pay",
+                payerAddress
+            )
+            : (DuesRefusals.Link, null);
 
-    /// <summary>With <see cref="LookAtGifts"/>, the only way for an officer to see a base or a named amount. Nothing is shown unless the look is on record.</summary>
+    /// <summary>
+    /// With <see cref="LookAtGifts"/>, the only way for an officer to see a base or a named amount. Nothing is shown
+    /// unless the look is on record.
+    /// </summary>
     public async Task<(Refusal?, PayerView?)> Look(Actor by, string member)
     {
         var (now, rights) = (clock.Now(), await directory.RightsOf(by));
@@ -137,14 +237,28 @@ public sealed class DuesService(
         var (view, own) = (await View(account, payer), rights.Serves(payer.Node));
         var takesAll = own || HostsOf(payer).Any(rights.Serves);
         var proposal = account.Requests.Find(it => own && it is { Kind: DuesRequestKind.Base, DecidedAt: null });
-        return (null, new PayerView(
-            view with
-            {
-                Months = [.. view.Months.Where(it => rights.Serves(account.Months[it.Month].Node))],
-                Bills = [.. view.Bills.Where(it => takesAll || it.Lines.All(line => rights.Serves(account.Months[line.Month].Node)))],
-                Receipts = [.. view.Receipts.Where(it => rights.Serves(it.Node))], Requests = proposal is null ? [] : [proposal], Refunds = [], Notices = [],
-            },
-            own, own ? account.Bases : [], proposal?.ToBase("", proposal.At)));
+        return (
+            null,
+            new PayerView(
+                view with
+                {
+                    Months = [.. view.Months.Where(it => rights.Serves(account.Months[it.Month].Node))],
+                    Bills =
+                    [
+                        .. view.Bills.Where(it =>
+                            takesAll || it.Lines.All(line => rights.Serves(account.Months[line.Month].Node))
+                        ),
+                    ],
+                    Receipts = [.. view.Receipts.Where(it => rights.Serves(it.Node))],
+                    Requests = proposal is null ? [] : [proposal],
+                    Refunds = [],
+                    Notices = [],
+                },
+                own,
+                own ? account.Bases : [],
+                proposal?.ToBase("", proposal.At)
+            )
+        );
     }
 
     /// <summary>The payments that have not been sent to the centre yet. It is a look at each giver.</summary>
@@ -156,41 +270,74 @@ public sealed class DuesService(
             return (rights.Denied, null);
         }
 
-        var large = (await database.Query<DuesReceipt>($"""
-            select * from dues_receipt where books in {rights.Map.BooksKeptBy([books])} and fen >= {DuesBill.CentreLeast} and voided_at is null
-                and at > (select coalesce(max(at), 0) from fund_entry where node = {books} and kind = 'Centre') order by at
-            """)).Where(static it => it.Covers.Extra >= DuesBill.CentreLeast).ToList();
-        return await RecordLook(by, large.Select(static it => it.Member), clock.Now()) is { } refusal ? (refusal, null)
-            : (null, new GiftsView([.. large.Select(static it => new Gift(it.Name, it.Covers.Extra, it.Covers.Note, it.At))]));
+        var large = (
+            await database.Query<DuesReceipt>(
+                $"""
+                select * from dues_receipt where books in {rights.Map.BooksKeptBy([
+                    books,
+                ])} and fen >= {DuesBill.CentreLeast} and voided_at is null
+                    and at > (select coalesce(max(at), 0) from fund_entry where node = {books} and kind = 'Centre')
+                        order by at
+                """
+            )
+        ).Where(static it => it.Covers.Extra >= DuesBill.CentreLeast).ToList();
+        return await RecordLook(by, large.Select(static it => it.Member), clock.Now()) is { } refusal
+            ? (refusal, null)
+            : (
+                null,
+                new GiftsView([.. large.Select(static it => new Gift(it.Name, it.Covers.Extra, it.Covers.Note, it.At))])
+            );
     }
 
-    public Task<Refusal?> TakeCash(Actor by, string member, TakeCash asked) => commands.Run(by.Member, asked.RequestId, $"cash {member} {asked.UpTo:O}", async now =>
-    {
-        var rights = await directory.RightsOf(by);
-        if (await Served(rights, member, now) is not var (account, _, node))
+    public Task<Refusal?> TakeCash(Actor by, string member, TakeCash asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cash {member} {asked.UpTo:O}", async now =>
         {
-            return rights.Denied;
-        }
+            var rights = await directory.RightsOf(by);
+            if (await Served(rights, member, now) is not var (account, _, node))
+            {
+                return rights.Denied;
+            }
 
-        if (member == by.Member)
-        {
-            return CardRefusals.DuesOwnCash;
-        }
+            if (member == by.Member)
+            {
+                return CardRefusals.DuesOwnCash;
+            }
 
-        var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, asked.UpTo, asked.Fen, asked.Extra, asked.Note));
-        return refusal ?? (await receipts.Issue(account, id, account.Map.Books(node)!.Id, node, bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash, bill, now, by))
-            .Audit(DuesActions.Cash, "");
-    });
+            var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, asked.UpTo, asked.Fen, asked.Extra, asked.Note));
+            return refusal
+                ?? (
+                    await receipts.Issue(
+                        account,
+                        id,
+                        account.Map.Books(node)!.Id,
+                        node,
+                        bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash,
+                        bill,
+                        now,
+                        by
+                    )
+                ).Audit(DuesActions.Cash, "");
+        });
 
-    private static IEnumerable<string> HostsOf(Actor member) => member.Memberships.Where(static it => it.Kind == MembershipKind.Card).Select(static it => it.Node);
+    private static IEnumerable<string> HostsOf(Actor member) =>
+        member.Memberships.Where(static it => it.Kind == MembershipKind.Card).Select(static it => it.Node);
 
-    private static string Hash(string? token) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token ?? "")));
+    private static string Hash(string? token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token ?? "")));
 
-    internal static (Refusal?, DuesBill) Bill(DuesAccount account, DateOnly? upTo, long? shown, long? extra, string? note)
+    internal static (Refusal?, DuesBill) Bill(
+        DuesAccount account,
+        DateOnly? upTo,
+        long? shown,
+        long? extra,
+        string? note
+    )
     {
         var bill = account.BillUpTo(upTo) with { Extra = extra ?? 0, Note = PlainText.Clean(note) };
-        var refusal = shown is null || bill.Extra is < 0 or > ExtraMost ? DuesRefusals.Amount
-            : PlainText.CodePoints(bill.Note) > NoteMost || bill is { Extra: >= DuesBill.CentreLeast, Note: "" } ? DuesRefusals.Note
+        var refusal =
+            shown is null || bill.Extra is < 0 or > ExtraMost ? DuesRefusals.Amount
+            : PlainText.CodePoints(bill.Note) > NoteMost || bill is { Extra: >= DuesBill.CentreLeast, Note: "" }
+                ? DuesRefusals.Note
             : bill is { Lines: [], Extra: 0 } && account.Overdue.Any(it => it.Month <= upTo) ? DuesRefusals.Consent
             : bill is { Lines: [], Extra: 0 } || account.HasEnded ? DuesRefusals.Nothing
             : bill.Total() != shown ? DuesRefusals.Changed
@@ -201,50 +348,107 @@ public sealed class DuesService(
     private async Task<Refusal?> RecordLook(Actor by, IEnumerable<string> members, DateTimeOffset now)
     {
         string[] others = [.. members.Except([by.Member])];
-        return others.Length == 0 ? null : await commands.Run(
-            others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, by.Name), static (changes, it) => changes.Audit(DuesActions.Look, "").Tell(it, DuesAccounts.Place, it)),
-            by.Member);
+        return others.Length == 0
+            ? null
+            : await commands.Run(
+                others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, by.Name), static (changes, it) =>
+                    changes.Audit(DuesActions.Look, "").Tell(it, DuesAccounts.Place, it)
+                ),
+                by.Member
+            );
     }
 
     private Task<bool> IsLocked(Actor member) => IdentityLock.IsOn(database, member.Member);
 
     private Task<StoredLink?> LinkOf(UsePayLink asked) =>
-        database.First<StoredLink>($"select member, last_month from dues_link where sha256 = {Hash(asked.Token)} and expires_at > {clock.Now()}");
+        database.First<StoredLink>(
+            $"select member, last_month from dues_link where sha256 = {Hash(asked.Token)} and expires_at > {clock.Now()}"
+        );
 
-    /// <summary>The branch through which a finance officer serves a member: their own, a host, or one that they still owe.</summary>
-    private async Task<(DuesAccount Account, Actor Payer, string Node)?> Served(FundRights rights, string member, DateTimeOffset now) =>
-        await organisation.Actor(member, default) is { } payer && await accounts.Load(member, now) is { } account
-            && HostsOf(payer).Prepend(payer.Node).Concat(account.Months.Values.Where(static it => it.Receipt is null).Select(static it => it.Node))
-                .FirstOrDefault(it => rights.Serves(it) && account.Map.Books(it) is not null) is { } node
-            ? (account, payer, account.Map.Branch(node)!.Id) : null;
+    /// <summary>
+    /// The branch through which a finance officer serves a member: their own, a host, or one that they still owe.
+    /// </summary>
+    private async Task<(DuesAccount Account, Actor Payer, string Node)?> Served(
+        FundRights rights,
+        string member,
+        DateTimeOffset now
+    ) =>
+        await organisation.Actor(member, default) is { } payer
+        && await accounts.Load(member, now) is { } account
+        && HostsOf(payer)
+            .Prepend(payer.Node)
+            .Concat(account.Months.Values.Where(static it => it.Receipt is null).Select(static it => it.Node))
+            .FirstOrDefault(it => rights.Serves(it) && account.Map.Books(it) is not null)
+            is { } node
+            ? (account, payer, account.Map.Branch(node)!.Id)
+            : null;
 
     private Payee? PayeeOf(BooksMap map, string? node, bool host) =>
-        map.Books(node) is { } books ? new Payee(node!, map.NameOf(node), host, merchants.ChannelsOf(books.Id), merchants.IsSimulated(books.Id)) : null;
+        map.Books(node) is { } books
+            ? new Payee(node!, map.NameOf(node), host, merchants.ChannelsOf(books.Id), merchants.IsSimulated(books.Id))
+            : null;
 
     private async Task<DuesView> View(DuesAccount account, Actor payer)
     {
         var (member, map) = (payer.Member, account.Map);
-        var last = await database.First<Order>($"select * from dues_order where member = {member} order by at desc limit 1");
+        var last = await database.First<Order>(
+            $"select * from dues_order where member = {member} order by at desc limit 1"
+        );
         return new DuesView(
-            payer.Name, account.ThisMonth, !account.HasEnded && payer.Relation is not (Relation.Registered or Relation.ActivityCard),
-            last is { State: OrderState.Open, Url: not null } or { State: OrderState.Unmatched, Member.Length: > 0 } && account.StillOwed(DuesBill.FromJson(last.Bill)) is not null, last?.Channel,
-            [.. HostsOf(payer).Select(it => PayeeOf(map, it, host: true)).Prepend(PayeeOf(map, account.Home?.Id, host: false)).OfType<Payee>()],
-            [.. account.Months.Values.Select(it => new DuesMonthView(
-                it.Month, account.StateOf(it), map.NameOf(it.Node), it.Fen, it.Paid, it.Due, it.Policy, account.Granted(DuesRequestKind.Relief, it.Month)?.Quarters, it.Receipt))],
-            [.. from month in account.Payable() let bill = account.BillUpTo(month.Month) select new BillChoice(month.Month, bill.Total(), bill.Lines)],
-            await database.Query<DuesReceipt>($"select * from dues_receipt where member = {member} order by at desc, number desc limit {Paging.Most}"),
-            await database.Query<DuesRefund>($"""
-                select r.id, o.channel, r.fen, r.at, r.done_at from dues_order o join dues_refund r on r.payment = o.id where o.member = {member} order by r.at desc limit {Paging.Default}
-                """),
+            payer.Name,
+            account.ThisMonth,
+            !account.HasEnded && payer.Relation is not (Relation.Registered or Relation.ActivityCard),
+            last is { State: OrderState.Open, Url: not null } or { State: OrderState.Unmatched, Member.Length: > 0 }
+                && account.StillOwed(DuesBill.FromJson(last.Bill)) is not null,
+            last?.Channel,
+            [
+                .. HostsOf(payer)
+                    .Select(it => PayeeOf(map, it, host: true))
+                    .Prepend(PayeeOf(map, account.Home?.Id, host: false))
+                    .OfType<Payee>(),
+            ],
+            [
+                .. account.Months.Values.Select(it => new DuesMonthView(
+                    it.Month,
+                    account.StateOf(it),
+                    map.NameOf(it.Node),
+                    it.Fen,
+                    it.Paid,
+                    it.Due,
+                    it.Policy,
+                    account.Granted(DuesRequestKind.Relief, it.Month)?.Quarters,
+                    it.Receipt
+                )),
+            ],
+            [
+                .. from month in account.Payable()
+                let bill = account.BillUpTo(month.Month)
+                select new BillChoice(month.Month, bill.Total(), bill.Lines),
+            ],
+            await database.Query<DuesReceipt>(
+                $"select * from dues_receipt where member = {member} order by at desc, number desc limit {Paging.Most}"
+            ),
+            await database.Query<DuesRefund>(
+                $"""
+                select r.id, o.channel, r.fen, r.at, r.done_at from dues_order o join dues_refund r on r.payment = o.id
+                    where o.member = {member} order by r.at desc limit {Paging.Default}
+                """
+            ),
             [.. account.Requests.Where(static it => it.Kind != DuesRequestKind.Case).Reverse()],
-            await database.Query<DuesNotice>($"select at, kind, officer from dues_notice where member = {member} order by at desc limit {Paging.Default}"));
+            await database.Query<DuesNotice>(
+                $"select at, kind, officer from dues_notice where member = {member} order by at desc limit {Paging.Default}"
+            )
+        );
     }
 
     [method: ExplicitConstructor]
     private sealed record StoredLink(string Member, DateOnly LastMonth);
 }
 
-/// <summary>The audit's names for what is done here. No entry names the member, a branch or an amount. The names are stored: never rename one.</summary>
+/// <summary>
+/// The audit's names for what is done here. No entry names the member, a branch or an amount. The names are stored:
+/// never rename one.
+/// </summary>
 public static class DuesActions
 {
     public const string Base = "dues.base";

@@ -7,15 +7,25 @@ public sealed record AccountRule(FundAccount Account, string Name, bool Closed)
 {
     private const int NameMost = 20;
 
-    /// <param name="before">The rules of the last version. An account that it added may have vouchers, so it has to keep a name.</param>
+    /// <param name="before">
+    /// The rules of the last version. An account that it added may have vouchers, so it has to keep a name.
+    /// </param>
     internal static bool AreValid(AccountRule[] rules, AccountRule[] before) =>
-        rules.All(static it => it is { Name: not null } && it.Name == PlainText.Clean(it.Name) && PlainText.CodePoints(it.Name) <= NameMost
-            && (!it.Closed || CanClose(it.Account)) && (it.Name.Length > 0 || !IsAdded(it.Account)))
+        rules.All(static it =>
+            it is { Name: not null }
+            && it.Name == PlainText.Clean(it.Name)
+            && PlainText.CodePoints(it.Name) <= NameMost
+            && (!it.Closed || CanClose(it.Account))
+            && (it.Name.Length > 0 || !IsAdded(it.Account))
+        )
         && rules.DistinctBy(static it => it.Account).Count() == rules.Length
         && before.All(old => !IsAdded(old.Account) || rules.Any(it => it.Account == old.Account));
 
     internal static bool IsAdded(FundAccount? account) =>
-        account is (>= FundAccount.AddedIncome1 and <= FundAccount.AddedIncome4) or (>= FundAccount.AddedUse1 and <= FundAccount.AddedUse8);
+        account
+            is (>= FundAccount.AddedIncome1 and <= FundAccount.AddedIncome4)
+                or (>= FundAccount.AddedUse1 and <= FundAccount.AddedUse8);
 
-    private static bool CanClose(FundAccount account) => account is FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Remitted);
+    private static bool CanClose(FundAccount account) =>
+        account is FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Remitted);
 }

@@ -5,22 +5,46 @@ using Storage;
 
 namespace Grains.Dues;
 
-/// <summary>An organisation of the tree. A committee that has opened its books has a <paramref name="FirstMonth"/>.</summary>
+/// <summary>
+/// An organisation of the tree. A committee that has opened its books has a <paramref name="FirstMonth"/>.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record BooksNode(
-    string Id, string? Parent, NodeKind Kind, string Name, string Path, DateTimeOffset? DissolvedAt, string? Successor,
-    DateOnly? FirstMonth, DateTimeOffset? OpenedAt)
+    string Id,
+    string? Parent,
+    NodeKind Kind,
+    string Name,
+    string Path,
+    DateTimeOffset? DissolvedAt,
+    string? Successor,
+    DateOnly? FirstMonth,
+    DateTimeOffset? OpenedAt
+)
 {
-    /// <summary>A committee may, and so may an organisation that has none above it, such as a branch with a hub of its own.</summary>
+    /// <summary>
+    /// A committee may, and so may an organisation that has none above it, such as a branch with a hub of its own.
+    /// </summary>
     public bool MayKeepBooks => Kind == NodeKind.Committee || Parent is null;
 }
 
-/// <summary>The tree as money sees it, with the policies and exchange rates. It never changes; a newer one replaces it.</summary>
-public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<BooksNode> nodes, IReadOnlyList<DuesPolicy> policies, IReadOnlyList<ExchangeRate> rates)
+/// <summary>
+/// The tree as money sees it, with the policies and exchange rates. It never changes; a newer one replaces it.
+/// </summary>
+public sealed class BooksMap(
+    (long Tree, long Settings) version,
+    IReadOnlyList<BooksNode> nodes,
+    IReadOnlyList<DuesPolicy> policies,
+    IReadOnlyList<ExchangeRate> rates
+)
 {
     private readonly Dictionary<string, BooksNode> _nodes = nodes.ToDictionary(static it => it.Id);
-    private readonly string[] _books = [.. nodes.Where(static it => it.FirstMonth is not null).Select(static it => it.Id)];
-    private readonly ILookup<string?, BooksNode> _children = nodes.Where(static it => it.DissolvedAt is null).ToLookup(static it => it.Parent);
+    private readonly string[] _books =
+    [
+        .. nodes.Where(static it => it.FirstMonth is not null).Select(static it => it.Id),
+    ];
+    private readonly ILookup<string?, BooksNode> _children = nodes
+        .Where(static it => it.DissolvedAt is null)
+        .ToLookup(static it => it.Parent);
 
     public (long Tree, long Settings) Version => version;
 
@@ -35,13 +59,16 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
 
     public string NameOf(string? id) => Find(id)?.Name ?? "";
 
-    /// <summary>The branch that a roster's money belongs to today: a group's is its branch's, a merged branch's its successor's.</summary>
-    public BooksNode? Branch(string? id) => Find(id) switch
-    {
-        { Kind: NodeKind.Group } group => Branch(group.Parent),
-        { DissolvedAt: not null } gone => Branch(gone.Successor ?? gone.Parent),
-        var node => node,
-    };
+    /// <summary>
+    /// The branch that a roster's money belongs to today: a group's is its branch's, a merged branch's its successor's.
+    /// </summary>
+    public BooksNode? Branch(string? id) =>
+        Find(id) switch
+        {
+            { Kind: NodeKind.Group } group => Branch(group.Parent),
+            { DissolvedAt: not null } gone => Branch(gone.Successor ?? gone.Parent),
+            var node => node,
+        };
 
     /// <summary>The branch and everything above it, nearest first.</summary>
     public IEnumerable<BooksNode> Upwards(string? id)
@@ -64,10 +91,12 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
     public BooksNode? Books(string? id) => Committee(id) is { FirstMonth: not null } books ? books : null;
 
     /// <summary>The books of these organisations, and of committees that were merged into them.</summary>
-    public string[] BooksKeptBy(string[] keepers) => [.. _books.Where(it => Branch(it) is { } keeper && keepers.Contains(keeper.Id))];
+    public string[] BooksKeptBy(string[] keepers) =>
+        [.. _books.Where(it => Branch(it) is { } keeper && keepers.Contains(keeper.Id))];
 
     /// <summary>The committee, if it kept books and was then merged into another.</summary>
-    public BooksNode? MergedBooks(string? id) => Find(id) is { FirstMonth: not null, DissolvedAt: not null } books ? books : null;
+    public BooksNode? MergedBooks(string? id) =>
+        Find(id) is { FirstMonth: not null, DissolvedAt: not null } books ? books : null;
 
     /// <summary>The books that carry on for these: their successor's after a merger, otherwise the same.</summary>
     public string HeirOf(string books) => Books(books)?.Id ?? books;
@@ -94,12 +123,23 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
     public BooksMap Map => map;
 
     /// <summary>The organisations at which the person is finance officer, secretary or deputy.</summary>
-    public IEnumerable<BooksNode> Desks => by.Offices.Select(it => map.Find(it.Node)).OfType<BooksNode>().Where(it => HoldsPost(it.Id) || Leads(it.Id)).Distinct();
+    public IEnumerable<BooksNode> Desks =>
+        by
+            .Offices.Select(it => map.Find(it.Node))
+            .OfType<BooksNode>()
+            .Where(it => HoldsPost(it.Id) || Leads(it.Id))
+            .Distinct();
 
-    /// <summary>A finance officer serves everything below them in their own books, and other books only where nobody nearer holds the post.</summary>
+    /// <summary>
+    /// A finance officer serves everything below them in their own books, and other books only where nobody nearer
+    /// holds the post.
+    /// </summary>
     public bool Serves(string? node) =>
         map.Upwards(node).FirstOrDefault(it => HoldsPost(it.Id)) is { } own
-        && (map.Committee(own.Id) == map.Committee(node) || map.Upwards(node).FirstOrDefault(it => staffed.Contains(it.Id)) == own);
+        && (
+            map.Committee(own.Id) == map.Committee(node)
+            || map.Upwards(node).FirstOrDefault(it => staffed.Contains(it.Id)) == own
+        );
 
     /// <summary>Secretary or deputy of this very organisation.</summary>
     public bool Leads(string? node) => map.Branch(node) is { } branch && Rights.LeadsDesk(by, branch.Id);
@@ -112,15 +152,20 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
 
     public string[] ServedBelow(BooksNode node) => [.. map.Downwards(node).Select(static it => it.Id).Where(Serves)];
 
-    private IEnumerable<string> FinanceOf(string? node) => staffed[map.Upwards(node).FirstOrDefault(it => staffed.Contains(it.Id))?.Id ?? ""];
+    private IEnumerable<string> FinanceOf(string? node) =>
+        staffed[map.Upwards(node).FirstOrDefault(it => staffed.Contains(it.Id))?.Id ?? ""];
 
-    private bool HoldsPost(string node) => Rights.IsPartyMember(by.Category) && by.Offices.Any(it => it.Role == Role.Finance && it.Node == node);
+    private bool HoldsPost(string node) =>
+        Rights.IsPartyMember(by.Category) && by.Offices.Any(it => it.Role == Role.Finance && it.Node == node);
 }
 
 [method: ExplicitConstructor]
 internal sealed record FundOfficer(string Member, string Node, Role Role);
 
-/// <summary>Keeps the current <see cref="BooksMap"/> and knows the officers. Each call checks the versions, so no process sees an old tree.</summary>
+/// <summary>
+/// Keeps the current <see cref="BooksMap"/> and knows the officers. Each call checks the versions, so no process sees
+/// an old tree.
+/// </summary>
 public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>The kind of notice that makes officers' pages read again.</summary>
@@ -128,41 +173,69 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
 
     private BooksMap? _map;
 
-    private Sql Running => $"o.ended_at is null and (o.until is null or o.until > {clock.Now()}) and m.category in ('Full', 'Probationary', 'Disciplined')";
+    private Sql Running =>
+        $"o.ended_at is null and (o.until is null or o.until > {clock.Now()}) and m.category in ('Full', 'Probationary', 'Disciplined')";
 
     public async Task<BooksMap> Map()
     {
-        var version = await database.First<(long, long)>($"select t.version, r.settings from organisation_tree t, dues_run r");
-        return _map is { } known && known.Version == version ? known : _map = new BooksMap(
-            version,
-            await database.Query<BooksNode>($"""
-                select n.id, n.parent, n.kind, n.name, n.path, n.dissolved_at, s.successor, b.first_month, b.opened_at
-                from node n left join books b on b.node = n.id left join node_successor s on s.node = n.id
-                where substr(n.path, 1, 3) = '/b-' order by n.name, n.id
-                """),
-            [DuesPolicy.Regulation, .. (await database.Query<string>($"select body from dues_policy order by version")).Select(static it => JsonSerializer.Deserialize<DuesPolicy>(it)!)],
-            await database.Query<ExchangeRate>($"select currency, month, millionths, at from dues_rate order by month desc, currency"));
+        var version = await database.First<(long, long)>(
+            $"select t.version, r.settings from organisation_tree t, dues_run r"
+        );
+        return _map is { } known && known.Version == version
+            ? known
+            : _map = new BooksMap(
+                version,
+                await database.Query<BooksNode>(
+                    $"""
+                    select n.id, n.parent, n.kind, n.name, n.path, n.dissolved_at, s.successor, b.first_month,
+                        b.opened_at
+                    from node n left join books b on b.node = n.id left join node_successor s on s.node = n.id
+                    where substr(n.path, 1, 3) = '/b-' order by n.name, n.id
+                    """
+                ),
+                [
+                    DuesPolicy.Regulation,
+                    .. (await database.Query<string>($"select body from dues_policy order by version")).Select(
+                        static it => JsonSerializer.Deserialize<DuesPolicy>(it)!
+                    ),
+                ],
+                await database.Query<ExchangeRate>(
+                    $"select currency, month, millionths, at from dues_rate order by month desc, currency"
+                )
+            );
     }
 
-    /// <summary>Every officer's right to dues and funds comes from here, so this is where a locked account loses them all.</summary>
+    /// <summary>
+    /// Every officer's right to dues and funds comes from here, so this is where a locked account loses them all.
+    /// </summary>
     public async Task<FundRights> RightsOf(Actor by)
     {
         var locked = by.Offices.Length > 0 && await IdentityLock.IsOn(database, by.Member);
         var map = await Map();
         // A large hub has thousands of finance officers, and a branch's secretary never needs to know them.
-        var staffed = !by.Offices.Any(it => it.Role == Role.Finance || map.Find(it.Node)?.FirstMonth is not null) ? []
-            : await database.Query<FundOfficer>($"select o.member, o.node, o.role from office o join member m on m.id = o.member where o.role = 'Finance' and {Running}");
-        return new(locked ? by with { Offices = [] } : by, map, staffed.ToLookup(static it => it.Node, static it => it.Member), locked);
+        var staffed = !by.Offices.Any(it => it.Role == Role.Finance || map.Find(it.Node)?.FirstMonth is not null)
+            ? []
+            : await database.Query<FundOfficer>(
+                $"select o.member, o.node, o.role from office o join member m on m.id = o.member where o.role = 'Finance' and {Running}"
+            );
+        return new(
+            locked ? by with { Offices = [] } : by,
+            map,
+            staffed.ToLookup(static it => it.Node, static it => it.Member),
+            locked
+        );
     }
 
     /// <summary>Finance officers, secretaries and deputies from a branch upwards, nearest first.</summary>
     internal async Task<List<FundOfficer>> Officers(BooksMap map, string? node)
     {
         string[] line = [.. map.Upwards(node).Select(static it => it.Id)];
-        var officers = await database.Query<FundOfficer>($"""
+        var officers = await database.Query<FundOfficer>(
+            $"""
             select o.member, o.node, o.role from office o join member m on m.id = o.member
             where o.node in {line} and o.role in ('Finance', 'Secretary', 'Deputy') and {Running}
-            """);
+            """
+        );
         return [.. officers.OrderBy(it => Array.IndexOf(line, it.Node)).ThenBy(static it => it.Role)];
     }
 

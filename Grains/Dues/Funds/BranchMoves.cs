@@ -9,24 +9,39 @@ public sealed class BranchSuccession(HubDatabase database) : IFeature, INodeEnds
     public void Merges(Changes changes, string node, string into, TreeEvent change)
     {
         Sql branch = $"(select case when kind = 'Group' then parent else id end from node where id = {into})";
-        changes.May($"insert into node_successor (node, successor) values ({node}, {into})")
-            .May($"update dues_account set version = version + 1 where member in (select member from dues_month where node = {node})")
+        changes
+            .May($"insert into node_successor (node, successor) values ({node}, {into})")
+            .May(
+                $"update dues_account set version = version + 1 where member in (select member from dues_month where node = {node})"
+            )
             .May($"update dues_month set node = {branch} where node = {node}")
             .May($"update dues_batch set node = {branch} where node = {node}")
-            .May($"update dues_request set desk = {branch} where desk = {node} and (decided_at is null or kind = 'Dispute')")
+            .May(
+                $"update dues_request set desk = {branch} where desk = {node} and (decided_at is null or kind = 'Dispute')"
+            )
             .May($"update fund_entry set node = {branch} where node = {node}")
             .May($"update fund_entry set target = {branch} where target = {node}");
     }
 
-    public async Task<bool> Needs(string node) => await database.First<string>($"""
-        select node from dues_month where node = {node} and receipt is null
-        union all select node from fund_entry where target = {node}
-        union all select node from books where node = {node} limit 1
-        """) is not null;
+    public async Task<bool> Needs(string node) =>
+        await database.First<string>(
+            $"""
+            select node from dues_month where node = {node} and receipt is null
+            union all select node from fund_entry where target = {node}
+            union all select node from books where node = {node} limit 1
+            """
+        )
+            is not null;
 }
 
 /// <summary>After the tree has changed, moves the balances of merged and moved branches by voucher.</summary>
-public sealed class BranchMoves(CommandRunner commands, HubDatabase database, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class BranchMoves(
+    CommandRunner commands,
+    HubDatabase database,
+    BooksDirectory directory,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const string Memo = "组织调整，划转余额";
 
@@ -40,7 +55,9 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
         {
             var books = await BooksState.ReadOwn(database, map, id);
             var moves = MoveBalances(books, today).Then(MoveCash(books, today)).Then(MoveDebts(books, today));
-            complete &= moves.Writes.Count == 0 || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
+            complete &=
+                moves.Writes.Count == 0
+                || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
         }
 
         _followed = complete ? (map, today) : default;
@@ -60,10 +77,30 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
             var fen = books.Balances.Of(holder, source);
             var owes = to != books.Id && map.Find(books.Id)!.DissolvedAt is null;
             changes
-                .Then(new Voucher(Ids.New("v-"), books.Id, today, Memo)
-                    .Move(fen, FundAccount.Surplus, owes ? FundAccount.HeldForBooks : FundAccount.Bank, creditNode: owes ? to : null, holder: holder, source: source).Post())
-                .Then(new Voucher(Ids.New("v-"), to, today, Memo)
-                    .Move(fen, owes ? FundAccount.InTransit : FundAccount.Bank, FundAccount.Surplus, owes ? books.Id : null, holder: map.Branch(holder)!.Id, source: source).Post());
+                .Then(
+                    new Voucher(Ids.New("v-"), books.Id, today, Memo)
+                        .Move(
+                            fen,
+                            FundAccount.Surplus,
+                            owes ? FundAccount.HeldForBooks : FundAccount.Bank,
+                            creditNode: owes ? to : null,
+                            holder: holder,
+                            source: source
+                        )
+                        .Post()
+                )
+                .Then(
+                    new Voucher(Ids.New("v-"), to, today, Memo)
+                        .Move(
+                            fen,
+                            owes ? FundAccount.InTransit : FundAccount.Bank,
+                            FundAccount.Surplus,
+                            owes ? books.Id : null,
+                            holder: map.Branch(holder)!.Id,
+                            source: source
+                        )
+                        .Post()
+                );
         }
 
         return changes;
@@ -78,10 +115,14 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
             var keeper = map.Books(cash.Node)?.Id == heir ? map.Branch(cash.Node)!.Id : heir;
             if ((heir, keeper) != (books.Id, cash.Node))
             {
-                changes.Then(books.Balances.Unchanged(FundAccount.Cash, cash.Node)).Then(HandOver(books, FundAccount.Cash, cash, keeper, today));
+                changes
+                    .Then(books.Balances.Unchanged(FundAccount.Cash, cash.Node))
+                    .Then(HandOver(books, FundAccount.Cash, cash, keeper, today));
                 foreach (var issuer in map.BooksKeptBy([heir]).Union([books.Id]))
                 {
-                    changes.May($"update dues_receipt set node = {keeper} where node = {cash.Node} and books = {issuer} and channel = 'Cash' and banked_at is null and voided_at is null");
+                    changes.May(
+                        $"update dues_receipt set node = {keeper} where node = {cash.Node} and books = {issuer} and channel = 'Cash' and banked_at is null and voided_at is null"
+                    );
                 }
             }
         }
@@ -89,7 +130,10 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
         return changes;
     }
 
-    /// <summary>What a merged committee owes or is owed passes to its successor, in the books of both sides. Debts between the two end.</summary>
+    /// <summary>
+    /// What a merged committee owes or is owed passes to its successor, in the books of both sides. Debts between the
+    /// two end.
+    /// </summary>
     private static Changes MoveDebts(BooksState books, DateOnly today)
     {
         var (heir, changes) = (books.Map.HeirOf(books.Id), new Changes());
@@ -106,15 +150,28 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
             }
         }
 
-        return books.Positions(FundAccount.HeldForCentre).Where(_ => heir != books.Id)
-            .Aggregate(changes, (all, gifts) => all.Then(HandOver(books, FundAccount.HeldForCentre, gifts, heir, today)));
+        return books
+            .Positions(FundAccount.HeldForCentre)
+            .Where(_ => heir != books.Id)
+            .Aggregate(changes, (all, gifts) =>
+                all.Then(HandOver(books, FundAccount.HeldForCentre, gifts, heir, today))
+            );
     }
 
-    /// <summary>Clears an amount against the bank account, and records it again in the heir's books under <paramref name="node"/>, if one is given.</summary>
+    /// <summary>
+    /// Clears an amount against the bank account, and records it again in the heir's books under
+    /// <paramref name="node"/>, if one is given.
+    /// </summary>
     private static Changes HandOver(BooksState books, FundAccount account, NodeAmount it, string? node, DateOnly today)
     {
         var heir = books.Map.HeirOf(books.Id);
-        var outgoing = new Voucher(Ids.New("v-"), books.Id, today, Memo).Move(it.Fen, FundAccount.Bank, account, creditNode: it.Node, source: it.Source);
+        var outgoing = new Voucher(Ids.New("v-"), books.Id, today, Memo).Move(
+            it.Fen,
+            FundAccount.Bank,
+            account,
+            creditNode: it.Node,
+            source: it.Source
+        );
         var incoming = heir == books.Id ? outgoing : new Voucher(Ids.New("v-"), heir, today, Memo);
         incoming.Move(node is null ? 0 : it.Fen, account, FundAccount.Bank, node, source: it.Source);
         return incoming == outgoing ? outgoing.Post() : outgoing.Post().Then(incoming.Post());

@@ -7,46 +7,71 @@ namespace Grains.Dues;
 public enum FundKind
 {
     Income,
+
     /// <summary>Cash is taken to the bank.</summary>
     Deposit,
+
     /// <summary>The year's wages, of which 1 % is the limit of 税前列支.</summary>
     Wages,
+
     /// <summary>Pays other books what is held for them.</summary>
     Settle,
+
     /// <summary>Forwards large voluntary payments to the centre.</summary>
     Centre,
+
     /// <summary>The yearly report was presented to the members.</summary>
     Present,
+
     /// <summary>Asks the level above for money.</summary>
     Ask,
     Spend,
+
     /// <summary>专款专用.</summary>
     Allocate,
+
     /// <summary>返还.</summary>
     Return,
+
     /// <summary>上缴.</summary>
     Remit,
+
     /// <summary>Reverses income or spending.</summary>
     Reverse,
+
     /// <summary>Voids a receipt.</summary>
     Void,
+
     /// <summary>Sends unmatched money back.</summary>
     Refund,
+
     /// <summary>Books unmatched money as other income.</summary>
     Keep,
+
     /// <summary>Books the difference on a statement line.</summary>
     Adjust,
+
     /// <summary>交接.</summary>
     Handover,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum FundState { Pending, InTransit, Done, Refused, Reversed }
+public enum FundState
+{
+    Pending,
+    InTransit,
+    Done,
+    Refused,
+    Reversed,
+}
 
 /// <summary>Who has to sign after the person who made an entry. The names are stored.</summary>
 public enum FundSigner
 {
-    Nobody, Finance, Secretary,
+    Nobody,
+    Finance,
+    Secretary,
+
     /// <summary>Its maker holds both posts, so any other officer here or above signs.</summary>
     Another,
 }
@@ -56,28 +81,53 @@ public enum FundSigner
 /// <param name="Subject">What it refers to: an allocation, a request, another entry, a receipt, a payment or a statement line.</param>
 [method: ExplicitConstructor]
 public sealed record FundEntry(
-    string Id, FundKind Kind, FundState State, string Node, FundSource Source, long? Fen, string Memo, string Document, [property: JsonIgnore] string MadeBy, string MadeName,
-    DateTimeOffset At, FundSigner Needs, string? Target = null, FundAccount? Account = null, DateOnly? DecidedOn = null, string? Subject = null, int? Year = null,
-    [property: JsonIgnore] string? Once = null, [property: JsonIgnore] bool Guarded = false, string? SignedName = null, DateTimeOffset? SentAt = null,
-    string? Attachment = null, string? Minutes = null)
+    string Id,
+    FundKind Kind,
+    FundState State,
+    string Node,
+    FundSource Source,
+    long? Fen,
+    string Memo,
+    string Document,
+    [property: JsonIgnore] string MadeBy,
+    string MadeName,
+    DateTimeOffset At,
+    FundSigner Needs,
+    string? Target = null,
+    FundAccount? Account = null,
+    DateOnly? DecidedOn = null,
+    string? Subject = null,
+    int? Year = null,
+    [property: JsonIgnore] string? Once = null,
+    [property: JsonIgnore] bool Guarded = false,
+    string? SignedName = null,
+    DateTimeOffset? SentAt = null,
+    string? Attachment = null,
+    string? Minutes = null
+)
 {
     internal long Amount => Fen ?? 0;
 
     /// <summary>Whether it waits for this person's signature or confirmation.</summary>
-    internal bool WaitsFor(FundRights rights) => State switch
-    {
-        FundState.Pending when Kind == FundKind.Ask => rights.Serves(Target) || rights.Leads(Target),
-        // The other side confirms. A secretary is asked about an amount they may not see only if nobody else is on that side.
-        FundState.InTransit => rights.By.Member != MadeBy
-            && ((rights.Serves(Target) && !rights.Serves(Node)) || (rights.Leads(Target) && !(Guarded && rights.HasOtherFinance(Target, Node)))),
-        FundState.Pending => rights.By.Member != MadeBy && Needs switch
+    internal bool WaitsFor(FundRights rights) =>
+        State switch
         {
-            FundSigner.Finance => rights.Serves(Node),
-            FundSigner.Secretary => rights.Leads(Node) || rights.Leads(rights.Map.Committee(Node)?.Id),
-            _ => rights.Oversees(Node),
-        },
-        _ => false,
-    };
+            FundState.Pending when Kind == FundKind.Ask => rights.Serves(Target) || rights.Leads(Target),
+            // The other side confirms. A secretary is asked about an amount they may not see only if nobody else is on that side.
+            FundState.InTransit => rights.By.Member != MadeBy
+                && (
+                    (rights.Serves(Target) && !rights.Serves(Node))
+                    || (rights.Leads(Target) && !(Guarded && rights.HasOtherFinance(Target, Node)))
+                ),
+            FundState.Pending => rights.By.Member != MadeBy
+                && Needs switch
+                {
+                    FundSigner.Finance => rights.Serves(Node),
+                    FundSigner.Secretary => rights.Leads(Node) || rights.Leads(rights.Map.Committee(Node)?.Id),
+                    _ => rights.Oversees(Node),
+                },
+            _ => false,
+        };
 }
 
 /// <summary>Each kind reads the fields it needs.</summary>
@@ -85,8 +135,21 @@ public sealed record FundEntry(
 /// <param name="Minutes">A gathering with signed minutes, instead of <paramref name="DecidedOn"/>.</param>
 /// <param name="Attachment">The id of the uploaded invoice or other paper.</param>
 public sealed record MakeFundEntry(
-    string? RequestId, FundKind? Kind, FundSource? Source = null, FundAccount? Account = null, long? Fen = null, string? Memo = null, string? Document = null,
-    DateOnly? DecidedOn = null, string? Minutes = null, string? Target = null, string? Subject = null, int? Year = null, int? Percent = null, string? Attachment = null);
+    string? RequestId,
+    FundKind? Kind,
+    FundSource? Source = null,
+    FundAccount? Account = null,
+    long? Fen = null,
+    string? Memo = null,
+    string? Document = null,
+    DateOnly? DecidedOn = null,
+    string? Minutes = null,
+    string? Target = null,
+    string? Subject = null,
+    int? Year = null,
+    int? Percent = null,
+    string? Attachment = null
+);
 
 /// <summary>Signs, refuses or withdraws a pending entry, or confirms that money in transit has arrived.</summary>
 /// <param name="From">The state in which the signer saw it.</param>
@@ -94,7 +157,16 @@ public sealed record SignFundEntry(string? RequestId, FundState? From, bool? Agr
 
 /// <summary>Money that an organisation got for one purpose.</summary>
 [method: ExplicitConstructor]
-public sealed record Allocation(string Id, string Target, string Name, string Memo, FundSource Source, FundAccount Account, long Fen, long Spent)
+public sealed record Allocation(
+    string Id,
+    string Target,
+    string Name,
+    string Memo,
+    FundSource Source,
+    FundAccount Account,
+    long Fen,
+    long Spent
+)
 {
     public long Left => Fen - Spent;
 }

@@ -2,78 +2,151 @@ using Storage;
 
 namespace Grains.Dues;
 
-/// <summary>Makes and signs fund entries. Nothing reaches the ledger before the last signature, and everything is checked again then.</summary>
+/// <summary>
+/// Makes and signs fund entries. Nothing reaches the ledger before the last signature, and everything is checked again
+/// then.
+/// </summary>
 public sealed class FundService(
-    CommandRunner commands, HubDatabase database, BooksDirectory directory, FundQueries queries, FundPostings postings, SpendingEvidence evidence,
-    Receipts receipts, Orders orders, HubCalendar calendar) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    BooksDirectory directory,
+    FundQueries queries,
+    FundPostings postings,
+    SpendingEvidence evidence,
+    Receipts receipts,
+    Orders orders,
+    HubCalendar calendar
+) : IFeature
 {
     /// <summary>Answers the entry's id.</summary>
-    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry asked) => commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
-    {
-        var rights = await directory.RightsOf(by);
-        var (finance, leads) = (rights.Serves(node), rights.Leads(node));
-        if (!(asked.Kind == FundKind.Present ? leads : finance || (leads && asked.Kind is null or FundKind.Spend or FundKind.Ask or FundKind.Allocate)))
+    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
         {
-            return rights.Denied;
-        }
+            var rights = await directory.RightsOf(by);
+            var (finance, leads) = (rights.Serves(node), rights.Leads(node));
+            if (
+                !(
+                    asked.Kind == FundKind.Present
+                        ? leads
+                        : finance
+                            || (leads && asked.Kind is null or FundKind.Spend or FundKind.Ask or FundKind.Allocate)
+                )
+            )
+            {
+                return rights.Denied;
+            }
 
-        if (asked.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
+            if (asked.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
+            {
+                return asked.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
+            }
+
+            var needs =
+                kind
+                    is FundKind.Income
+                        or FundKind.Deposit
+                        or FundKind.Wages
+                        or FundKind.Settle
+                        or FundKind.Centre
+                        or FundKind.Present
+                    ? FundSigner.Nobody
+                : kind == FundKind.Handover || !finance ? FundSigner.Finance
+                : leads ? FundSigner.Another
+                : FundSigner.Secretary;
+            var (refusal, it) = await Complete(
+                books,
+                asked,
+                new FundEntry(
+                    Ids.New("e-"),
+                    kind,
+                    FundState.Pending,
+                    rights.Map.Branch(node)!.Id,
+                    asked.Source ?? FundSource.Dues,
+                    0,
+                    PlainText.Clean(asked.Memo),
+                    PlainText.Clean(asked.Document),
+                    by.Member,
+                    by.Name,
+                    now,
+                    needs
+                )
+            );
+            var needsMemo =
+                kind == FundKind.Income
+                || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
+            refusal ??=
+                Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost
+                || (needsMemo && it.Memo.Length == 0)
+                    ? DuesRefusals.Note
+                : UsesClosedAccount(rights.Map, it) ? FundsRefusals.AccountClosed
+                : it.Once is not null
+                && await database.First<string>($"select id from fund_entry where once = {it.Once}") is not null
+                    ? FundsRefusals.Twice
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            // An entry that could not be posted is refused at once, unless trying amounts would tell a secretary a withheld balance.
+            var posted = await postings.Post(books, it, now);
+            return posted.Refusal is not null && (finance || it.Node != books.Id || it.Source != FundSource.Dues)
+                ? posted
+                : books
+                    .Claim()
+                    .Must(
+                        $"""
+                        insert into fund_entry (id, kind, state, node, target, source, account, fen, guarded, memo,
+                            document, decided_on,
+                            attachment, minutes, subject, year, once, needs, made_by, made_name, at)
+                        values ({it.Id}, {kind}, {it.State}, {it.Node}, {it.Target}, {it.Source}, {it.Account},
+                            {it.Fen}, {it.Guarded}, {it.Memo}, {it.Document}, {it.DecidedOn},
+                            {it.Attachment}, {it.Minutes}, {it.Subject}, {it.Year}, {it.Once}, {needs}, {by.Member},
+                                {by.Name}, {now})
+                        """
+                    )
+                    .Then(needs == FundSigner.Nobody ? posted : new Changes())
+                    .Then(await directory.TellDesks(rights.Map, it.Node, it.Target))
+                    .Audit(FundActions.Enter, it.Id)
+                    .Answer(it.Id);
+        });
+
+    public Task<Refusal?> Sign(Actor by, string id, SignFundEntry asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{id} {asked.From} {asked.Agree}", async now =>
         {
-            return asked.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
-        }
+            var rights = await directory.RightsOf(by);
+            if (
+                await queries.Entry(id) is not { } it
+                || !(rights.Oversees(it.Node) || rights.Oversees(it.Target))
+                || await BooksState.Read(database, rights.Map, it.State == FundState.InTransit ? it.Target! : it.Node)
+                    is not { } books
+            )
+            {
+                return rights.Denied;
+            }
 
-        var needs = kind is FundKind.Income or FundKind.Deposit or FundKind.Wages or FundKind.Settle or FundKind.Centre or FundKind.Present ? FundSigner.Nobody
-            : kind == FundKind.Handover || !finance ? FundSigner.Finance : leads ? FundSigner.Another : FundSigner.Secretary;
-        var (refusal, it) = await Complete(books, asked, new FundEntry(
-            Ids.New("e-"), kind, FundState.Pending, rights.Map.Branch(node)!.Id, asked.Source ?? FundSource.Dues, 0, PlainText.Clean(asked.Memo), PlainText.Clean(asked.Document),
-            by.Member, by.Name, now, needs));
-        var needsMemo = kind == FundKind.Income || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
-        refusal ??= Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost || (needsMemo && it.Memo.Length == 0) ? DuesRefusals.Note
-            : UsesClosedAccount(rights.Map, it) ? FundsRefusals.AccountClosed
-            : it.Once is not null && await database.First<string>($"select id from fund_entry where once = {it.Once}") is not null ? FundsRefusals.Twice
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        // An entry that could not be posted is refused at once, unless trying amounts would tell a secretary a withheld balance.
-        var posted = await postings.Post(books, it, now);
-        return posted.Refusal is not null && (finance || it.Node != books.Id || it.Source != FundSource.Dues) ? posted : books.Claim()
-            .Must($"""
-                insert into fund_entry (id, kind, state, node, target, source, account, fen, guarded, memo, document, decided_on,
-                    attachment, minutes, subject, year, once, needs, made_by, made_name, at)
-                values ({it.Id}, {kind}, {it.State}, {it.Node}, {it.Target}, {it.Source}, {it.Account}, {it.Fen}, {it.Guarded}, {it.Memo}, {it.Document}, {it.DecidedOn},
-                    {it.Attachment}, {it.Minutes}, {it.Subject}, {it.Year}, {it.Once}, {needs}, {by.Member}, {by.Name}, {now})
-                """)
-            .Then(needs == FundSigner.Nobody ? posted : new Changes())
-            .Then(await directory.TellDesks(rights.Map, it.Node, it.Target)).Audit(FundActions.Enter, it.Id).Answer(it.Id);
-    });
-
-    public Task<Refusal?> Sign(Actor by, string id, SignFundEntry asked) => commands.Run(by.Member, asked.RequestId, $"{id} {asked.From} {asked.Agree}", async now =>
-    {
-        var rights = await directory.RightsOf(by);
-        if (await queries.Entry(id) is not { } it || !(rights.Oversees(it.Node) || rights.Oversees(it.Target))
-            || await BooksState.Read(database, rights.Map, it.State == FundState.InTransit ? it.Target! : it.Node) is not { } books)
-        {
-            return rights.Denied;
-        }
-
-        var mine = it.WaitsFor(rights);
-        Changes signed = (it.State, asked.Agree) switch
-        {
-            (_, null) => Rulebook.Invalid,
-            _ when asked.From != it.State => FundsRefusals.State,
-            (FundState.Pending, false) when mine || it.MadeBy == by.Member =>
-                new Changes().Must($"update fund_entry set state = 'Refused', once = null, signed_name = {by.Name} where id = {id} and state = 'Pending'"),
-            (FundState.Pending or FundState.InTransit, _) when !mine => FundsRefusals.Signer,
-            (FundState.Pending, true) when it.Kind != FundKind.Ask =>
-                new Changes().Must($"update fund_entry set signed_name = {by.Name} where id = {id}").Then(await postings.Post(books, it, now)),
-            (FundState.InTransit, true) => await postings.Arrive(it, now),
-            _ => FundsRefusals.State,
-        };
-        return signed.Refusal ?? books.Claim().Then(signed).Then(await directory.TellDesks(rights.Map, it.Node, it.Target)).Audit(FundActions.Sign, id);
-    });
+            var mine = it.WaitsFor(rights);
+            Changes signed = (it.State, asked.Agree) switch
+            {
+                (_, null) => Rulebook.Invalid,
+                _ when asked.From != it.State => FundsRefusals.State,
+                (FundState.Pending, false) when mine || it.MadeBy == by.Member => new Changes().Must(
+                    $"update fund_entry set state = 'Refused', once = null, signed_name = {by.Name} where id = {id} and state = 'Pending'"
+                ),
+                (FundState.Pending or FundState.InTransit, _) when !mine => FundsRefusals.Signer,
+                (FundState.Pending, true) when it.Kind != FundKind.Ask => new Changes()
+                    .Must($"update fund_entry set signed_name = {by.Name} where id = {id}")
+                    .Then(await postings.Post(books, it, now)),
+                (FundState.InTransit, true) => await postings.Arrive(it, now),
+                _ => FundsRefusals.State,
+            };
+            return signed.Refusal
+                ?? books
+                    .Claim()
+                    .Then(signed)
+                    .Then(await directory.TellDesks(rights.Map, it.Node, it.Target))
+                    .Audit(FundActions.Sign, id);
+        });
 
     /// <summary>Art. 19 lists what dues may pay for.</summary>
     private static Refusal? AskPurpose(FundEntry it) =>
@@ -91,62 +164,182 @@ public sealed class FundService(
     /// <summary>Takes from the request what the kind needs, and works out the amounts that nobody types.</summary>
     private async Task<(Refusal?, FundEntry)> Complete(BooksState books, MakeFundEntry asked, FundEntry it)
     {
-        var (map, balances, today, isCommittee) = (books.Map, books.Balances, calendar.DateOf(it.At), it.Node == books.Id);
+        var (map, balances, today, isCommittee) = (
+            books.Map,
+            books.Balances,
+            calendar.DateOf(it.At),
+            it.Node == books.Id
+        );
         var typed = it with { Fen = asked.Fen, Account = asked.Account };
         var amount = asked.Fen is > 0 and <= Money.Most ? null : DuesRefusals.Amount;
-        var below = map.Branch(asked.Target) is { } target && map.Above(target.Id)?.Id == it.Node && map.Books(target.Id) is not null ? target.Id : null;
+        var below =
+            map.Branch(asked.Target) is { } target
+            && map.Above(target.Id)?.Id == it.Node
+            && map.Books(target.Id) is not null
+                ? target.Id
+                : null;
         var year = asked.Year ?? today.Year - 1;
-        var yearly = it with { Source = FundSource.Dues, Year = year, Once = $"{it.Kind}/{(it.Kind == FundKind.Return ? below : it.Node)}/{year}" };
-        var correction = it with { Source = FundSource.Dues, Subject = asked.Subject, Once = $"{it.Kind}/{asked.Subject}", Guarded = true };
+        var yearly = it with
+        {
+            Source = FundSource.Dues,
+            Year = year,
+            Once = $"{it.Kind}/{(it.Kind == FundKind.Return ? below : it.Node)}/{year}",
+        };
+        var correction = it with
+        {
+            Source = FundSource.Dues,
+            Subject = asked.Subject,
+            Once = $"{it.Kind}/{asked.Subject}",
+            Guarded = true,
+        };
         switch (it.Kind)
         {
             case FundKind.Income:
                 // Dues reach a branch only as a return or an allocation.
-                return (amount ?? (asked.Account is not (FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Training)) ? Rulebook.Invalid
-                    : !isCommittee && it.Source == FundSource.Dues ? FundsRefusals.Level : null), typed);
+                return (
+                    amount
+                        ?? (
+                            asked.Account
+                                is not (FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Training))
+                                ? Rulebook.Invalid
+                            : !isCommittee && it.Source == FundSource.Dues ? FundsRefusals.Level
+                            : null
+                        ),
+                    typed
+                );
             case FundKind.Spend:
-                return (amount ?? AskPurpose(typed)) is { } invalid ? (invalid, it) : await evidence.Attach(map, asked, typed with { Subject = asked.Subject });
+                return (amount ?? AskPurpose(typed)) is { } invalid
+                    ? (invalid, it)
+                    : await evidence.Attach(map, asked, typed with { Subject = asked.Subject });
             case FundKind.Ask:
                 var above = map.Above(it.Node)?.Id;
-                return (amount ?? AskPurpose(typed) ?? (above is null || (asked.Target ?? above) != above ? FundsRefusals.Level : null), typed with { Target = above });
+                return (
+                    amount
+                        ?? AskPurpose(typed)
+                        ?? (above is null || (asked.Target ?? above) != above ? FundsRefusals.Level : null),
+                    typed with
+                    {
+                        Target = above,
+                    }
+                );
             case FundKind.Allocate when below is not null:
-                return (amount ?? AskPurpose(typed), typed with { Target = below, Subject = asked.Subject, Once = asked.Subject is null ? null : correction.Once });
+                return (
+                    amount ?? AskPurpose(typed),
+                    typed with
+                    {
+                        Target = below,
+                        Subject = asked.Subject,
+                        Once = asked.Subject is null ? null : correction.Once,
+                    }
+                );
             case FundKind.Return or FundKind.Remit or FundKind.Present when year < 2000 || year >= today.Year:
                 return (FundsRefusals.Year, it);
             case FundKind.Return when below is not null:
                 var paidIn = map.Books(below)!.Id == books.Id ? await books.PaidInBy(database, below, year) : 0;
-                var returned = await database.First<string>($"select id from fund_entry where target = {below} and kind = 'Return' and year = {year} and state <> 'Refused'");
+                var returned = await database.First<string>(
+                    $"select id from fund_entry where target = {below} and kind = 'Return' and year = {year} and state <> 'Refused'"
+                );
                 return asked.Percent is not (> 0 and <= 100) ? (FundsRefusals.Year, it)
                     : returned is not null ? (FundsRefusals.Twice, it)
-                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.PayersLeast ? (FundsRefusals.Few, it)
+                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.PayersLeast
+                        ? (FundsRefusals.Few, it)
                     : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, asked.Percent.Value, 100) });
-            case FundKind.Remit when isCommittee && (map.Above(it.Node) is not null || map.Find(it.Node)!.Parent is null):
-                return IfAny(yearly with { Target = map.Above(it.Node)?.Id, Fen = await books.Remittance(database, year), Guarded = await queries.HasFewPayers(books, year) });
+            case FundKind.Remit
+                when isCommittee && (map.Above(it.Node) is not null || map.Find(it.Node)!.Parent is null):
+                return IfAny(
+                    yearly with
+                    {
+                        Target = map.Above(it.Node)?.Id,
+                        Fen = await books.Remittance(database, year),
+                        Guarded = await queries.HasFewPayers(books, year),
+                    }
+                );
             case FundKind.Present:
                 return (books.ClosedYears.Contains(year) ? null : FundsRefusals.YearOpen, yearly);
             case FundKind.Wages when isCommittee:
-                return (amount, it with { Fen = asked.Fen, Source = FundSource.PreTax, Year = asked.Year ?? today.Year });
+                return (
+                    amount,
+                    it with
+                    {
+                        Fen = asked.Fen,
+                        Source = FundSource.PreTax,
+                        Year = asked.Year ?? today.Year,
+                    }
+                );
             case FundKind.Deposit:
-                return IfAny(it with { Fen = balances.On(FundAccount.Cash, it.Node), Source = FundSource.Dues, Guarded = true });
+                return IfAny(
+                    it with
+                    {
+                        Fen = balances.On(FundAccount.Cash, it.Node),
+                        Source = FundSource.Dues,
+                        Guarded = true,
+                    }
+                );
             case FundKind.Settle when isCommittee && map.Books(asked.Target) is not null:
-                return IfAny(it with { Fen = books.Debts().FirstOrDefault(debt => (debt.Node, debt.Source) == (asked.Target, it.Source))?.Fen, Target = asked.Target, Guarded = true });
+                return IfAny(
+                    it with
+                    {
+                        Fen = books
+                            .Debts()
+                            .FirstOrDefault(debt => (debt.Node, debt.Source) == (asked.Target, it.Source))
+                            ?.Fen,
+                        Target = asked.Target,
+                        Guarded = true,
+                    }
+                );
             case FundKind.Centre when isCommittee:
-                return IfAny(it with { Fen = -balances.On(FundAccount.HeldForCentre), Source = FundSource.Dues, Guarded = true });
+                return IfAny(
+                    it with
+                    {
+                        Fen = -balances.On(FundAccount.HeldForCentre),
+                        Source = FundSource.Dues,
+                        Guarded = true,
+                    }
+                );
             case FundKind.Handover:
-                return (null, it with { Fen = Enum.GetValues<FundSource>().Sum(source => balances.Of(it.Node, source)), Guarded = isCommittee });
+                return (
+                    null,
+                    it with
+                    {
+                        Fen = Enum.GetValues<FundSource>().Sum(source => balances.Of(it.Node, source)),
+                        Guarded = isCommittee,
+                    }
+                );
             case FundKind.Reverse:
-                return await queries.Entry(asked.Subject) is { Kind: FundKind.Income or FundKind.Spend } wrong && wrong.Node == it.Node
-                    ? (null, correction with { Fen = wrong.Fen, Source = wrong.Source, Account = wrong.Account, Guarded = false }) : (Rulebook.NotFound, it);
+                return
+                    await queries.Entry(asked.Subject) is { Kind: FundKind.Income or FundKind.Spend } wrong
+                    && wrong.Node == it.Node
+                    ? (
+                        null,
+                        correction with
+                        {
+                            Fen = wrong.Fen,
+                            Source = wrong.Source,
+                            Account = wrong.Account,
+                            Guarded = false,
+                        }
+                    )
+                    : (Rulebook.NotFound, it);
             case FundKind.Void:
                 return await receipts.Find(asked.Subject) is { } receipt && map.Branch(receipt.Node)?.Id == it.Node
-                    ? (null, correction with { Fen = receipt.Fen, Document = $"{receipt.Year}-{receipt.Number:D6}" }) : (Rulebook.NotFound, it);
+                    ? (null, correction with { Fen = receipt.Fen, Document = $"{receipt.Year}-{receipt.Number:D6}" })
+                    : (Rulebook.NotFound, it);
             case FundKind.Refund or FundKind.Keep:
                 // The money is either sent back or kept, so the two share a key.
                 return await orders.Find(asked.Subject) is { } order && map.Branch(order.Books)?.Id == it.Node
-                    ? (null, correction with { Fen = order.Paid, Once = $"{OrderState.Unmatched}/{order.Id}" }) : (Rulebook.NotFound, it);
+                    ? (null, correction with { Fen = order.Paid, Once = $"{OrderState.Unmatched}/{order.Id}" })
+                    : (Rulebook.NotFound, it);
             case FundKind.Adjust:
-                return await queries.OpenLine(map, it.Node, asked.Subject) is not { } line ? (Rulebook.NotFound, it)
-                    : (asked.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid, correction with { Fen = line.Booked - line.Fen, Account = asked.Account });
+                return await queries.OpenLine(map, it.Node, asked.Subject) is not { } line
+                    ? (Rulebook.NotFound, it)
+                    : (
+                        asked.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid,
+                        correction with
+                        {
+                            Fen = line.Booked - line.Fen,
+                            Account = asked.Account,
+                        }
+                    );
             default:
                 return (FundsRefusals.Level, it);
         }

@@ -10,39 +10,71 @@ namespace Grains.Dues;
 public sealed record CitableMinutes(string Id, string NodeName, string Topic, DateTimeOffset At);
 
 /// <summary>The decision and the document that spending needs (Art. 20).</summary>
-public sealed class SpendingEvidence(HubDatabase database, BooksDirectory directory, FundQueries queries, MediaStore media, HubCalendar calendar) : IFeature
+public sealed class SpendingEvidence(
+    HubDatabase database,
+    BooksDirectory directory,
+    FundQueries queries,
+    MediaStore media,
+    HubCalendar calendar
+) : IFeature
 {
-    public async Task<bool> MaySpend(Actor by, string node) => await directory.RightsOf(by) is var rights && (rights.Serves(node) || rights.Leads(node));
+    public async Task<bool> MaySpend(Actor by, string node) =>
+        await directory.RightsOf(by) is var rights && (rights.Serves(node) || rights.Leads(node));
 
-    /// <summary>The latest minutes of the organisation and of those above it. Null for anybody who can't enter its spending.</summary>
+    /// <summary>
+    /// The latest minutes of the organisation and of those above it. Null for anybody who can't enter its spending.
+    /// </summary>
     public async Task<IReadOnlyList<CitableMinutes>?> Minutes(Actor by, string node)
     {
         var rights = await directory.RightsOf(by);
         string[] led = [.. rights.Desks.Select(static it => it.Id).Where(rights.Leads)];
-        return !await MaySpend(by, node) ? null : await database.Query<CitableMinutes>($"""
-            select g.id, g.node_name, g.opened_at as at,
-                case when g.node in {led} or exists (select 1 from roster_line r where r.gathering = g.id and r.member = {by.Member}) then g.topic else '' end as topic
-            from gathering g where {SignedFor(rights.Map, node)} order by g.opened_at desc limit {Paging.Default}
-            """);
+        return !await MaySpend(by, node)
+            ? null
+            : await database.Query<CitableMinutes>(
+                $"""
+                select g.id, g.node_name, g.opened_at as at,
+                    case when g.node in {led} or exists (select 1 from roster_line r where r.gathering = g.id
+                        and r.member = {by.Member}) then g.topic else '' end as topic
+                from gathering g where {SignedFor(rights.Map, node)} order by g.opened_at desc limit {Paging.Default}
+                """
+            );
     }
 
     /// <summary>An entry's upload, for the officers who can read the entry.</summary>
     public async Task<MediaRow?> Document(Actor by, string entry) =>
-        await queries.Entry(entry) is { Attachment: { } upload } it && (await directory.RightsOf(by)).Oversees(it.Node) ? await media.FindAsync(upload) : null;
+        await queries.Entry(entry) is { Attachment: { } upload } it && (await directory.RightsOf(by)).Oversees(it.Node)
+            ? await media.FindAsync(upload)
+            : null;
 
     /// <summary>Adds the evidence to an entry, or says what is missing.</summary>
     internal async Task<(Refusal?, FundEntry)> Attach(BooksMap map, MakeFundEntry asked, FundEntry it)
     {
         var decided = asked.Minutes is null ? asked.DecidedOn : await HeldOn(map, it.Node, asked.Minutes);
-        var uploaded = await media.FindAsync(asked.Attachment ?? "") is { Purpose: MediaPurpose.Invoice } upload && upload.Owner == it.MadeBy;
-        return (uploaded && decided <= calendar.DateOf(it.At) ? null : FundsRefusals.Decision, it with { DecidedOn = decided, Minutes = asked.Minutes, Attachment = asked.Attachment });
+        var uploaded =
+            await media.FindAsync(asked.Attachment ?? "") is { Purpose: MediaPurpose.Invoice } upload
+            && upload.Owner == it.MadeBy;
+        return (
+            uploaded && decided <= calendar.DateOf(it.At) ? null : FundsRefusals.Decision,
+            it with
+            {
+                DecidedOn = decided,
+                Minutes = asked.Minutes,
+                Attachment = asked.Attachment,
+            }
+        );
     }
 
-    private static Sql SignedFor(BooksMap map, string node) => $"""
-        g.node in {map.Upwards(node).Select(static it => it.Id).ToArray()} and g.opened_at is not null
-            and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at is not null)
-        """;
+    private static Sql SignedFor(BooksMap map, string node) =>
+        $"""
+            g.node in {map.Upwards(node).Select(static it => it.Id).ToArray()} and g.opened_at is not null
+                and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at is not null)
+            """;
 
     private async Task<DateOnly?> HeldOn(BooksMap map, string node, string gathering) =>
-        await database.First<DateTimeOffset?>($"select g.opened_at from gathering g where g.id = {gathering} and {SignedFor(map, node)}") is { } at ? calendar.DateOf(at) : null;
+        await database.First<DateTimeOffset?>(
+            $"select g.opened_at from gathering g where g.id = {gathering} and {SignedFor(map, node)}"
+        )
+            is { } at
+            ? calendar.DateOf(at)
+            : null;
 }

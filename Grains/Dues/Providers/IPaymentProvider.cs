@@ -3,18 +3,41 @@ namespace Grains.Dues;
 /// <summary>How dues were paid. The names are stored; never rename one.</summary>
 public enum PayChannel
 {
-    WeChat, Alipay, Wallet, Cash,
+    WeChat,
+    Alipay,
+    Wallet,
+    Cash,
+
     /// <summary>No money moved: an earlier overpayment covered the bill.</summary>
     Credit,
 }
 
-public enum TradeState { Unknown, Waiting, Paid, Closed }
+public enum TradeState
+{
+    Unknown,
+    Waiting,
+    Paid,
+    Closed,
+}
 
 /// <summary>What a provider says about an order, after its signature and the merchant were verified.</summary>
-public sealed record Trade(string Order, TradeState State, long Fen = 0, string Currency = Money.Currency, DateTimeOffset? PaidAt = null);
+public sealed record Trade(
+    string Order,
+    TradeState State,
+    long Fen = 0,
+    string Currency = Money.Currency,
+    DateTimeOffset? PaidAt = null
+);
 
 /// <summary>Everything a provider learns about an order: no name, no branch and no month.</summary>
-public sealed record NewTrade(string Order, long Fen, DateTimeOffset Expires, Uri Callback, Uri Return, string PayerAddress)
+public sealed record NewTrade(
+    string Order,
+    long Fen,
+    DateTimeOffset Expires,
+    Uri Callback,
+    Uri Return,
+    string PayerAddress
+)
 {
     public const string Subject = "缴费";
 }

@@ -27,13 +27,20 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
     }
 
     /// <summary>An amount in yuan, without its sign.</summary>
-    public static long Fen(string? yuan) => Money.Parse(yuan?.TrimStart('-')) ?? throw new ProviderException("not an amount");
+    public static long Fen(string? yuan) =>
+        Money.Parse(yuan?.TrimStart('-')) ?? throw new ProviderException("not an amount");
 
-    /// <summary>The rows of a statement by column name. Comments and the totals at the end have fewer cells and are left out.</summary>
+    /// <summary>
+    /// The rows of a statement by column name. Comments and the totals at the end have fewer cells and are left out.
+    /// </summary>
     public static IEnumerable<Func<string, string>> Table(string csv)
     {
         Dictionary<string, int>? columns = null;
-        foreach (var (_, cells) in DelimitedText.Read(csv, ',').Where(static row => !row.IsBlank && !row.Cells[0].StartsWith('#')))
+        foreach (
+            var (_, cells) in DelimitedText
+                .Read(csv, ',')
+                .Where(static row => !row.IsBlank && !row.Cells[0].StartsWith('#'))
+        )
         {
             if (columns is null)
             {
@@ -46,32 +53,61 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
         }
     }
 
-    public async Task<ProviderMessage> Send(string path, HttpContent? body, params (string Name, string Value)[] headers)
+    public async Task<ProviderMessage> Send(
+        string path,
+        HttpContent? body,
+        params (string Name, string Value)[] headers
+    )
     {
-        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(merchant.Gateway!, path)) { Content = body };
+        using var request = new HttpRequestMessage(
+            body is null ? HttpMethod.Get : HttpMethod.Post,
+            new Uri(merchant.Gateway!, path)
+        )
+        {
+            Content = body,
+        };
         foreach (var (name, value) in headers.Where(static it => it.Value.Length > 0))
         {
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
         using var answer = await http.SendAsync(request);
-        Require(acceptsSimulator || !answer.Headers.Contains(Merchants.SimulatedHeader), "this is the simulator, and Payments:Simulator is not set");
+        Require(
+            acceptsSimulator || !answer.Headers.Contains(Merchants.SimulatedHeader),
+            "this is the simulator, and Payments:Simulator is not set"
+        );
         var received = answer.Headers;
         return new ProviderMessage(
-            (int)answer.StatusCode, name => received.TryGetValues(name, out var values) ? values.First() : null, await answer.Content.ReadAsByteArrayAsync());
+            (int)answer.StatusCode,
+            name => received.TryGetValues(name, out var values) ? values.First() : null,
+            await answer.Content.ReadAsByteArrayAsync()
+        );
     }
 
     public string Sign(string text) =>
-        Convert.ToBase64String(_own.Value.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
+        Convert.ToBase64String(
+            _own.Value.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)
+        );
 
-    public void Verify(string text, string? signature) => Require(
-        _theirs.Value.VerifyData(Encoding.UTF8.GetBytes(text), Convert.FromBase64String(signature ?? ""), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1),
-        "bad signature");
+    public void Verify(string text, string? signature) =>
+        Require(
+            _theirs.Value.VerifyData(
+                Encoding.UTF8.GetBytes(text),
+                Convert.FromBase64String(signature ?? ""),
+                HashAlgorithmName.SHA256,
+                RSASignaturePadding.Pkcs1
+            ),
+            "bad signature"
+        );
 
     public void RequireFresh(DateTimeOffset sent) => Require((Now - sent).Duration() <= Fresh, "stale message");
 
     public void RequireFresh(string? unixSeconds) =>
-        RequireFresh(DateTimeOffset.FromUnixTimeSeconds(uint.TryParse(unixSeconds, CultureInfo.InvariantCulture, out var seconds) ? seconds : 0));
+        RequireFresh(
+            DateTimeOffset.FromUnixTimeSeconds(
+                uint.TryParse(unixSeconds, CultureInfo.InvariantCulture, out var seconds) ? seconds : 0
+            )
+        );
 
     private static RSA Key(string pem)
     {
@@ -91,5 +127,6 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
 internal static class ProviderJson
 {
     /// <summary>Empty where the field is missing.</summary>
-    public static string Field(this JsonElement json, string name) => json.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";
+    public static string Field(this JsonElement json, string name) =>
+        json.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";
 }

@@ -32,15 +32,17 @@ public sealed record Constituency(NodeRow Node, Actor By)
 }
 
 /// <summary>Finds constituencies and their people.</summary>
-public sealed class Constituencies(HubDatabase database, IOrganisationStore organisation, PrivacyService privacy) : IFeature
+public sealed class Constituencies(HubDatabase database, IOrganisationStore organisation, PrivacyService privacy)
+    : IFeature
 {
     /// <summary>A group elects and evaluates as part of its branch, so its id finds the branch.</summary>
-    public async Task<Constituency?> Find(Actor by, string id) => await organisation.Node(id, default) switch
-    {
-        { Kind: NodeKind.Group, Parent: { } branch } => await Find(by, branch),
-        { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, by),
-        _ => null,
-    };
+    public async Task<Constituency?> Find(Actor by, string id) =>
+        await organisation.Node(id, default) switch
+        {
+            { Kind: NodeKind.Group, Parent: { } branch } => await Find(by, branch),
+            { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, by),
+            _ => null,
+        };
 
     public Task<IReadOnlyList<string>> PartyMembers(NodeRow node) => database.Query<string>(PartyMembersOf(node));
 
@@ -49,12 +51,20 @@ public sealed class Constituencies(HubDatabase database, IOrganisationStore orga
     {
         // Groups do not divide a constituency: everybody counts as being on one roster.
         var reader = unit.By with { Path = unit.Node.Path };
-        return unit is { IsBranch: true, IsOnCommittee: true } ? []
-            : [.. (await privacy.OfAsync([.. members])).Where(it => !Privacy.Shows(reader, new Subject(it.Key, unit.Node.Path), it.Value)).Select(static it => it.Key)];
+        return unit is { IsBranch: true, IsOnCommittee: true }
+            ? []
+            :
+            [
+                .. (await privacy.OfAsync([.. members]))
+                    .Where(it => !Privacy.Shows(reader, new Subject(it.Key, unit.Node.Path), it.Value))
+                    .Select(static it => it.Key),
+            ];
     }
 
     /// <summary>Everybody on the roster of the node or below it, as <c>m</c>. Further conditions can follow.</summary>
-    internal static Sql Roster(NodeRow node) => $"member m join node n on n.id = m.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
+    internal static Sql Roster(NodeRow node) =>
+        $"member m join node n on n.id = m.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
 
-    internal static Sql PartyMembersOf(NodeRow node) => $"select m.id from {Roster(node)} and m.category in ('Full', 'Probationary', 'Disciplined')";
+    internal static Sql PartyMembersOf(NodeRow node) =>
+        $"select m.id from {Roster(node)} and m.category in ('Full', 'Probationary', 'Disciplined')";
 }

@@ -6,9 +6,11 @@ namespace Grains.Elections;
 public enum ElectionStage
 {
     Nominating,
+
     /// <summary>The candidates wait for the consent of the level above.</summary>
     Proposed,
     Voting,
+
     /// <summary>The result waits for the level above to confirm it.</summary>
     Elected,
     Confirmed,
@@ -32,9 +34,16 @@ public sealed record Race(Role Role, int Seats, Nominee[] Candidates, Nominee[] 
     public Race After(IReadOnlyList<VoteLine> lines, int needed)
     {
         var passed = lines.Where(line => Tied.Length > 0 || line.Ayes >= needed).ToArray();
-        var won = passed.Where(line => line.Ayes > 0 && passed.Count(other => other.Ayes >= line.Ayes) <= Vacant).ToArray();
+        var won = passed
+            .Where(line => line.Ayes > 0 && passed.Count(other => other.Ayes >= line.Ayes) <= Vacant)
+            .ToArray();
         var tied = passed.Except(won).Where(line => passed.Count(other => other.Ayes > line.Ayes) < Vacant);
-        return this with { Elected = [.. Elected, .. won.Select(Named)], Tied = [.. tied.Select(Named)], Ballots = Ballots + 1 };
+        return this with
+        {
+            Elected = [.. Elected, .. won.Select(Named)],
+            Tied = [.. tied.Select(Named)],
+            Ballots = Ballots + 1,
+        };
     }
 
     private static Nominee Named(VoteLine line) => new(line.Member, line.Name);
@@ -50,7 +59,15 @@ public sealed record HeldPost(string Member, Role Role);
 /// <summary>The election of an organisation's committee, or of its secretary where it is too small for one.</summary>
 /// <param name="Since">When the stage began.</param>
 /// <param name="Races">In the order in which they are held.</param>
-public sealed record Election(string Id, string Node, ElectionStage Stage, DateTimeOffset Since, long Version, int Years, Race[] Races)
+public sealed record Election(
+    string Id,
+    string Node,
+    ElectionStage Stage,
+    DateTimeOffset Since,
+    long Version,
+    int Years,
+    Race[] Races
+)
 {
     public ElectionMethod? Method { get; init; }
 
@@ -68,10 +85,12 @@ public sealed record Election(string Id, string Node, ElectionStage Stage, DateT
     private IEnumerable<Race> Leaders => Races.Where(static race => race.Role != Role.CommitteeMember);
 
     /// <summary>The people who can't be elected in this race, because they already have been.</summary>
-    internal string[] Barred(Race race) => [.. race.Elected.Concat(Leaders.SelectMany(static it => it.Elected)).Select(static it => it.Member)];
+    internal string[] Barred(Race race) =>
+        [.. race.Elected.Concat(Leaders.SelectMany(static it => it.Elected)).Select(static it => it.Member)];
 
     /// <summary>Null where all members vote.</summary>
-    internal string[]? Voters(Race race) => race.Role == Role.CommitteeMember ? null : Committee?.Select(static it => it.Member).ToArray();
+    internal string[]? Voters(Race race) =>
+        race.Role == Role.CommitteeMember ? null : Committee?.Select(static it => it.Member).ToArray();
 
     /// <summary>The names on the race's next ballot.</summary>
     internal Nominee[] Standing(Race race)
@@ -81,16 +100,25 @@ public sealed record Election(string Id, string Node, ElectionStage Stage, DateT
             return race.Role == Role.CommitteeMember ? StrokeOrder.Sort(race.Tied, static it => it.Name) : race.Tied;
         }
 
-        return [.. race.Candidates.ExceptBy(Barred(race), static it => it.Member).Where(it => Voters(race)?.Contains(it.Member) != false)];
+        return
+        [
+            .. race
+                .Candidates.ExceptBy(Barred(race), static it => it.Member)
+                .Where(it => Voters(race)?.Contains(it.Member) != false),
+        ];
     }
 
-    /// <summary>Whether the meeting may leave the race's vacant seats unfilled. There must be enough people left to lead.</summary>
-    internal bool MayReduce(Race race) => race.Tied.Length == 0 && race.Role switch
-    {
-        Role.CommitteeMember => race.Elected.Length >= Leaders.Sum(static it => it.Seats),
-        Role.Deputy => race.Ballots > 0 || Standing(race).Length == 0,
-        _ => false,
-    };
+    /// <summary>
+    /// Whether the meeting may leave the race's vacant seats unfilled. There must be enough people left to lead.
+    /// </summary>
+    internal bool MayReduce(Race race) =>
+        race.Tied.Length == 0
+        && race.Role switch
+        {
+            Role.CommitteeMember => race.Elected.Length >= Leaders.Sum(static it => it.Seats),
+            Role.Deputy => race.Ballots > 0 || Standing(race).Length == 0,
+            _ => false,
+        };
 
     internal Election With(Race changed, DateTimeOffset now)
     {
@@ -99,9 +127,14 @@ public sealed record Election(string Id, string Node, ElectionStage Stage, DateT
         {
             null => next.Enter(ElectionStage.Elected, now),
             // The approved candidates missed the committee or won another post, and others need consent from above too.
-            { Tied: [] } race when next.Standing(race).Length < race.Vacant => next.Enter(ElectionStage.Nominating, now) with
+            { Tied: [] } race when next.Standing(race).Length < race.Vacant => next.Enter(
+                ElectionStage.Nominating,
+                now
+            ) with
             {
-                Races = Array.ConvertAll(next.Races, it => it.Vacant > 0 ? it with { Candidates = next.Standing(it) } : it),
+                Races = Array.ConvertAll(next.Races, it =>
+                    it.Vacant > 0 ? it with { Candidates = next.Standing(it) } : it
+                ),
             },
             _ => next,
         };
@@ -112,10 +145,17 @@ public sealed record Election(string Id, string Node, ElectionStage Stage, DateT
     /// <summary>The posts that confirmation gives. A 委员 with no other post is a plain one.</summary>
     internal HeldPost[] Posts()
     {
-        HeldPost[] named = [.. Leaders.SelectMany(static race => race.Elected.Select(it => new HeldPost(it.Member, race.Role))), .. Portfolios];
+        HeldPost[] named =
+        [
+            .. Leaders.SelectMany(static race => race.Elected.Select(it => new HeldPost(it.Member, race.Role))),
+            .. Portfolios,
+        ];
         var plain = (Committee ?? []).ExceptBy(named.Select(static it => it.Member), static it => it.Member);
         return [.. named, .. plain.Select(static it => new HeldPost(it.Member, Role.CommitteeMember))];
     }
 
-    internal bool Names(string member) => Races.SelectMany(static race => race.Candidates.Concat(race.Elected).Concat(race.Tied)).Any(it => it.Member == member);
+    internal bool Names(string member) =>
+        Races
+            .SelectMany(static race => race.Candidates.Concat(race.Elected).Concat(race.Tied))
+            .Any(it => it.Member == member);
 }

@@ -4,9 +4,22 @@ public sealed class ElectionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [SuggestedCandidates, ElectionNotices];
 
-    private static MyDataPart SuggestedCandidates => new("suggestedCandidates", "推荐的人选", ["election_suggestion"], """
-        select election, count(*) as names from election_suggestion where member = @Member group by election order by election
-        """);
+    private static MyDataPart SuggestedCandidates =>
+        new(
+            "suggestedCandidates",
+            "推荐的人选",
+            ["election_suggestion"],
+            """
+            select election, count(*) as names from election_suggestion where member = @Member group by election
+                order by election
+            """
+        );
 
-    private static MyDataPart ElectionNotices => new("electionNotices", "选举和评议通知", ["election_notice"], "select subject, news, at from election_notice where member = @Member order by at");
+    private static MyDataPart ElectionNotices =>
+        new(
+            "electionNotices",
+            "选举和评议通知",
+            ["election_notice"],
+            "select subject, news, at from election_notice where member = @Member order by at"
+        );
 }

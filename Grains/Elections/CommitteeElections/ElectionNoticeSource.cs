@@ -6,7 +6,15 @@ public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await elections.Of(request.Member, request.Since, cancellation);
-        return news.Select(static notice =>
-                new NoticeView(NoticeKind.Election, notice.Subject, notice.Node, notice.NodeName, notice.At) { Election = notice.News });
+        return news.Select(static notice => new NoticeView(
+            NoticeKind.Election,
+            notice.Subject,
+            notice.Node,
+            notice.NodeName,
+            notice.At
+        )
+        {
+            Election = notice.News,
+        });
     }
 }

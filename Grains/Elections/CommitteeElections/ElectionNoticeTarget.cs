@@ -9,8 +9,10 @@ public sealed class ElectionNoticeTarget : IFeature, INoticeTarget
 
     public IEnumerable<NoticeCondition> Conditions => [new(Kind, static _ => ElectionWaits)];
 
-    private static Sql ElectionWaits => $"""
-        exists (select 1 from election_notice n where n.member = i.member and n.at = i.at and (n.news <> 'Suggest'
-            or not exists (select 1 from election_suggestion s where s.election = n.subject and s.member = i.member)))
-        """;
+    private static Sql ElectionWaits =>
+        $"""
+            exists (select 1 from election_notice n where n.member = i.member and n.at = i.at and (n.news <> 'Suggest'
+                or not exists (select 1 from election_suggestion s where s.election = n.subject
+                    and s.member = i.member)))
+            """;
 }

@@ -32,12 +32,36 @@ public sealed record OutgoingPost(OfficeLine Post, bool MayStay);
 /// <param name="IsRoot">Approvals come from outside the hub and are recorded with their reference.</param>
 /// <param name="Selected">Names of those whom a 双荐双考双选 has made candidates for secretary.</param>
 public sealed record ElectionDeskView(
-    Election Election, string NodeName, bool IsMember, bool Organises, bool Approves, bool MayCancel, bool IsRoot, bool PhonesAllowed,
-    IReadOnlyList<SuggestedName> Own, IReadOnlyList<SuggestedName> Suggested, IReadOnlyList<string> Selected, NextBallot? Next, VoteRecord[] Votes, HeldPost[] Incoming, OutgoingPost[] Outgoing);
+    Election Election,
+    string NodeName,
+    bool IsMember,
+    bool Organises,
+    bool Approves,
+    bool MayCancel,
+    bool IsRoot,
+    bool PhonesAllowed,
+    IReadOnlyList<SuggestedName> Own,
+    IReadOnlyList<SuggestedName> Suggested,
+    IReadOnlyList<string> Selected,
+    NextBallot? Next,
+    VoteRecord[] Votes,
+    HeldPost[] Incoming,
+    OutgoingPost[] Outgoing
+);
 
 public sealed class ElectionQueries(
-    HubDatabase database, ElectionStore store, Constituencies constituencies, IOrganisationStore organisation, OfficeService offices, PrivacyService privacy,
-    VoteQueries votes, PhonePermissions phones, HubCalendar calendar, TimeProvider clock, ISelectedCandidates selected) : IFeature, IDesk
+    HubDatabase database,
+    ElectionStore store,
+    Constituencies constituencies,
+    IOrganisationStore organisation,
+    OfficeService offices,
+    PrivacyService privacy,
+    VoteQueries votes,
+    PhonePermissions phones,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ISelectedCandidates selected
+) : IFeature, IDesk
 {
     private const int MaxNames = 100;
 
@@ -48,14 +72,22 @@ public sealed class ElectionQueries(
             return null;
         }
 
-        string[] nodes = [.. NodePaths.Upwards(unit.Node.Path).Where(id => unit.IsMember || (unit.Organises && id == unit.Node.Id))];
+        string[] nodes =
+        [
+            .. NodePaths.Upwards(unit.Node.Path).Where(id => unit.IsMember || (unit.Organises && id == unit.Node.Id)),
+        ];
         var hasCommittee = unit.Organises && await FullMembers(unit.Node) >= ElectionRules.MembersForCommittee;
         return new ElectionsView(
-            unit.Node.Id, unit.Organises && await store.Running(unit.Node.Id) is null, hasCommittee ? ElectionRules.MaxSeats(unit) : 0,
-            await database.Query<ElectionLine>($"""
+            unit.Node.Id,
+            unit.Organises && await store.Running(unit.Node.Id) is null,
+            hasCommittee ? ElectionRules.MaxSeats(unit) : 0,
+            await database.Query<ElectionLine>(
+                $"""
                 select e.id, e.node, n.name as node_name, e.stage, e.since from election e join node n on n.id = e.node
                 where e.node in {nodes} order by e.since desc, e.id limit {Paging.Default}
-                """));
+                """
+            )
+        );
     }
 
     public async Task<ElectionDeskView?> Read(Actor by, string id)
@@ -66,18 +98,29 @@ public sealed class ElectionQueries(
         }
 
         var approves = ElectionRules.AskAbove(unit, election) is null;
-        var outgoing = approves && election.Stage == ElectionStage.Elected ? await offices.Committee(election.Node, clock.Now()) : [];
+        var outgoing =
+            approves && election.Stage == ElectionStage.Elected
+                ? await offices.Committee(election.Node, clock.Now())
+                : [];
         return new ElectionDeskView(
-            unit.Organises ? election : ForMembers(election), unit.Node.Name, unit.IsMember, unit.Organises, approves,
+            unit.Organises ? election : ForMembers(election),
+            unit.Node.Name,
+            unit.IsMember,
+            unit.Organises,
+            approves,
             MayCancel: ElectionRules.AskCancel(unit, election) is null,
             IsRoot: unit.Node.Parent is null,
             PhonesAllowed: await phones.Allows(election.Node, calendar.DateOf(clock.Now())),
             Own: await Suggested($"s.election = {id} and s.member = {by.Member}"),
-            Suggested: unit.IsOnCommittee ? StrokeOrder.Sort(await Suggested($"s.election = {id}"), static it => it.Name) : [],
+            Suggested: unit.IsOnCommittee
+                ? StrokeOrder.Sort(await Suggested($"s.election = {id}"), static it => it.Name)
+                : [],
             Selected: unit.Organises || approves ? await selected.Standing(election.Node) : [],
-            Next(election), await votes.About(id),
+            Next(election),
+            await votes.About(id),
             Incoming: election.Stage == ElectionStage.Elected ? await Incoming(election, unit) : election.Posts(),
-            Outgoing: [.. outgoing.Select(post => new OutgoingPost(post, ElectionRules.MayStay(election, post)))]);
+            Outgoing: [.. outgoing.Select(post => new OutgoingPost(post, ElectionRules.MayStay(election, post)))]
+        );
     }
 
     /// <summary>People to choose from. It shows no name that the reader could not see in another list.</summary>
@@ -90,21 +133,38 @@ public sealed class ElectionQueries(
         }
 
         var scope = unit.Organises ? unit : await constituencies.Find(by, by.Node) ?? unit;
-        var found = await database.Query<PersonRow>($"""
-            select m.id, m.name, n.path from {Constituencies.Roster(scope.Node)} and m.name like {Like.Word(word ?? "")} escape '!'
-                and ((m.category = 'Full' and m.relation = 'Registered') or ({anyMember && unit.Organises} = 1 and m.category in ('Full', 'Probationary')))
+        var found = await database.Query<PersonRow>(
+            $"""
+            select m.id, m.name, n.path from {Constituencies.Roster(scope.Node)} and m.name like {Like.Word(
+                word ?? ""
+            )} escape '!'
+                and ((m.category = 'Full' and m.relation = 'Registered') or ({anyMember
+                && unit.Organises} = 1 and m.category in ('Full', 'Probationary')))
             order by m.name, m.id limit {MaxNames}
-            """);
-        var hidden = scope.IsBranch ? await constituencies.Hidden(scope, found.Select(static it => it.Id)) : await HiddenBelow(by, found);
-        return StrokeOrder.Sort([.. found.Where(it => !hidden.Contains(it.Id)).Select(static it => new Nominee(it.Id, it.Name))], static it => it.Name);
+            """
+        );
+        var hidden = scope.IsBranch
+            ? await constituencies.Hidden(scope, found.Select(static it => it.Id))
+            : await HiddenBelow(by, found);
+        return StrokeOrder.Sort(
+            [.. found.Where(it => !hidden.Contains(it.Id)).Select(static it => new Nominee(it.Id, it.Name))],
+            static it => it.Name
+        );
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var matters = new List<Matter>();
-        foreach (var election in await store.Where($"stage in ('Proposed', 'Elected') and node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) order by since limit {Paging.Most}"))
+        foreach (
+            var election in await store.Where(
+                $"stage in ('Proposed', 'Elected') and node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) order by since limit {Paging.Most}"
+            )
+        )
         {
-            if (await constituencies.Find(officer, election.Node) is { } unit && ElectionRules.AskAbove(unit, election) is null)
+            if (
+                await constituencies.Find(officer, election.Node) is { } unit
+                && ElectionRules.AskAbove(unit, election) is null
+            )
             {
                 var kind = election.Stage == ElectionStage.Proposed ? MatterKind.Candidates : MatterKind.Elected;
                 matters.Add(new Matter(kind, election.Id, unit.Node.Name, election.Since, null));
@@ -115,37 +175,71 @@ public sealed class ElectionQueries(
     }
 
     internal Task<int> FullMembers(NodeRow node) =>
-        database.First<int>($"select count(*) from {Constituencies.Roster(node)} and m.category = 'Full' and m.relation = 'Registered'");
+        database.First<int>(
+            $"select count(*) from {Constituencies.Roster(node)} and m.category = 'Full' and m.relation = 'Registered'"
+        );
 
     /// <summary>Leaves out anybody who has left or lost the right to stand since the vote.</summary>
     internal async Task<HeldPost[]> Incoming(Election election, Constituency unit)
     {
-        var people = await organisation.Actors([.. election.Posts().Select(static it => it.Member).Distinct()], default);
+        var people = await organisation.Actors(
+            [.. election.Posts().Select(static it => it.Member).Distinct()],
+            default
+        );
         return Array.FindAll(election.Posts(), post => ElectionRules.MayStand(unit, people[post.Member]));
     }
 
-    /// <summary>Members learn the candidates once the level above has consented, and never its remarks on them.</summary>
-    private static Election ForMembers(Election election) => election with
-    {
-        Note = election.Stage >= ElectionStage.Confirmed ? election.Note : "",
-        Races = election.Stage == ElectionStage.Voting || election is { Stage: > ElectionStage.Voting, Method: not null } ? election.Races
-            : Array.ConvertAll(election.Races, static race => race with { Candidates = [] }),
-    };
+    /// <summary>
+    /// Members learn the candidates once the level above has consented, and never its remarks on them.
+    /// </summary>
+    private static Election ForMembers(Election election) =>
+        election with
+        {
+            Note = election.Stage >= ElectionStage.Confirmed ? election.Note : "",
+            Races =
+                election.Stage == ElectionStage.Voting
+                || election is { Stage: > ElectionStage.Voting, Method: not null }
+                    ? election.Races
+                    : Array.ConvertAll(election.Races, static race => race with { Candidates = [] }),
+        };
 
-    private static NextBallot? Next(Election election) => election is { Stage: ElectionStage.Voting, Current: { } race }
-        ? new NextBallot(race.Role, race.Vacant, election.Standing(race), race.Tied.Length > 0, election.MayReduce(race), election.Voters(race)?.Length)
-        : null;
+    private static NextBallot? Next(Election election) =>
+        election is { Stage: ElectionStage.Voting, Current: { } race }
+            ? new NextBallot(
+                race.Role,
+                race.Vacant,
+                election.Standing(race),
+                race.Tied.Length > 0,
+                election.MayReduce(race),
+                election.Voters(race)?.Length
+            )
+            : null;
 
     private async Task<HashSet<string>> HiddenBelow(Actor reader, IReadOnlyList<PersonRow> people)
     {
         var chosen = await privacy.OfAsync([.. people.Select(static it => it.Id)]);
-        return [.. people.Where(it => !Privacy.Shows(reader, new Subject(it.Id, it.Path), chosen.GetValueOrDefault(it.Id, PrivacySettings.Default))).Select(static it => it.Id)];
+        return
+        [
+            .. people
+                .Where(it =>
+                    !Privacy.Shows(
+                        reader,
+                        new Subject(it.Id, it.Path),
+                        chosen.GetValueOrDefault(it.Id, PrivacySettings.Default)
+                    )
+                )
+                .Select(static it => it.Id),
+        ];
     }
 
-    private Task<IReadOnlyList<SuggestedName>> Suggested(Sql condition) => database.Query<SuggestedName>($"""
-        select m.id as member, m.name, count(*) as times from election_suggestion s join member m on m.id = s.nominee
-        where {condition} group by m.id, m.name order by count(*) desc, m.name, m.id limit {MaxNames}
-        """);
+    private Task<IReadOnlyList<SuggestedName>> Suggested(Sql condition) =>
+        database.Query<SuggestedName>(
+            $"""
+            select m.id as member, m.name, count(*) as times from election_suggestion s
+                join member m on m.id = s.nominee
+            where {condition} group by m.id, m.name order by count(*) desc, m.name, m.id limit {MaxNames}
+            """
+        );
 
     [method: ExplicitConstructor]
     private sealed record PersonRow(string Id, string Name, string Path);

@@ -16,7 +16,13 @@ public sealed record ProposeCandidates(string? RequestId, HeldPost[]? Candidates
 /// <summary>The level above consents to the candidates or sends them back.</summary>
 /// <param name="Version">The version that the officer has read.</param>
 /// <param name="Order">The candidates for 书记 and 副书记 in another order than proposed.</param>
-public sealed record ConsentToCandidates(string? RequestId, long Version, [property: JsonRequired] bool Consents, [Optional] string? Note, [Optional] string[]? Order);
+public sealed record ConsentToCandidates(
+    string? RequestId,
+    long Version,
+    [property: JsonRequired] bool Consents,
+    [Optional] string? Note,
+    [Optional] string[]? Order
+);
 
 /// <summary>The method and scrutineers to put to the meeting.</summary>
 public sealed record ProposeMethod(string? RequestId, bool OnPhones, string[]? Scrutineers);
@@ -26,7 +32,12 @@ public sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios);
 
 /// <summary>The level above confirms the result.</summary>
 /// <param name="Keep">The appointments that stay. By default, those made with a reason stay and imported ones end.</param>
-public sealed record ConfirmElection(string? RequestId, long Version, [Optional] string? Note, [Optional] HeldPost[]? Keep);
+public sealed record ConfirmElection(
+    string? RequestId,
+    long Version,
+    [Optional] string? Note,
+    [Optional] HeldPost[]? Keep
+);
 
 public static class ElectionRules
 {
@@ -37,51 +48,77 @@ public static class ElectionRules
     public static int MaxSeats(Constituency unit) => unit.IsBranch ? 7 : 11;
 
     public static Race[] Races(int seats, int deputies) =>
-        Array.FindAll([Race.For(Role.CommitteeMember, seats), Race.For(Role.Secretary, 1), Race.For(Role.Deputy, deputies)], static race => race.Seats > 0);
+        Array.FindAll(
+            [Race.For(Role.CommitteeMember, seats), Race.For(Role.Secretary, 1), Race.For(Role.Deputy, deputies)],
+            static race => race.Seats > 0
+        );
 
-    public static Refusal? AskCall(Constituency unit, CallElection asked, int fullMembers) => asked switch
-    {
-        _ when !unit.Organises => ElectionRefusals.Committee,
-        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
-        { Deputies: < 0 or > 2 } => ElectionRefusals.Deputies,
-        _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : ElectionRefusals.Direct,
-        _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,
-    };
+    public static Refusal? AskCall(Constituency unit, CallElection asked, int fullMembers) =>
+        asked switch
+        {
+            _ when !unit.Organises => ElectionRefusals.Committee,
+            { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
+            { Deputies: < 0 or > 2 } => ElectionRefusals.Deputies,
+            _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : ElectionRefusals.Direct,
+            _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,
+        };
 
     public static Refusal? AskCandidates(Race[] races)
     {
         var open = Array.FindAll(races, static race => race.Vacant > 0);
-        if (open.Any(static race => race.Candidates.Length < race.MinCandidates || race.Candidates.Length > MaxCandidates))
+        if (
+            open.Any(static race =>
+                race.Candidates.Length < race.MinCandidates || race.Candidates.Length > MaxCandidates
+            )
+        )
         {
             return ElectionRefusals.FewCandidates;
         }
 
         var committee = Array.Find(races, static race => race.Role == Role.CommitteeMember);
-        var members = (committee?.Vacant == 0 ? committee.Elected : committee?.Candidates)?.Select(static it => it.Member);
-        string[] leaders = [.. races.Where(race => race != committee).SelectMany(race => race.Elected.Concat(open.Contains(race) ? race.Candidates : [])).Select(static it => it.Member)];
-        return leaders.Distinct().Count() < leaders.Length || (members is not null && leaders.Except(members).Any()) ? ElectionRefusals.Leaders : null;
+        var members = (committee?.Vacant == 0 ? committee.Elected : committee?.Candidates)?.Select(static it =>
+            it.Member
+        );
+        string[] leaders =
+        [
+            .. races
+                .Where(race => race != committee)
+                .SelectMany(race => race.Elected.Concat(open.Contains(race) ? race.Candidates : []))
+                .Select(static it => it.Member),
+        ];
+        return leaders.Distinct().Count() < leaders.Length || (members is not null && leaders.Except(members).Any())
+            ? ElectionRefusals.Leaders
+            : null;
     }
 
     public static bool MayStand(Constituency unit, Actor person) =>
         (unit with { By = person }).IsOnRoster && Rights.Ask(person.Category, person.Relation, Right.Stand) is null;
 
-    /// <summary>Nobody approves their own election. The root's officers only record a decision that was made outside the hub.</summary>
-    public static Refusal? AskAbove(Constituency unit, Election election) => unit switch
-    {
-        { IsAbove: false } => RightRefusals.SuperiorOnly,
-        { Node.Parent: not null } when election.Names(unit.By.Member) => ElectionRefusals.Own,
-        _ => null,
-    };
+    /// <summary>
+    /// Nobody approves their own election. The root's officers only record a decision that was made outside the hub.
+    /// </summary>
+    public static Refusal? AskAbove(Constituency unit, Election election) =>
+        unit switch
+        {
+            { IsAbove: false } => RightRefusals.SuperiorOnly,
+            { Node.Parent: not null } when election.Names(unit.By.Member) => ElectionRefusals.Own,
+            _ => null,
+        };
 
     /// <summary>Once a ballot has been counted, a committee can't call off an election that it is losing.</summary>
-    public static Refusal? AskCancel(Constituency unit, Election election) => election switch
-    {
-        _ when !unit.Organises => ElectionRefusals.Committee,
-        { Stage: ElectionStage.Confirmed or ElectionStage.Cancelled } => ElectionRefusals.Stage,
-        _ => election.Races[0].Ballots > 0 ? AskAbove(unit, election) : null,
-    };
+    public static Refusal? AskCancel(Constituency unit, Election election) =>
+        election switch
+        {
+            _ when !unit.Organises => ElectionRefusals.Committee,
+            { Stage: ElectionStage.Confirmed or ElectionStage.Cancelled } => ElectionRefusals.Stage,
+            _ => election.Races[0].Ballots > 0 ? AskAbove(unit, election) : null,
+        };
 
-    /// <summary>An appointment can outlast the election, unless the election gives that very post. There is only one secretary.</summary>
+    /// <summary>
+    /// An appointment can outlast the election, unless the election gives that very post. There is only one secretary.
+    /// </summary>
     public static bool MayStay(Election election, OfficeLine post) =>
-        !post.Elected && post.Role != Role.Secretary && !election.Posts().Contains(new HeldPost(post.Member, post.Role));
+        !post.Elected
+        && post.Role != Role.Secretary
+        && !election.Posts().Contains(new HeldPost(post.Member, post.Role));
 }

@@ -4,40 +4,77 @@ using Storage;
 
 namespace Grains.Elections;
 
-/// <summary>The steps of an election before and after its meeting. None of them can elect anybody: only <see cref="ElectionVotes"/> does.</summary>
+/// <summary>
+/// The steps of an election before and after its meeting. None of them can elect anybody: only
+/// <see cref="ElectionVotes"/> does.
+/// </summary>
 public sealed class ElectionService(
-    CommandRunner commands, ElectionStore store, ElectionQueries queries, Constituencies constituencies, IOrganisationStore organisation, OfficeService offices,
-    VoteQueries votes, PhonePermissions phones, HubCalendar calendar) : IFeature
+    CommandRunner commands,
+    ElectionStore store,
+    ElectionQueries queries,
+    Constituencies constituencies,
+    IOrganisationStore organisation,
+    OfficeService offices,
+    VoteQueries votes,
+    PhonePermissions phones,
+    HubCalendar calendar
+) : IFeature
 {
     private const int MaxScrutineers = 10;
 
     private delegate Task<Changes> Decision(Election election, Constituency unit, DateTimeOffset now);
 
-    public Task<CommandOutcome> Call(Actor by, string node, CallElection asked) => commands.RunFor(by.Member, asked.RequestId, $"elect {node}", async now =>
-    {
-        if (await constituencies.Find(by, node) is not { Sees: true } unit)
+    public Task<CommandOutcome> Call(Actor by, string node, CallElection asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"elect {node}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await constituencies.Find(by, node) is not { Sees: true } unit)
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (ElectionRules.AskCall(unit, asked, await queries.FullMembers(unit.Node)) is { } refusal)
-        {
-            return refusal;
-        }
+            if (ElectionRules.AskCall(unit, asked, await queries.FullMembers(unit.Node)) is { } refusal)
+            {
+                return refusal;
+            }
 
-        var election = new Election(Ids.New("el-"), unit.Node.Id, ElectionStage.Nominating, now, 0, asked.Years, ElectionRules.Races(asked.Seats, asked.Deputies));
-        return await store.Running(election.Node) is not null ? ElectionRefusals.Running : ElectionStore.Insert(election)
-            .Then(await TellMembers(ElectionNews.Suggest, election, unit, now))
-            .TellPage(election.Node, ElectionNotices.Changed, election.Id).Audit(ElectionActions.Call, election.Node, election.Id).Answer(election.Id);
-    });
+            var election = new Election(
+                Ids.New("el-"),
+                unit.Node.Id,
+                ElectionStage.Nominating,
+                now,
+                0,
+                asked.Years,
+                ElectionRules.Races(asked.Seats, asked.Deputies)
+            );
+            return await store.Running(election.Node) is not null
+                ? ElectionRefusals.Running
+                : ElectionStore
+                    .Insert(election)
+                    .Then(await TellMembers(ElectionNews.Suggest, election, unit, now))
+                    .TellPage(election.Node, ElectionNotices.Changed, election.Id)
+                    .Audit(ElectionActions.Call, election.Node, election.Id)
+                    .Answer(election.Id);
+        });
 
     public Task<Refusal?> Suggest(Actor by, string id, SuggestNames asked) =>
-        Step(by, id, asked.RequestId, "suggest", ElectionStage.Nominating, static (unit, _) => unit.IsMember ? null : RightRefusals.NotMember, async (election, unit, _) =>
-            await People(asked.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person)) is not { } names ? ElectionRefusals.Eligible
-            : new Changes()
-                .May($"delete from election_suggestion where election = {id} and member = {by.Member}")
-                .Insert($"election_suggestion (election, member, nominee)", names, it => $"{id}, {by.Member}, {it.Member}")
-                .TellPage(election.Node, ElectionNotices.Changed, id));
+        Step(
+            by,
+            id,
+            asked.RequestId,
+            "suggest",
+            ElectionStage.Nominating,
+            static (unit, _) => unit.IsMember ? null : RightRefusals.NotMember,
+            async (election, unit, _) =>
+                await People(asked.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
+                    is not { } names
+                    ? ElectionRefusals.Eligible
+                    : new Changes()
+                        .May($"delete from election_suggestion where election = {id} and member = {by.Member}")
+                        .Insert($"election_suggestion (election, member, nominee)", names, it =>
+                            $"{id}, {by.Member}, {it.Member}"
+                        )
+                        .TellPage(election.Node, ElectionNotices.Changed, id)
+        );
 
     public Task<Refusal?> Propose(Actor by, string id, ProposeCandidates asked) =>
         Step(by, id, asked.RequestId, "propose", ElectionStage.Nominating, AskOrganiser, async (election, unit, now) =>
@@ -52,96 +89,168 @@ public sealed class ElectionService(
                 }
 
                 var ids = asked.Candidates?.Where(it => it?.Role == race.Role).Select(static it => it.Member).ToArray();
-                if (await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person)) is not { } people)
+                if (
+                    await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
+                    is not { } people
+                )
                 {
                     return ElectionRefusals.Eligible;
                 }
 
-                races.Add(race with { Candidates = race.Role == Role.CommitteeMember ? StrokeOrder.Sort(people, static it => it.Name) : people });
+                races.Add(
+                    race with
+                    {
+                        Candidates =
+                            race.Role == Role.CommitteeMember ? StrokeOrder.Sort(people, static it => it.Name) : people,
+                    }
+                );
             }
 
             var next = election.Enter(ElectionStage.Proposed, now) with { Races = [.. races], Note = "" };
             return ElectionRules.AskCandidates(next.Races)
-                ?? Save(next, ElectionActions.Propose).May(ElectionNotices.Withdraw(id)).Then(await store.TellAbove(next, unit.Node.Path, now));
+                ?? Save(next, ElectionActions.Propose)
+                    .May(ElectionNotices.Withdraw(id))
+                    .Then(await store.TellAbove(next, unit.Node.Path, now));
         });
 
     public Task<Refusal?> Consent(Actor by, string id, ConsentToCandidates asked) =>
-        Step(by, id, asked.RequestId, $"consent {asked.Consents}", ElectionStage.Proposed, Approver(asked.Version), async (election, unit, now) =>
-        {
-            if (GiveReason.Clean(asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
+        Step(
+            by,
+            id,
+            asked.RequestId,
+            $"consent {asked.Consents}",
+            ElectionStage.Proposed,
+            Approver(asked.Version),
+            async (election, unit, now) =>
             {
-                return ElectionRefusals.Reason;
-            }
+                if (GiveReason.Clean(asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
+                {
+                    return ElectionRefusals.Reason;
+                }
 
-            var (stage, action, news) = asked.Consents
-                ? (ElectionStage.Voting, ElectionActions.Consent, ElectionNews.Consented)
-                : (ElectionStage.Nominating, ElectionActions.Return, ElectionNews.Returned);
-            var races = Array.ConvertAll(election.Races, race => race.Role == Role.CommitteeMember ? race
-                : race with { Candidates = [.. race.Candidates.OrderBy(it => Array.IndexOf(asked.Order ?? [], it.Member))] });
-            var committee = (await offices.Committee(election.Node, now)).Select(static it => it.Member);
-            return Save(election.Enter(stage, now) with { Races = races, Note = note }, action)
-                .Then(ElectionNotices.Send(news, id, election.Node, committee, now)).Then(await store.TellAbove(election, unit.Node.Path, now));
-        });
+                var (stage, action, news) = asked.Consents
+                    ? (ElectionStage.Voting, ElectionActions.Consent, ElectionNews.Consented)
+                    : (ElectionStage.Nominating, ElectionActions.Return, ElectionNews.Returned);
+                var races = Array.ConvertAll(election.Races, race =>
+                    race.Role == Role.CommitteeMember
+                        ? race
+                        : race with
+                        {
+                            Candidates =
+                            [
+                                .. race.Candidates.OrderBy(it => Array.IndexOf(asked.Order ?? [], it.Member)),
+                            ],
+                        }
+                );
+                var committee = (await offices.Committee(election.Node, now)).Select(static it => it.Member);
+                return Save(election.Enter(stage, now) with { Races = races, Note = note }, action)
+                    .Then(ElectionNotices.Send(news, id, election.Node, committee, now))
+                    .Then(await store.TellAbove(election, unit.Node.Path, now));
+            }
+        );
 
     public Task<Refusal?> SetMethod(Actor by, string id, ProposeMethod asked) =>
         Step(by, id, asked.RequestId, "method", ElectionStage.Voting, AskOrganiser, async (election, unit, now) =>
-            await People(asked.Scrutineers, MaxScrutineers, person => (unit with { By = person }).IsMember && !election.Names(person.Member)) switch
+            await People(asked.Scrutineers, MaxScrutineers, person =>
+                (unit with { By = person }).IsMember && !election.Names(person.Member)
+            ) switch
             {
                 null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
-                _ when asked.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) => VoteRefusals.Phones,
+                _ when asked.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
+                    VoteRefusals.Phones,
                 var scrutineers => await AskNoOpenVote(id)
-                    ?? Save(election with { Method = new ElectionMethod(asked.OnPhones, scrutineers, AdoptedIn: null) }, ElectionActions.Method),
-            });
+                    ?? Save(
+                        election with
+                        {
+                            Method = new ElectionMethod(asked.OnPhones, scrutineers, AdoptedIn: null),
+                        },
+                        ElectionActions.Method
+                    ),
+            }
+        );
 
     public Task<Refusal?> Share(Actor by, string id, SharePortfolios asked) =>
-        Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) => Task.FromResult(
-            asked.Portfolios is { } shares && shares.All(it => IsPortfolio(election, it)) && shares.DistinctBy(static it => it.Role).Count() == shares.Length
-                ? Save(election with { Portfolios = shares }, ElectionActions.Share)
-                : ElectionRefusals.Portfolios));
+        Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) =>
+            Task.FromResult(
+                asked.Portfolios is { } shares
+                && shares.All(it => IsPortfolio(election, it))
+                && shares.DistinctBy(static it => it.Role).Count() == shares.Length
+                    ? Save(election with { Portfolios = shares }, ElectionActions.Share)
+                    : ElectionRefusals.Portfolios
+            )
+        );
 
     public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection asked) =>
-        Step(by, id, asked.RequestId, "confirm", ElectionStage.Elected, Approver(asked.Version), async (election, unit, now) =>
-        {
-            if (GiveReason.Clean(asked.Note, required: unit.Node.Parent is null) is not { } note)
+        Step(
+            by,
+            id,
+            asked.RequestId,
+            "confirm",
+            ElectionStage.Elected,
+            Approver(asked.Version),
+            async (election, unit, now) =>
             {
-                return ElectionRefusals.Reason;
+                if (GiveReason.Clean(asked.Note, required: unit.Node.Parent is null) is not { } note)
+                {
+                    return ElectionRefusals.Reason;
+                }
+
+                var outgoing = (await offices.Committee(election.Node, now)).Where(post => !Stays(post));
+                var incoming = (await queries.Incoming(election, unit)).Select(static it => (it.Member, it.Role));
+                return Save(election.Enter(ElectionStage.Confirmed, now) with { Note = note }, ElectionActions.Confirm)
+                    .Then(OfficeService.Succeed(election.Node, id, outgoing, incoming, election.Years, now))
+                    .Then(await End(ElectionNews.Confirmed, election, unit, now));
+
+                bool Stays(OfficeLine post) =>
+                    ElectionRules.MayStay(election, post)
+                    && (asked.Keep?.Contains(new HeldPost(post.Member, post.Role)) ?? post.Reason is not null);
             }
-
-            var outgoing = (await offices.Committee(election.Node, now)).Where(post => !Stays(post));
-            var incoming = (await queries.Incoming(election, unit)).Select(static it => (it.Member, it.Role));
-            return Save(election.Enter(ElectionStage.Confirmed, now) with { Note = note }, ElectionActions.Confirm)
-                .Then(OfficeService.Succeed(election.Node, id, outgoing, incoming, election.Years, now)).Then(await End(ElectionNews.Confirmed, election, unit, now));
-
-            bool Stays(OfficeLine post) => ElectionRules.MayStay(election, post) && (asked.Keep?.Contains(new HeldPost(post.Member, post.Role)) ?? post.Reason is not null);
-        });
+        );
 
     /// <summary>Also how the level above refuses to confirm a result.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) => Step(by, id, asked.RequestId, "cancel", null, ElectionRules.AskCancel, async (election, unit, now) =>
-        GiveReason.Clean(asked.Reason) is not { } reason ? ElectionRefusals.Reason
-        : await AskNoOpenVote(id) ?? Save(election.Enter(ElectionStage.Cancelled, now) with { Note = reason }, ElectionActions.Cancel)
-            .Then(await End(ElectionNews.Cancelled, election, unit, now)));
+    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) =>
+        Step(by, id, asked.RequestId, "cancel", null, ElectionRules.AskCancel, async (election, unit, now) =>
+            GiveReason.Clean(asked.Reason) is not { } reason
+                ? ElectionRefusals.Reason
+                : await AskNoOpenVote(id)
+                    ?? Save(election.Enter(ElectionStage.Cancelled, now) with { Note = reason }, ElectionActions.Cancel)
+                        .Then(await End(ElectionNews.Cancelled, election, unit, now))
+        );
 
-    private Task<Refusal?> Step(Actor by, string id, string? request, string step, ElectionStage? stage, Func<Constituency, Election, Refusal?> ask, Decision decide) =>
-        commands.Run(by.Member, request, $"{step} {id}", async now => await store.Open(by, id) switch
-        {
-            null => Rulebook.NotFound,
-            var (election, unit) when ask(unit, election) is { } refusal => refusal,
-            var (election, _) when stage is not null && election.Stage != stage => ElectionRefusals.Stage,
-            var (election, unit) => await decide(election, unit, now),
-        });
+    private Task<Refusal?> Step(
+        Actor by,
+        string id,
+        string? request,
+        string step,
+        ElectionStage? stage,
+        Func<Constituency, Election, Refusal?> ask,
+        Decision decide
+    ) => commands.Run(by.Member, request, $"{step} {id}", async now => await store.Open(by, id) switch
+            {
+                null => Rulebook.NotFound,
+                var (election, unit) when ask(unit, election) is { } refusal => refusal,
+                var (election, _) when stage is not null && election.Stage != stage => ElectionRefusals.Stage,
+                var (election, unit) => await decide(election, unit, now),
+            });
 
-    private static Refusal? AskOrganiser(Constituency unit, Election election) => unit.Organises ? null : ElectionRefusals.Committee;
+    private static Refusal? AskOrganiser(Constituency unit, Election election) =>
+        unit.Organises ? null : ElectionRefusals.Committee;
 
     // An approval holds for what the officer has read, not for what was sent in since.
-    private static Func<Constituency, Election, Refusal?> Approver(long version) => (unit, election) =>
-        ElectionRules.AskAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
+    private static Func<Constituency, Election, Refusal?> Approver(long version) =>
+        (unit, election) =>
+            ElectionRules.AskAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
 
-    private async Task<Refusal?> AskNoOpenVote(string id) => (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? VoteRefusals.Running : null;
+    private async Task<Refusal?> AskNoOpenVote(string id) =>
+        (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? VoteRefusals.Running : null;
 
     private static bool IsPortfolio(Election election, HeldPost? post) =>
-        post is { Role: Role.Organisation or Role.Publicity or Role.Discipline } && election.Committee?.Any(it => it.Member == post.Member) == true;
+        post is { Role: Role.Organisation or Role.Publicity or Role.Discipline }
+        && election.Committee?.Any(it => it.Member == post.Member) == true;
 
-    /// <summary>In the order given. Null if there are too many, or one is unknown, named twice or not allowed.</summary>
+    /// <summary>
+    /// In the order given. Null if there are too many, or one is unknown, named twice or not allowed.
+    /// </summary>
     private async Task<Nominee[]?> People(string[]? ids, int most, Func<Actor, bool> allowed)
     {
         if (ids is null || ids.Length > most || !ids.All(RequestId.IsValid))
@@ -150,17 +259,25 @@ public sealed class ElectionService(
         }
 
         var found = await organisation.Actors(ids, default);
-        return found.Count == ids.Length && found.Values.All(allowed) ? Array.ConvertAll(ids, id => new Nominee(id, found[id].Name)) : null;
+        return found.Count == ids.Length && found.Values.All(allowed)
+            ? Array.ConvertAll(ids, id => new Nominee(id, found[id].Name))
+            : null;
     }
 
     private async Task<Changes> End(ElectionNews news, Election election, Constituency unit, DateTimeOffset now) =>
         (await TellMembers(news, election, unit, now))
-            .May($"delete from election_suggestion where election = {election.Id}").Then(await store.TellAbove(election, unit.Node.Path, now));
+            .May($"delete from election_suggestion where election = {election.Id}")
+            .Then(await store.TellAbove(election, unit.Node.Path, now));
 
-    private async Task<Changes> TellMembers(ElectionNews news, Election election, Constituency unit, DateTimeOffset now) =>
-        ElectionNotices.Send(news, election.Id, election.Node, await constituencies.PartyMembers(unit.Node), now);
+    private async Task<Changes> TellMembers(
+        ElectionNews news,
+        Election election,
+        Constituency unit,
+        DateTimeOffset now
+    ) => ElectionNotices.Send(news, election.Id, election.Node, await constituencies.PartyMembers(unit.Node), now);
 
-    private static Changes Save(Election next, string action) => ElectionStore.Save(next).Audit(action, next.Node, next.Id);
+    private static Changes Save(Election next, string action) =>
+        ElectionStore.Save(next).Audit(action, next.Node, next.Id);
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

@@ -3,7 +3,10 @@ using Grains.Organisation;
 
 namespace Grains.Elections;
 
-/// <summary>The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so far.</summary>
+/// <summary>
+/// The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so
+/// far.
+/// </summary>
 public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 {
     public const string Method = VoteTopics.ElectionMethod;
@@ -13,17 +16,23 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 
     public bool Handles(string topic) => Topics.Contains(topic);
 
-    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => await Find(meeting) switch
-    {
-        var election when election is null || election.Id != asked.Subject => ElectionRefusals.NotReady,
-        { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } => ElectionRefusals.OnPaper,
-        var election => Word(election!, meeting, asked.Topic),
-    };
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked) =>
+        await Find(meeting) switch
+        {
+            var election when election is null || election.Id != asked.Subject => ElectionRefusals.NotReady,
+            { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } =>
+                ElectionRefusals.OnPaper,
+            var election => Word(election!, meeting, asked.Topic),
+        };
 
     public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)
     {
         // The title names everything that was put to the vote, so it differs if the election has moved on.
-        if (await Find(meeting) is not { Current: { } race } election || election.Id != vote.Subject || Word(election, meeting, vote.Topic).Motion?.Title != vote.Title)
+        if (
+            await Find(meeting) is not { Current: { } race } election
+            || election.Id != vote.Subject
+            || Word(election, meeting, vote.Topic).Motion?.Title != vote.Title
+        )
         {
             return new Conclusion(ElectionRefusals.Changed);
         }
@@ -31,11 +40,16 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
         var counted = vote.Topic == Ballot ? race.After(vote.Result!.Lines, vote.Needed) : null;
         var next = vote switch
         {
-            { Topic: Method, Passed: true } => election with { Method = election.Method! with { AdoptedIn = meeting.Charter.Id } },
+            { Topic: Method, Passed: true } => election with
+            {
+                Method = election.Method! with { AdoptedIn = meeting.Charter.Id },
+            },
             { Topic: Reduce, Passed: true } => election.With(race with { Seats = race.Elected.Length }, meeting.Now),
             _ => election.With(counted ?? race, meeting.Now),
         };
-        return new Conclusion(ElectionStore.Save(next).Then(await store.TellAbove(next, meeting.Charter.NodePath, meeting.Now)))
+        return new Conclusion(
+            ElectionStore.Save(next).Then(await store.TellAbove(next, meeting.Charter.NodePath, meeting.Now))
+        )
         {
             Elected = Ids(counted?.Elected.Except(race.Elected) ?? []),
             Tied = Ids(counted?.Tied ?? []),
@@ -43,7 +57,10 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
     }
 
     private async Task<Election?> Find(Meeting meeting) =>
-        meeting.Charter.Type == GatheringType.BranchMeeting && await store.Running(meeting.Charter.Node) is { Stage: ElectionStage.Voting } election ? election : null;
+        meeting.Charter.Type == GatheringType.BranchMeeting
+        && await store.Running(meeting.Charter.Node) is { Stage: ElectionStage.Voting } election
+            ? election
+            : null;
 
     private static Proposal Word(Election election, Meeting meeting, string topic)
     {
@@ -65,37 +82,55 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
     private static Motion Adoption(ElectionMethod method)
     {
         var title = $"选举办法（{(method.OnPhones ? "手机" : "纸质")}无记名投票）和监票人";
-        return new Motion($"{title}：{string.Join('、', method.Scrutineers.Select(static it => it.Name))}", VoteRule.Resolution)
+        return new Motion(
+            $"{title}：{string.Join('、', method.Scrutineers.Select(static it => it.Name))}",
+            VoteRule.Resolution
+        )
         {
             HallTitle = title,
             Scrutineers = Ids(method.Scrutineers),
         };
     }
 
-    private static Motion Reduction(Election election, Race race) => new($"{RosterPost.Word(race.Role)}名额由 {race.Seats} 名减为 {race.Elected.Length} 名", VoteRule.Election)
-    {
-        Majority = Majority.HalfOfPresent,
-        Voters = election.Voters(race),
-        Scrutineers = Ids(election.Method!.Scrutineers),
-    };
+    private static Motion Reduction(Election election, Race race) =>
+        new($"{RosterPost.Word(race.Role)}名额由 {race.Seats} 名减为 {race.Elected.Length} 名", VoteRule.Election)
+        {
+            Majority = Majority.HalfOfPresent,
+            Voters = election.Voters(race),
+            Scrutineers = Ids(election.Method!.Scrutineers),
+        };
 
     private static Proposal NextBallot(Election election, Race race, Meeting meeting)
     {
-        var eligible = meeting.Roster.Where(static line => line is { Eligible: true, Granted: false }).Select(static line => line.Member);
-        Candidate[] candidates = [.. election.Standing(race).IntersectBy(eligible, static it => it.Member).Select(static it => new Candidate(it.Member, it.Name))];
+        var eligible = meeting
+            .Roster.Where(static line => line is { Eligible: true, Granted: false })
+            .Select(static line => line.Member);
+        Candidate[] candidates =
+        [
+            .. election
+                .Standing(race)
+                .IntersectBy(eligible, static it => it.Member)
+                .Select(static it => new Candidate(it.Member, it.Name)),
+        ];
         var (runoff, voters) = (race.Tied.Length > 0, election.Voters(race));
-        var round = race.Ballots == 0 ? "" : $"（第 {race.Ballots + 1} 轮，{(runoff ? "票数相等重新投票" : "另行选举")}）";
-        return candidates.Length == 0 ? ElectionRefusals.Eligible : new Motion($"{(voters is null ? "" : "新一届委员会")}选举{RosterPost.Word(race.Role)}{round}", VoteRule.Election)
-        {
-            Secret = true,
-            Candidates = candidates,
-            Seats = race.Vacant,
-            Majority = runoff ? Majority.None : Majority.Base,
-            WriteIns = !runoff,
-            Barred = election.Barred(race),
-            Voters = voters,
-            Scrutineers = Ids(election.Method!.Scrutineers),
-        };
+        var round =
+            race.Ballots == 0 ? "" : $"（第 {race.Ballots + 1} 轮，{(runoff ? "票数相等重新投票" : "另行选举")}）";
+        return candidates.Length == 0
+            ? ElectionRefusals.Eligible
+            : new Motion(
+                $"{(voters is null ? "" : "新一届委员会")}选举{RosterPost.Word(race.Role)}{round}",
+                VoteRule.Election
+            )
+            {
+                Secret = true,
+                Candidates = candidates,
+                Seats = race.Vacant,
+                Majority = runoff ? Majority.None : Majority.Base,
+                WriteIns = !runoff,
+                Barred = election.Barred(race),
+                Voters = voters,
+                Scrutineers = Ids(election.Method!.Scrutineers),
+            };
     }
 
     private static string[] Ids(IEnumerable<Nominee> people) => [.. people.Select(static it => it.Member)];

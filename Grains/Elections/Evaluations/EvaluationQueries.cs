@@ -16,27 +16,46 @@ public sealed record EvaluationsView(IReadOnlyList<Evaluation> Evaluations, int[
 /// <param name="Own">The reader's grade, once it is released.</param>
 /// <param name="Excellent">The announcement.</param>
 public sealed record EvaluationView(
-    Evaluation Evaluation, string NodeName, bool Leads, int Participants, int Forms, int MaxExcellent, OwnBallot Ballot,
-    Nominee[] Form, GradeLine[] Lines, GradeLine? Own, Nominee[] Excellent);
+    Evaluation Evaluation,
+    string NodeName,
+    bool Leads,
+    int Participants,
+    int Forms,
+    int MaxExcellent,
+    OwnBallot Ballot,
+    Nominee[] Form,
+    GradeLine[] Lines,
+    GradeLine? Own,
+    Nominee[] Excellent
+);
 
 /// <summary>An evaluation with its lines, opened for one person.</summary>
 internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch, IReadOnlyList<GradeLine> Lines)
 {
     public GradeLine? LineOf(string? member) => Lines.FirstOrDefault(it => it.Member == member);
 
-    /// <summary>The level above can grade too, because a secretary without a committee can't grade themselves.</summary>
-    public Refusal? AskGrader(GradeLine line) => Branch switch
-    {
-        { Organises: false } => ElectionRefusals.Committee,
-        { Node.Parent: not null } when line.Member == Branch.By.Member => EvaluationRefusals.Own,
-        _ => EvaluationRules.IsOpen(Evaluation, line) ? null : ElectionRefusals.Stage,
-    };
+    /// <summary>
+    /// The level above can grade too, because a secretary without a committee can't grade themselves.
+    /// </summary>
+    public Refusal? AskGrader(GradeLine line) =>
+        Branch switch
+        {
+            { Organises: false } => ElectionRefusals.Committee,
+            { Node.Parent: not null } when line.Member == Branch.By.Member => EvaluationRefusals.Own,
+            _ => EvaluationRules.IsOpen(Evaluation, line) ? null : ElectionRefusals.Stage,
+        };
 }
 
 [method: ExplicitConstructor]
 internal sealed record EvaluatedMember(string Member, string Name, Category Category, bool Mobile);
 
-public sealed class EvaluationQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+public sealed class EvaluationQueries(
+    HubDatabase database,
+    Constituencies constituencies,
+    SecretBoxes boxes,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     public async Task<EvaluationsView?> List(Actor by, string node)
     {
@@ -46,13 +65,19 @@ public sealed class EvaluationQueries(HubDatabase database, Constituencies const
         }
 
         var mayRead = branch.Organises || Rights.IsPartyMember(by.Category);
-        var all = mayRead ? await database.Query<Evaluation>($"select * from evaluation where node = {branch.Node.Id} order by year desc limit {Paging.Default}") : [];
+        var all = mayRead
+            ? await database.Query<Evaluation>(
+                $"select * from evaluation where node = {branch.Node.Id} order by year desc limit {Paging.Default}"
+            )
+            : [];
         if (branch is not { IsBranch: true, IsOnCommittee: true })
         {
             return new EvaluationsView(all, [], []);
         }
 
-        var mobile = (await Participants(branch.Node)).Where(static it => it.Mobile).Select(static it => new Nominee(it.Member, it.Name));
+        var mobile = (await Participants(branch.Node))
+            .Where(static it => it.Mobile)
+            .Select(static it => new Nominee(it.Member, it.Name));
         return new EvaluationsView(all, await OpenYears(branch.Node), [.. mobile]);
     }
 
@@ -66,66 +91,112 @@ public sealed class EvaluationQueries(HubDatabase database, Constituencies const
         var (evaluation, branch, lines) = file;
         var (ballot, counts) = (await boxes.Own(id, by.Member), branch.IsOnCommittee ? box.Counts : null);
         var hidden = await constituencies.Hidden(branch, lines.Select(static it => it.Member));
-        var shown = lines.Select((line, place) => line with { Counts = counts?[place], MayGrade = file.AskGrader(line) is null })
-            .Where(it => !hidden.Contains(it.Member)).ToArray();
+        var shown = lines
+            .Select((line, place) => line with { Counts = counts?[place], MayGrade = file.AskGrader(line) is null })
+            .Where(it => !hidden.Contains(it.Member))
+            .ToArray();
         var rates = evaluation is { Stage: EvaluationStage.Rating, OnPaper: false } && ballot == OwnBallot.Due;
         return new EvaluationView(
-            evaluation, branch.Node.Name, branch.IsOnCommittee, box.Voters, box.Ballots, EvaluationRules.MaxExcellent(lines.Count), ballot,
+            evaluation,
+            branch.Node.Name,
+            branch.IsOnCommittee,
+            box.Voters,
+            box.Ballots,
+            EvaluationRules.MaxExcellent(lines.Count),
+            ballot,
             Form: Names(shown.Where(it => rates && it.Member != by.Member)),
             Lines: branch.Organises ? shown : [],
             Own: evaluation.Stage >= EvaluationStage.Review ? file.LineOf(by.Member) : null,
-            Excellent: Names(shown.Where(it => evaluation.Stage == EvaluationStage.Announced && it.Grade == Grade.Excellent)));
+            Excellent: Names(
+                shown.Where(it => evaluation.Stage == EvaluationStage.Announced && it.Grade == Grade.Excellent)
+            )
+        );
     }
 
-    /// <summary>Grades to set and disputes to answer. One that nobody on the committee may decide waits for the level above.</summary>
+    /// <summary>
+    /// Grades to set and disputes to answer. One that nobody on the committee may decide waits for the level above.
+    /// </summary>
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        string[] own = [.. officer.Offices.Where(static it => !Rights.IsPostOfWork(it.Role)).Select(static it => it.Node)];
+        string[] own =
+        [
+            .. officer.Offices.Where(static it => !Rights.IsPostOfWork(it.Role)).Select(static it => it.Node),
+        ];
         string[] committee = [.. Rights.CommitteeRoles.Select(static it => it.ToString())];
-        var waiting = await database.Query<WaitingRow>($"""
+        var waiting = await database.Query<WaitingRow>(
+            $"""
             select e.id, n.name, min(coalesce(g.disputed_at, e.at)) as since
             from node n join evaluation e on e.node = n.id join evaluation_grade g on g.evaluation = e.id
-            where n.dissolved_at is null and g.member <> {officer.Member} and (e.stage = 'Grading' or (g.dispute is not null and g.answered_at is null))
-                and (n.id in {own} or (n.parent in {DeskScope.NodesOf(officer)} and (g.grade is null or g.dispute is not null) and not exists (
-                    select 1 from office o where o.node = n.id and o.member <> g.member and o.role in {committee} and o.ended_at is null)))
+            where n.dissolved_at is null and g.member <> {officer.Member} and (e.stage = 'Grading'
+                or (g.dispute is not null and g.answered_at is null))
+                and (n.id in {own} or (n.parent in {DeskScope.NodesOf(
+                officer
+            )} and (g.grade is null or g.dispute is not null) and not exists (
+                    select 1 from office o where o.node = n.id and o.member <> g.member and o.role in {committee}
+                        and o.ended_at is null)))
             group by e.id, n.name order by since limit {Paging.Most}
-            """, cancellation);
+            """,
+            cancellation
+        );
         return waiting.Select(static it => new Matter(MatterKind.Evaluation, it.Id, it.Name, it.Since, null));
     }
 
     /// <summary>Null for a stranger. A member who has left the branch can still read and dispute their grade.</summary>
     internal async Task<EvaluationFile?> Open(Actor by, string id)
     {
-        if (await database.First<Evaluation>($"select * from evaluation where id = {id}") is not { } evaluation
-            || await constituencies.Find(by, evaluation.Node) is not { } branch)
+        if (
+            await database.First<Evaluation>($"select * from evaluation where id = {id}") is not { } evaluation
+            || await constituencies.Find(by, evaluation.Node) is not { } branch
+        )
         {
             return null;
         }
 
-        var file = new EvaluationFile(evaluation, branch, await database.Query<GradeLine>($"""
-            select g.member, m.name, g.grade, g.reason, g.dispute, g.answered_at
-            from evaluation_grade g join member m on m.id = g.member where g.evaluation = {id} order by g.place
-            """));
-        return branch.Organises || (branch.Sees && Rights.IsPartyMember(by.Category)) || file.LineOf(by.Member) is not null ? file : null;
+        var file = new EvaluationFile(
+            evaluation,
+            branch,
+            await database.Query<GradeLine>(
+                $"""
+                select g.member, m.name, g.grade, g.reason, g.dispute, g.answered_at
+                from evaluation_grade g join member m on m.id = g.member where g.evaluation = {id} order by g.place
+                """
+            )
+        );
+        return
+            branch.Organises || (branch.Sees && Rights.IsPartyMember(by.Category)) || file.LineOf(by.Member) is not null
+            ? file
+            : null;
     }
 
     /// <summary>Many branches evaluate a year in the first months of the next.</summary>
     internal async Task<int[]> OpenYears(NodeRow branch)
     {
         var year = calendar.DateOf(clock.Now()).Year;
-        return [.. new[] { year, year - 1 }.Except(await database.Query<int>($"select year from evaluation where node = {branch.Id}"))];
+        return
+        [
+            .. new[] { year, year - 1 }.Except(
+                await database.Query<int>($"select year from evaluation where node = {branch.Id}")
+            ),
+        ];
     }
 
     /// <summary>The branch's Party members, and those who take part in it with an activity card.</summary>
-    internal Task<IReadOnlyList<EvaluatedMember>> Participants(NodeRow branch) => database.Query<EvaluatedMember>($"""
-        select p.id as member, p.name, p.category,
-            case when p.relation <> 'Registered' or exists (select 1 from membership s where s.member = p.id and s.kind = 'Card' and s.until is null) then 1 else 0 end as mobile
-        from member p
-        where p.id in ({Constituencies.PartyMembersOf(branch)} union select member from membership where node = {branch.Id} and kind = 'Card' and until is null)
-        order by p.name, p.id
-        """);
+    internal Task<IReadOnlyList<EvaluatedMember>> Participants(NodeRow branch) =>
+        database.Query<EvaluatedMember>(
+            $"""
+            select p.id as member, p.name, p.category,
+                case when p.relation <> 'Registered' or exists (select 1 from membership s where s.member = p.id
+                    and s.kind = 'Card' and s.until is null) then 1 else 0 end as mobile
+            from member p
+            where p.id in ({Constituencies.PartyMembersOf(
+                branch
+            )} union select member from membership where node = {branch.Id} and kind = 'Card' and until is null)
+            order by p.name, p.id
+            """
+        );
 
-    private static Nominee[] Names(IEnumerable<GradeLine> lines) => [.. lines.Select(static it => new Nominee(it.Member, it.Name))];
+    private static Nominee[] Names(IEnumerable<GradeLine> lines) =>
+        [.. lines.Select(static it => new Nominee(it.Member, it.Name))];
 
     [method: ExplicitConstructor]
     private sealed record WaitingRow(string Id, string Name, DateTimeOffset Since);

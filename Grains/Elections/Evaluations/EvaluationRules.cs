@@ -3,7 +3,13 @@ using Dapper;
 namespace Grains.Elections;
 
 /// <summary>优秀, 合格, 基本合格, 不合格. Names and order are stored; never change them.</summary>
-public enum Grade { Excellent, Qualified, BasicallyQualified, Unqualified }
+public enum Grade
+{
+    Excellent,
+    Qualified,
+    BasicallyQualified,
+    Unqualified,
+}
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum EvaluationStage
@@ -11,6 +17,7 @@ public enum EvaluationStage
     /// <summary>Members fill in the secret form.</summary>
     Rating,
     Grading,
+
     /// <summary>Members read their own grade and may dispute it.</summary>
     Review,
     Announced,
@@ -18,13 +25,29 @@ public enum EvaluationStage
 
 /// <summary>A branch's evaluation of its members (民主评议) for one year.</summary>
 [method: ExplicitConstructor]
-public sealed record Evaluation(string Id, string Node, int Year, bool OnPaper, EvaluationStage Stage, DateTimeOffset At, DateTimeOffset? ReviewEndsAt, long Version);
+public sealed record Evaluation(
+    string Id,
+    string Node,
+    int Year,
+    bool OnPaper,
+    EvaluationStage Stage,
+    DateTimeOffset At,
+    DateTimeOffset? ReviewEndsAt,
+    long Version
+);
 
 /// <summary>A member who is graded.</summary>
 /// <param name="Dispute">Why the member thinks that the grade is wrong.</param>
 /// <param name="AnsweredAt">When the grade was set again in answer to that.</param>
 [method: ExplicitConstructor]
-public sealed record GradeLine(string Member, string Name, Grade? Grade, string? Reason, string? Dispute, DateTimeOffset? AnsweredAt)
+public sealed record GradeLine(
+    string Member,
+    string Name,
+    Grade? Grade,
+    string? Reason,
+    string? Dispute,
+    DateTimeOffset? AnsweredAt
+)
 {
     /// <summary>How often each grade was given on the forms. For the committee only.</summary>
     public int[]? Counts { get; init; }
@@ -41,19 +64,28 @@ public static class EvaluationRules
     public static int MaxExcellent(int graded) => graded / 3;
 
     /// <summary>Once members have read their grades, one changes only in answer to its dispute.</summary>
-    public static bool IsOpen(Evaluation evaluation, GradeLine line) => evaluation.Stage == EvaluationStage.Grading || line is { Dispute: not null, AnsweredAt: null };
+    public static bool IsOpen(Evaluation evaluation, GradeLine line) =>
+        evaluation.Stage == EvaluationStage.Grading || line is { Dispute: not null, AnsweredAt: null };
 
     public static Refusal? AskGrade(IReadOnlyList<GradeLine> lines, string member, Grade grade) =>
-        grade == Grade.Excellent && lines.Count(it => it.Grade == Grade.Excellent && it.Member != member) >= MaxExcellent(lines.Count) ? EvaluationRefusals.Excellent : null;
+        grade == Grade.Excellent
+        && lines.Count(it => it.Grade == Grade.Excellent && it.Member != member) >= MaxExcellent(lines.Count)
+            ? EvaluationRefusals.Excellent
+            : null;
 
-    /// <summary>Checks the count of paper forms. Nobody rates themselves, so nobody has a rating from every participant.</summary>
-    public static Refusal? AskCount(CloseForms asked, int participants, int graded) => asked switch
-    {
-        _ when asked.Forms is not { } forms || forms < 0 || forms > participants => EvaluationRefusals.Forms,
-        { Forms: < MinForms } => null,
-        { Counts: { } rows, Forms: { } forms } when rows.Length == graded && rows.All(row => AddsUp(row, Math.Min(forms, participants - 1))) => null,
-        _ => EvaluationRefusals.Counts,
-    };
+    /// <summary>
+    /// Checks the count of paper forms. Nobody rates themselves, so nobody has a rating from every participant.
+    /// </summary>
+    public static Refusal? AskCount(CloseForms asked, int participants, int graded) =>
+        asked switch
+        {
+            _ when asked.Forms is not { } forms || forms < 0 || forms > participants => EvaluationRefusals.Forms,
+            { Forms: < MinForms } => null,
+            { Counts: { } rows, Forms: { } forms }
+                when rows.Length == graded && rows.All(row => AddsUp(row, Math.Min(forms, participants - 1))) => null,
+            _ => EvaluationRefusals.Counts,
+        };
 
-    private static bool AddsUp(int[]? row, int most) => row is { Length: Grades } && row.All(count => count >= 0 && count <= most) && row.Sum() <= most;
+    private static bool AddsUp(int[]? row, int most) =>
+        row is { Length: Grades } && row.All(count => count >= 0 && count <= most) && row.Sum() <= most;
 }

@@ -7,7 +7,12 @@ namespace Grains.Elections;
 
 /// <summary>Hands out the secret form, after members have assessed themselves and each other aloud.</summary>
 /// <param name="Elsewhere">Mobile members who are evaluated at their other branch.</param>
-public sealed record StartEvaluation(string? RequestId, int Year, [property: JsonRequired] bool OnPaper, [Optional] string[]? Elsewhere);
+public sealed record StartEvaluation(
+    string? RequestId,
+    int Year,
+    [property: JsonRequired] bool OnPaper,
+    [Optional] string[]? Elsewhere
+);
 
 /// <summary>A secret form: a grade for each person on it, by member id.</summary>
 public sealed record RateMembers(string? RequestId, Dictionary<string, Grade>? Grades);
@@ -21,18 +26,27 @@ public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, s
 
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
 public sealed class EvaluationService(
-    CommandRunner commands, HubDatabase database, EvaluationQueries queries, Constituencies constituencies, SecretBoxes boxes, IGrainFactory factory,
-    OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    EvaluationQueries queries,
+    Constituencies constituencies,
+    SecretBoxes boxes,
+    IGrainFactory factory,
+    OfficeService offices,
+    WorkingDays workingDays
+) : IFeature, IDueSource, INodeEnds
 {
-    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation asked) => commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
-        await constituencies.Find(by, node) switch
-        {
-            null or { Sees: false } => Rulebook.NotFound,
-            { IsOnCommittee: false } => ElectionRefusals.Committee,
-            { IsBranch: false } => ElectionRefusals.Branch,
-            var branch when !(await queries.OpenYears(branch.Node)).Contains(asked.Year) => EvaluationRefusals.Year,
-            var branch => await HandOut(branch, asked, now),
-        });
+    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
+            await constituencies.Find(by, node) switch
+            {
+                null or { Sees: false } => Rulebook.NotFound,
+                { IsOnCommittee: false } => ElectionRefusals.Committee,
+                { IsBranch: false } => ElectionRefusals.Branch,
+                var branch when !(await queries.OpenYears(branch.Node)).Contains(asked.Year) => EvaluationRefusals.Year,
+                var branch => await HandOut(branch, asked, now),
+            }
+        );
 
     public async Task<Refusal?> Rate(Actor by, string id, RateMembers asked)
     {
@@ -53,7 +67,10 @@ public sealed class EvaluationService(
             return EvaluationRefusals.Form;
         }
 
-        int[] choices = [.. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped)];
+        int[] choices =
+        [
+            .. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped),
+        ];
         var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by.Member, asked.RequestId, choices);
         if (refusal is null)
         {
@@ -63,88 +80,153 @@ public sealed class EvaluationService(
         return refusal;
     }
 
-    public Task<Refusal?> Close(Actor by, string id, CloseForms asked) => Lead(by, id, asked.RequestId, EvaluationActions.Close, EvaluationStage.Rating, async (file, now) =>
-    {
-        var changes = Save(file.Evaluation with { Stage = EvaluationStage.Grading }).May(ElectionNotices.Withdraw(id));
-        if (!file.Evaluation.OnPaper)
+    public Task<Refusal?> Close(Actor by, string id, CloseForms asked) =>
+        Lead(by, id, asked.RequestId, EvaluationActions.Close, EvaluationStage.Rating, async (file, now) =>
         {
-            // Closing twice does no harm, so this may happen before the commit. One of the forms can be the rated member's own.
-            return await factory.GetGrain<ISecretBoxGrain>(id).Close(EvaluationRules.MinForms, minAnswers: EvaluationRules.MinForms - 1, skipsOwn: true) ?? changes;
-        }
+            var changes = Save(file.Evaluation with { Stage = EvaluationStage.Grading })
+                .May(ElectionNotices.Withdraw(id));
+            if (!file.Evaluation.OnPaper)
+            {
+                // Closing twice does no harm, so this may happen before the commit. One of the forms can be the rated member's own.
+                return await factory
+                    .GetGrain<ISecretBoxGrain>(id)
+                    .Close(EvaluationRules.MinForms, minAnswers: EvaluationRules.MinForms - 1, skipsOwn: true)
+                    ?? changes;
+            }
 
-        var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
-        return EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
-            ?? changes.Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now));
-    });
+            var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
+            return EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
+                ?? changes.Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now));
+        });
 
     /// <summary>Possible only before any counts are known, so that two results can never be compared.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, Proceed asked) => Lead(by, id, asked.RequestId, EvaluationActions.Cancel, EvaluationStage.Rating, (file, now) =>
-        Task.FromResult(Discard(file.Evaluation, now)));
+    public Task<Refusal?> Cancel(Actor by, string id, Proceed asked) =>
+        Lead(by, id, asked.RequestId, EvaluationActions.Cancel, EvaluationStage.Rating, (file, now) =>
+            Task.FromResult(Discard(file.Evaluation, now))
+        );
 
-    public Task<Refusal?> Set(Actor by, string id, SetGrade asked) => commands.Run(by.Member, asked.RequestId, $"grade {id} {asked.Member}", async now =>
-    {
-        if (await queries.Open(by, id) is not { } file || file.LineOf(asked.Member) is not { } line)
+    public Task<Refusal?> Set(Actor by, string id, SetGrade asked) =>
+        commands.Run(by.Member, asked.RequestId, $"grade {id} {asked.Member}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await queries.Open(by, id) is not { } file || file.LineOf(asked.Member) is not { } line)
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (asked.Grade is not { } grade || !Enum.IsDefined(grade) || GiveReason.Clean(asked.Reason) is not { } reason)
+            if (
+                asked.Grade is not { } grade
+                || !Enum.IsDefined(grade)
+                || GiveReason.Clean(asked.Reason) is not { } reason
+            )
+            {
+                return EvaluationRefusals.Grade;
+            }
+
+            var changes = Save(file.Evaluation)
+                .Audit(EvaluationActions.Grade, line.Member, id)
+                .Must(
+                    $"update evaluation_grade set grade = {grade}, reason = {reason} where evaluation = {id} and member = {line.Member}"
+                );
+            if (line.Dispute is not null)
+            {
+                changes
+                    .Must(
+                        $"update evaluation_grade set answered_at = {now} where evaluation = {id} and member = {line.Member}"
+                    )
+                    .Then(
+                        ElectionNotices.Send(ElectionNews.GradeReviewed, id, file.Evaluation.Node, [line.Member], now)
+                    );
+            }
+
+            return file.AskGrader(line) ?? EvaluationRules.AskGrade(file.Lines, line.Member, grade) ?? changes;
+        });
+
+    public Task<Refusal?> Release(Actor by, string id, Proceed asked) =>
+        Lead(by, id, asked.RequestId, EvaluationActions.Release, EvaluationStage.Grading, (file, now) =>
+            Task.FromResult(
+                file.Lines.Any(static it => it.Grade is null)
+                    ? EvaluationRefusals.Ungraded
+                    : Save(
+                            file.Evaluation with
+                            {
+                                Stage = EvaluationStage.Review,
+                                ReviewEndsAt = workingDays.EndOf(now, EvaluationRules.DisputeDays),
+                            }
+                        )
+                        .Then(
+                            ElectionNotices.Send(
+                                ElectionNews.Graded,
+                                id,
+                                file.Evaluation.Node,
+                                file.Lines.Select(static it => it.Member),
+                                now
+                            )
+                        )
+            )
+        );
+
+    public Task<Refusal?> Dispute(Actor by, string id, GiveReason asked) =>
+        commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
         {
-            return EvaluationRefusals.Grade;
-        }
+            if (await queries.Open(by, id) is not { } file || file.LineOf(by.Member) is not { } line)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var changes = Save(file.Evaluation).Audit(EvaluationActions.Grade, line.Member, id)
-            .Must($"update evaluation_grade set grade = {grade}, reason = {reason} where evaluation = {id} and member = {line.Member}");
-        if (line.Dispute is not null)
-        {
-            changes.Must($"update evaluation_grade set answered_at = {now} where evaluation = {id} and member = {line.Member}")
-                .Then(ElectionNotices.Send(ElectionNews.GradeReviewed, id, file.Evaluation.Node, [line.Member], now));
-        }
+            if (file.Evaluation.ReviewEndsAt is not { } end || now >= end || line.Dispute is not null)
+            {
+                return EvaluationRefusals.Dispute;
+            }
 
-        return file.AskGrader(line) ?? EvaluationRules.AskGrade(file.Lines, line.Member, grade) ?? changes;
-    });
-
-    public Task<Refusal?> Release(Actor by, string id, Proceed asked) => Lead(by, id, asked.RequestId, EvaluationActions.Release, EvaluationStage.Grading, (file, now) =>
-        Task.FromResult(file.Lines.Any(static it => it.Grade is null)
-            ? EvaluationRefusals.Ungraded
-            : Save(file.Evaluation with { Stage = EvaluationStage.Review, ReviewEndsAt = workingDays.EndOf(now, EvaluationRules.DisputeDays) })
-                .Then(ElectionNotices.Send(ElectionNews.Graded, id, file.Evaluation.Node, file.Lines.Select(static it => it.Member), now))));
-
-    public Task<Refusal?> Dispute(Actor by, string id, GiveReason asked) => commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
-    {
-        if (await queries.Open(by, id) is not { } file || file.LineOf(by.Member) is not { } line)
-        {
-            return Rulebook.NotFound;
-        }
-
-        if (file.Evaluation.ReviewEndsAt is not { } end || now >= end || line.Dispute is not null)
-        {
-            return EvaluationRefusals.Dispute;
-        }
-
-        var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) => all.Tell(post.Member, ElectionNotices.Changed, id));
-        return GiveReason.Clean(asked.Reason) is not { } reason ? ElectionRefusals.Reason : desks
-            .Must($"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {by.Member} and dispute is null")
-            .Audit(EvaluationActions.Dispute, by.Member, id).TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
-    });
+            var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) =>
+                all.Tell(post.Member, ElectionNotices.Changed, id)
+            );
+            return GiveReason.Clean(asked.Reason) is not { } reason
+                ? ElectionRefusals.Reason
+                : desks
+                    .Must(
+                        $"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {by.Member} and dispute is null"
+                    )
+                    .Audit(EvaluationActions.Dispute, by.Member, id)
+                    .TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
+        });
 
     public Task RecountDeadlines()
     {
         Sql graded = $"(select min(n.at) from election_notice n where n.subject = evaluation.id and n.news = 'Graded')";
-        return new StoredDeadline($"evaluation", $"review_ends_at", graded, $"stage = 'Review'")
-            .Recount(database, workingDays, EvaluationRules.DisputeDays);
+        return new StoredDeadline($"evaluation", $"review_ends_at", graded, $"stage = 'Review'").Recount(
+            database,
+            workingDays,
+            EvaluationRules.DisputeDays
+        );
     }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var due in await database.Query<Evaluation>($"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50", cancellation))
+        foreach (
+            var due in await database.Query<Evaluation>(
+                $"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50",
+                cancellation
+            )
+        )
         {
-            var members = await database.Query<string>($"select member from evaluation_grade where evaluation = {due.Id}", cancellation);
-            await commands.Run(Save(due with { Stage = EvaluationStage.Announced }).Then(ElectionNotices.Send(ElectionNews.Announced, due.Id, due.Node, members, now)));
+            var members = await database.Query<string>(
+                $"select member from evaluation_grade where evaluation = {due.Id}",
+                cancellation
+            );
+            await commands.Run(
+                Save(due with { Stage = EvaluationStage.Announced })
+                    .Then(ElectionNotices.Send(ElectionNews.Announced, due.Id, due.Node, members, now))
+            );
         }
 
         // A dissolved branch can't finish, and its members must be free to be evaluated at their next one.
-        foreach (var orphan in await database.Query<Evaluation>($"select * from evaluation where abandoned = 1", cancellation))
+        foreach (
+            var orphan in await database.Query<Evaluation>(
+                $"select * from evaluation where abandoned = 1",
+                cancellation
+            )
+        )
         {
             await commands.Run(Discard(orphan, now));
         }
@@ -167,45 +249,77 @@ public sealed class EvaluationService(
             return EvaluationRefusals.Present;
         }
 
-        var done = await database.Query<string>($"select member from evaluation_grade where year = {asked.Year} and member in {raters}");
-        var graded = StrokeOrder.Sort([.. all.Where(static it => it.Category != Category.Probationary).ExceptBy(elsewhere.Concat(done), static it => it.Member)], static it => it.Name);
+        var done = await database.Query<string>(
+            $"select member from evaluation_grade where year = {asked.Year} and member in {raters}"
+        );
+        var graded = StrokeOrder.Sort(
+            [
+                .. all.Where(static it => it.Category != Category.Probationary)
+                    .ExceptBy(elsewhere.Concat(done), static it => it.Member),
+            ],
+            static it => it.Name
+        );
         var id = Ids.New("ev-");
-        return graded.Length == 0 ? EvaluationRefusals.Nobody : new Changes()
-            .Must($"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {branch.Node.Id}, {asked.Year}, {asked.OnPaper}, {EvaluationStage.Rating}, {now})")
-            .TouchDuties(branch.Node.Id)
-            .Insert($"evaluation_grade (evaluation, year, place, member)", graded.Index(), it => $"{id}, {asked.Year}, {it.Index}, {it.Item.Member}")
-            .Then(SecretBoxes.Open(id, graded.Length, EvaluationRules.Grades, raters))
-            .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, asked.OnPaper ? [] : raters, now))
-            .Audit(EvaluationActions.Start, branch.Node.Id, id).TellPage(branch.Node.Id, ElectionNotices.Changed, id).Answer(id);
+        return graded.Length == 0
+            ? EvaluationRefusals.Nobody
+            : new Changes()
+                .Must(
+                    $"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {branch.Node.Id}, {asked.Year}, {asked.OnPaper}, {EvaluationStage.Rating}, {now})"
+                )
+                .TouchDuties(branch.Node.Id)
+                .Insert($"evaluation_grade (evaluation, year, place, member)", graded.Index(), it =>
+                    $"{id}, {asked.Year}, {it.Index}, {it.Item.Member}"
+                )
+                .Then(SecretBoxes.Open(id, graded.Length, EvaluationRules.Grades, raters))
+                .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, asked.OnPaper ? [] : raters, now))
+                .Audit(EvaluationActions.Start, branch.Node.Id, id)
+                .TellPage(branch.Node.Id, ElectionNotices.Changed, id)
+                .Answer(id);
     }
 
     /// <summary>How many of these people are in a 组织生活会 of the branch or its groups right now.</summary>
-    private Task<int> PresentAmong(string[] people, string branch) => database.First<int>($"""
-        select count(distinct member) from attendance_mark where inside = 1 and id in (
-            select max(a.id) from node n join gathering g on g.node = n.id join attendance_mark a on a.gathering = g.id
-            where (n.id = {branch} or n.parent = {branch}) and g.state = 'Open' and g.type = {GatheringType.OrganisationalLife} and a.member in {people}
-            group by a.gathering, a.member)
-        """);
+    private Task<int> PresentAmong(string[] people, string branch) =>
+        database.First<int>(
+            $"""
+            select count(distinct member) from attendance_mark where inside = 1 and id in (
+                select max(a.id) from node n join gathering g on g.node = n.id
+                    join attendance_mark a on a.gathering = g.id
+                where (n.id = {branch} or n.parent = {branch}) and g.state = 'Open'
+                    and g.type = {GatheringType.OrganisationalLife} and a.member in {people}
+                group by a.gathering, a.member)
+            """
+        );
 
     /// <summary>Runs a step that the committee takes at one stage.</summary>
-    private Task<Refusal?> Lead(Actor by, string id, string? request, string action, EvaluationStage stage, Func<EvaluationFile, DateTimeOffset, Task<Changes>> decide) =>
-        commands.Run(by.Member, request, $"{action} {id}", async now => await queries.Open(by, id) switch
-        {
-            null => Rulebook.NotFound,
-            { Branch.IsOnCommittee: false } => ElectionRefusals.Committee,
-            var file when file.Evaluation.Stage != stage => ElectionRefusals.Stage,
-            var file => (await decide(file, now)).Audit(action, file.Evaluation.Node, id),
-        });
+    private Task<Refusal?> Lead(
+        Actor by,
+        string id,
+        string? request,
+        string action,
+        EvaluationStage stage,
+        Func<EvaluationFile, DateTimeOffset, Task<Changes>> decide
+    ) => commands.Run(by.Member, request, $"{action} {id}", async now => await queries.Open(by, id) switch
+            {
+                null => Rulebook.NotFound,
+                { Branch.IsOnCommittee: false } => ElectionRefusals.Committee,
+                var file when file.Evaluation.Stage != stage => ElectionRefusals.Stage,
+                var file => (await decide(file, now)).Audit(action, file.Evaluation.Node, id),
+            });
 
-    private static Changes Discard(Evaluation evaluation, DateTimeOffset now) => Save(evaluation)
-        .May($"delete from evaluation_grade where evaluation = {evaluation.Id}")
-        .Must($"delete from evaluation where id = {evaluation.Id}")
-        .May(ElectionNotices.Withdraw(evaluation.Id))
-        .Then(SecretBoxes.Discard(evaluation.Id, now));
+    private static Changes Discard(Evaluation evaluation, DateTimeOffset now) =>
+        Save(evaluation)
+            .May($"delete from evaluation_grade where evaluation = {evaluation.Id}")
+            .Must($"delete from evaluation where id = {evaluation.Id}")
+            .May(ElectionNotices.Withdraw(evaluation.Id))
+            .Then(SecretBoxes.Discard(evaluation.Id, now));
 
-    private static Changes Save(Evaluation next) => new Changes()
-        .Must($"update evaluation set stage = {next.Stage}, review_ends_at = {next.ReviewEndsAt}, version = version + 1 where id = {next.Id} and version = {next.Version}")
-        .TouchDuties(next.Node, next.Year).TellPage(next.Node, ElectionNotices.Changed, next.Id);
+    private static Changes Save(Evaluation next) =>
+        new Changes()
+            .Must(
+                $"update evaluation set stage = {next.Stage}, review_ends_at = {next.ReviewEndsAt}, version = version + 1 where id = {next.Id} and version = {next.Version}"
+            )
+            .TouchDuties(next.Node, next.Year)
+            .TellPage(next.Node, ElectionNotices.Changed, next.Id);
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

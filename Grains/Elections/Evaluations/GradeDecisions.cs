@@ -2,24 +2,40 @@ using Storage;
 
 namespace Grains.Elections;
 
-/// <summary>A grade below 优秀 can be appealed against once it is released. Undone, the member has no grade for that year.</summary>
+/// <summary>
+/// A grade below 优秀 can be appealed against once it is released. Undone, the member has no grade for that year.
+/// </summary>
 public sealed class GradeDecisions(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Grade;
 
-    public Task<IReadOnlyList<Decision>> Against(string member) => database.Query<Decision>($"""
-        select {Kind} as kind, e.id, e.node, coalesce(g.answered_at, e.at) as at, g.grade as what, coalesce(g.reason, '') as reason,
-            {Decision.LastActor(EvaluationActions.Grade, $"g.member", $"e.id")} as decider
-        from evaluation_grade g join evaluation e on e.id = g.evaluation
-        where g.member = {member} and e.review_ends_at is not null and g.grade <> {Grade.Excellent}
-        """);
+    public Task<IReadOnlyList<Decision>> Against(string member) =>
+        database.Query<Decision>(
+            $"""
+            select {Kind} as kind, e.id, e.node, coalesce(g.answered_at, e.at) as at, g.grade as what,
+                coalesce(g.reason, '') as reason,
+                {Decision.LastActor(EvaluationActions.Grade, $"g.member", $"e.id")} as decider
+            from evaluation_grade g join evaluation e on e.id = g.evaluation
+            where g.member = {member} and e.review_ends_at is not null and g.grade <> {Grade.Excellent}
+            """
+        );
 
-    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) => Task.FromResult(Tell(decision, member.Member)
-        .Must($"update evaluation_grade set grade = null, reason = null where evaluation = {decision.Id} and member = {member.Member} and grade = {decision.What}"));
+    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
+        Task.FromResult(
+            Tell(decision, member.Member)
+                .Must(
+                    $"update evaluation_grade set grade = null, reason = null where evaluation = {decision.Id} and member = {member.Member} and grade = {decision.What}"
+                )
+        );
 
-    public Changes Redo(Decision decision, string member, DateTimeOffset now) => Tell(decision, member)
-        .May($"update evaluation_grade set grade = {decision.What}, reason = {decision.Reason} where evaluation = {decision.Id} and member = {member} and grade is null");
+    public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
+        Tell(decision, member)
+            .May(
+                $"update evaluation_grade set grade = {decision.What}, reason = {decision.Reason} where evaluation = {decision.Id} and member = {member} and grade is null"
+            );
 
     private static Changes Tell(Decision decision, string member) =>
-        new Changes().Must($"update evaluation set version = version + 1 where id = {decision.Id}").Tell(member, ElectionNotices.Changed, decision.Id);
+        new Changes()
+            .Must($"update evaluation set version = version + 1 where id = {decision.Id}")
+            .Tell(member, ElectionNotices.Changed, decision.Id);
 }

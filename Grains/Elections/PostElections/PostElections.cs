@@ -9,7 +9,11 @@ namespace Grains.Elections;
 public sealed record CallPostElection(string? RequestId, Role? Role, int NominationDays, int VotingDays, int Years);
 
 /// <summary>Nominates the sender, changes their statement, or withdraws.</summary>
-public sealed record NominateSelf(string? RequestId, [property: JsonRequired] bool Stands, [Optional] string? Statement);
+public sealed record NominateSelf(
+    string? RequestId,
+    [property: JsonRequired] bool Stands,
+    [Optional] string? Statement
+);
 
 /// <summary>A secret ballot.</summary>
 /// <param name="Choice">From 0: the round's candidates, then "no" if there is only one, then abstention.</param>
@@ -20,66 +24,93 @@ public sealed record WinnersAnswer(string? RequestId, [property: JsonRequired] b
 
 /// <summary>What people do in an election to a post. <see cref="PostClock"/> does the rest.</summary>
 public sealed class PostElections(
-    CommandRunner commands, HubDatabase database, PostQueries queries, Constituencies constituencies, OfficeService offices, MeetingPolicies policies,
-    SecretBoxes boxes, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    PostQueries queries,
+    Constituencies constituencies,
+    OfficeService offices,
+    MeetingPolicies policies,
+    SecretBoxes boxes,
+    IGrainFactory grains,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
-    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection asked) => commands.RunFor(by.Member, asked.RequestId, $"post {node} {asked.Role}", async now =>
-    {
-        if (await constituencies.Find(by, node) is not { Sees: true } branch)
+    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"post {node} {asked.Role}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await constituencies.Find(by, node) is not { Sees: true } branch)
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (PostRules.AskCall(branch, asked) is { } refusal)
+            if (PostRules.AskCall(branch, asked) is { } refusal)
+            {
+                return refusal;
+            }
+
+            var members = await constituencies.PartyMembers(branch.Node);
+            if (members.Count < SecretBoxes.MinVoters)
+            {
+                return ElectionRefusals.FewMembers;
+            }
+
+            if (
+                await database.First<long>(
+                    $"select count(*) from post_election where node = {branch.Node.Id} and role = {asked.Role} and ends_at is not null"
+                ) > 0
+            )
+            {
+                return ElectionRefusals.Running;
+            }
+
+            var (id, policy) = (Ids.New("pe-"), await policies.On(calendar.DateOf(now)));
+            return ElectionNotices
+                .Send(ElectionNews.PostOpen, id, branch.Node.Id, members, now)
+                .Must(
+                    $"""
+                    insert into post_election (id, node, role, years, voting_days, staff_may_stand, needs_majority,
+                        stage, ends_at, at)
+                    values ({id}, {branch.Node.Id}, {asked.Role}, {asked.Years}, {asked.VotingDays},
+                        {policy.StaffMayStand}, {policy.PostsNeedMajority},
+                        {PostStage.Nominating}, {now.AddDays(asked.NominationDays)}, {now})
+                    """
+                )
+                .Audit(PostActions.Call, branch.Node.Id, $"{id} {asked.Role}")
+                .Answer(id);
+        });
+
+    public Task<Refusal?> Stand(Actor by, string id, NominateSelf asked) =>
+        commands.Run(by.Member, asked.RequestId, $"stand {id} {asked.Stands}", async now =>
         {
-            return refusal;
-        }
+            if (await queries.Open(by, id) is not var (election, branch))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var members = await constituencies.PartyMembers(branch.Node);
-        if (members.Count < SecretBoxes.MinVoters)
-        {
-            return ElectionRefusals.FewMembers;
-        }
+            if ((AskStage(election, PostStage.Nominating, now) ?? PostRules.AskStand(branch, election)) is { } refusal)
+            {
+                return refusal;
+            }
 
-        if (await database.First<long>($"select count(*) from post_election where node = {branch.Node.Id} and role = {asked.Role} and ends_at is not null") > 0)
-        {
-            return ElectionRefusals.Running;
-        }
+            if (GiveReason.Clean(asked.Statement, required: false) is not { } statement)
+            {
+                return ElectionRefusals.Statement;
+            }
 
-        var (id, policy) = (Ids.New("pe-"), await policies.On(calendar.DateOf(now)));
-        return ElectionNotices.Send(ElectionNews.PostOpen, id, branch.Node.Id, members, now)
-            .Must($"""
-                insert into post_election (id, node, role, years, voting_days, staff_may_stand, needs_majority, stage, ends_at, at)
-                values ({id}, {branch.Node.Id}, {asked.Role}, {asked.Years}, {asked.VotingDays}, {policy.StaffMayStand}, {policy.PostsNeedMajority},
-                    {PostStage.Nominating}, {now.AddDays(asked.NominationDays)}, {now})
-                """)
-            .Audit(PostActions.Call, branch.Node.Id, $"{id} {asked.Role}").Answer(id);
-    });
-
-    public Task<Refusal?> Stand(Actor by, string id, NominateSelf asked) => commands.Run(by.Member, asked.RequestId, $"stand {id} {asked.Stands}", async now =>
-    {
-        if (await queries.Open(by, id) is not var (election, branch))
-        {
-            return Rulebook.NotFound;
-        }
-
-        if ((AskStage(election, PostStage.Nominating, now) ?? PostRules.AskStand(branch, election)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        if (GiveReason.Clean(asked.Statement, required: false) is not { } statement)
-        {
-            return ElectionRefusals.Statement;
-        }
-
-        // Candidates don't collide with each other, but the new version stops the clock from opening a ballot without them.
-        var changes = new Changes()
-            .Must($"update post_election set version = version + 1 where id = {id} and stage = {PostStage.Nominating}")
-            .May($"delete from post_candidate where election = {id} and member = {by.Member}")
-            .TellPage(election.Node, ElectionNotices.Changed, id);
-        return asked.Stands ? changes.Must($"insert into post_candidate (election, member, statement) values ({id}, {by.Member}, {statement})") : changes;
-    });
+            // Candidates don't collide with each other, but the new version stops the clock from opening a ballot without them.
+            var changes = new Changes()
+                .Must(
+                    $"update post_election set version = version + 1 where id = {id} and stage = {PostStage.Nominating}"
+                )
+                .May($"delete from post_candidate where election = {id} and member = {by.Member}")
+                .TellPage(election.Node, ElectionNotices.Changed, id);
+            return asked.Stands
+                ? changes.Must(
+                    $"insert into post_candidate (election, member, statement) values ({id}, {by.Member}, {statement})"
+                )
+                : changes;
+        });
 
     public async Task<Refusal?> Vote(Actor by, string id, VoteForPost asked)
     {
@@ -90,10 +121,15 @@ public sealed class PostElections(
 
         if (asked.Round != election.Round || AskStage(election, PostStage.Voting, clock.Now()) is not null)
         {
-            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId) ? null : BoxRefusals.Closed;
+            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId)
+                ? null
+                : BoxRefusals.Closed;
         }
 
-        var refusal = asked.Choice < 0 ? Rulebook.Invalid : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by.Member, asked.RequestId, [asked.Choice]);
+        var refusal =
+            asked.Choice < 0
+                ? Rulebook.Invalid
+                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by.Member, asked.RequestId, [asked.Choice]);
         if (refusal is null)
         {
             grains.GetGrain<IBranchGrain>(election.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -102,46 +138,85 @@ public sealed class PostElections(
         return refusal;
     }
 
-    public Task<Refusal?> Accept(Actor by, string id, WinnersAnswer asked) => commands.Run(by.Member, asked.RequestId, $"accept {id} {asked.Accepts}", async now =>
-    {
-        if (await queries.Open(by, id) is not var (election, branch))
+    public Task<Refusal?> Accept(Actor by, string id, WinnersAnswer asked) =>
+        commands.Run(by.Member, asked.RequestId, $"accept {id} {asked.Accepts}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await queries.Open(by, id) is not var (election, branch))
+            {
+                return Rulebook.NotFound;
+            }
 
-        if ((AskStage(election, PostStage.Won, now) ?? (election.Winner == by.Member ? null : ElectionRefusals.Winner)) is { } refusal)
-        {
-            return refusal;
-        }
+            if (
+                (
+                    AskStage(election, PostStage.Won, now)
+                    ?? (election.Winner == by.Member ? null : ElectionRefusals.Winner)
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var changes = Save(election with { Stage = asked.Accepts ? PostStage.Filled : PostStage.Declined, EndsAt = null })
-            .May($"{ElectionNotices.Withdraw(id)} and member = {by.Member}");
-        if (!asked.Accepts)
-        {
-            return changes.Audit(PostActions.Decline, election.Node, id);
-        }
+            var changes = Save(
+                    election with
+                    {
+                        Stage = asked.Accepts ? PostStage.Filled : PostStage.Declined,
+                        EndsAt = null,
+                    }
+                )
+                .May($"{ElectionNotices.Withdraw(id)} and member = {by.Member}");
+            if (!asked.Accepts)
+            {
+                return changes.Audit(PostActions.Decline, election.Node, id);
+            }
 
-        var outgoing = (await offices.Running(election.Node, now)).Where(it => it.Role == election.Role && (it.Reason is null || it.Member == by.Member));
-        return PostRules.AskStand(branch, election) ?? changes.Then(OfficeService.Succeed(election.Node, id, outgoing, [(by.Member, election.Role)], election.Years, now));
-    });
-
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
-        await queries.Open(by, id) switch
-        {
-            null => Rulebook.NotFound,
-            (_, { Organises: false }) => ElectionRefusals.Committee,
-            var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now => ElectionRefusals.Stage,
-            var (election, _) when GiveReason.Clean(asked.Reason) is { } reason => Save(election with { Stage = PostStage.Cancelled, EndsAt = null, Reason = reason })
-                .Then(SecretBoxes.Discard(election.Box, now)).May(ElectionNotices.Withdraw(id)).Audit(PostActions.Cancel, election.Node, id),
-            _ => ElectionRefusals.Reason,
+            var outgoing = (await offices.Running(election.Node, now)).Where(it =>
+                it.Role == election.Role && (it.Reason is null || it.Member == by.Member)
+            );
+            return PostRules.AskStand(branch, election)
+                ?? changes.Then(
+                    OfficeService.Succeed(
+                        election.Node,
+                        id,
+                        outgoing,
+                        [(by.Member, election.Role)],
+                        election.Years,
+                        now
+                    )
+                );
         });
 
-    internal static Changes Save(PostElection next) => new Changes()
-        .Must($"""
-            update post_election set stage = {next.Stage}, round = {next.Round}, ends_at = {next.EndsAt}, winner = {next.Winner}, reason = {next.Reason}, version = version + 1
-            where id = {next.Id} and version = {next.Version}
-            """)
-        .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+    public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await queries.Open(by, id) switch
+            {
+                null => Rulebook.NotFound,
+                (_, { Organises: false }) => ElectionRefusals.Committee,
+                var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now =>
+                    ElectionRefusals.Stage,
+                var (election, _) when GiveReason.Clean(asked.Reason) is { } reason => Save(
+                        election with
+                        {
+                            Stage = PostStage.Cancelled,
+                            EndsAt = null,
+                            Reason = reason,
+                        }
+                    )
+                    .Then(SecretBoxes.Discard(election.Box, now))
+                    .May(ElectionNotices.Withdraw(id))
+                    .Audit(PostActions.Cancel, election.Node, id),
+                _ => ElectionRefusals.Reason,
+            });
+
+    internal static Changes Save(PostElection next) =>
+        new Changes()
+            .Must(
+                $"""
+                update post_election set stage = {next.Stage}, round = {next.Round}, ends_at = {next.EndsAt},
+                    winner = {next.Winner}, reason = {next.Reason}, version = version + 1
+                where id = {next.Id} and version = {next.Version}
+                """
+            )
+            .TellPage(next.Node, ElectionNotices.Changed, next.Id);
 
     private static Refusal? AskStage(PostElection election, PostStage stage, DateTimeOffset now) =>
         election.Stage == stage && now < election.EndsAt ? null : ElectionRefusals.Stage;

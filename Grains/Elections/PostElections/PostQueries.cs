@@ -16,18 +16,29 @@ public sealed record PostRound(int Round, int Voters, int Ballots, int[]? Counts
 /// <summary>An election as one person sees it.</summary>
 /// <param name="CannotStand">Why the reader can't be a candidate.</param>
 public sealed record PostElectionView(
-    PostElection Election, string NodeName, IReadOnlyList<PostCandidate> Candidates, IReadOnlyList<PostRound> Rounds, OwnBallot Ballot, bool Organises, Refusal? CannotStand);
+    PostElection Election,
+    string NodeName,
+    IReadOnlyList<PostCandidate> Candidates,
+    IReadOnlyList<PostRound> Rounds,
+    OwnBallot Ballot,
+    bool Organises,
+    Refusal? CannotStand
+);
 
 /// <summary>A branch's elections to posts, newest first.</summary>
 public sealed record PostElectionsView(bool MayCall, IReadOnlyList<PostElection> Elections);
 
 public sealed class PostQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes) : IFeature
 {
-    public async Task<PostElectionsView?> List(Actor by, string node) => await constituencies.Find(by, node) is { Sees: true } branch
-        ? new PostElectionsView(
-            branch is { IsBranch: true, Organises: true },
-            await database.Query<PostElection>($"select * from post_election where node = {branch.Node.Id} order by at desc, id limit {Paging.Default}"))
-        : null;
+    public async Task<PostElectionsView?> List(Actor by, string node) =>
+        await constituencies.Find(by, node) is { Sees: true } branch
+            ? new PostElectionsView(
+                branch is { IsBranch: true, Organises: true },
+                await database.Query<PostElection>(
+                    $"select * from post_election where node = {branch.Node.Id} order by at desc, id limit {Paging.Default}"
+                )
+            )
+            : null;
 
     public async Task<PostElectionView?> Read(Actor by, string id)
     {
@@ -40,22 +51,42 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
         for (var round = 1; round <= election.Round; round++)
         {
             var box = (await boxes.Find(election.BoxOf(round)))!;
-            rounds.Add(new PostRound(round, box.Voters, box.Ballots, box.Ballots >= SecretBoxes.MinVoters ? box.Counts?[0] : null));
+            rounds.Add(
+                new PostRound(
+                    round,
+                    box.Voters,
+                    box.Ballots,
+                    box.Ballots >= SecretBoxes.MinVoters ? box.Counts?[0] : null
+                )
+            );
         }
 
         return new PostElectionView(
-            election, branch.Node.Name, await Candidates(id), rounds, await boxes.Own(election.Box, by.Member), branch.Organises, PostRules.AskStand(branch, election));
+            election,
+            branch.Node.Name,
+            await Candidates(id),
+            rounds,
+            await boxes.Own(election.Box, by.Member),
+            branch.Organises,
+            PostRules.AskStand(branch, election)
+        );
     }
 
-    /// <summary>Null for a stranger. A voter who has left the branch is still a voter, because the electorate can't change.</summary>
+    /// <summary>
+    /// Null for a stranger. A voter who has left the branch is still a voter, because the electorate can't change.
+    /// </summary>
     internal async Task<(PostElection Election, Constituency Branch)?> Open(Actor by, string id) =>
         await database.First<PostElection>($"select * from post_election where id = {id}") is { } election
         && await constituencies.Find(by, election.Node) is { } branch
         && (branch.Sees || await boxes.Own(election.Box, by.Member) != OwnBallot.None)
-            ? (election, branch) : null;
+            ? (election, branch)
+            : null;
 
-    internal Task<IReadOnlyList<PostCandidate>> Candidates(string id, int round = 0) => database.Query<PostCandidate>($"""
-        select c.member, m.name, c.statement, c.round from post_candidate c join member m on m.id = c.member
-        where c.election = {id} and c.round >= {round} order by c.place, m.name, m.id
-        """);
+    internal Task<IReadOnlyList<PostCandidate>> Candidates(string id, int round = 0) =>
+        database.Query<PostCandidate>(
+            $"""
+            select c.member, m.name, c.statement, c.round from post_candidate c join member m on m.id = c.member
+            where c.election = {id} and c.round >= {round} order by c.place, m.name, m.id
+            """
+        );
 }

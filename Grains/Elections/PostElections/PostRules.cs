@@ -6,10 +6,14 @@ namespace Grains.Elections;
 /// <summary>The names are stored; never rename one.</summary>
 public enum PostStage
 {
-    Nominating, Voting,
+    Nominating,
+    Voting,
+
     /// <summary>The winner has yet to accept.</summary>
     Won,
-    Filled, Declined,
+    Filled,
+    Declined,
+
     /// <summary>Nobody stood or won, or the branch became too small for a secret vote.</summary>
     Unfilled,
     Cancelled,
@@ -20,8 +24,21 @@ public enum PostStage
 /// <param name="Reason">Why it was cancelled.</param>
 [method: ExplicitConstructor]
 public sealed record PostElection(
-    string Id, string Node, Role Role, int Years, int VotingDays, bool StaffMayStand, bool NeedsMajority, PostStage Stage, int Round,
-    DateTimeOffset? EndsAt, string? Winner, string? Reason, DateTimeOffset At, long Version)
+    string Id,
+    string Node,
+    Role Role,
+    int Years,
+    int VotingDays,
+    bool StaffMayStand,
+    bool NeedsMajority,
+    PostStage Stage,
+    int Round,
+    DateTimeOffset? EndsAt,
+    string? Winner,
+    string? Reason,
+    DateTimeOffset At,
+    long Version
+)
 {
     internal string Box => BoxOf(Round);
 
@@ -32,32 +49,37 @@ public sealed record PostElection(
 public static class PostRules
 {
     public static readonly TimeSpan Runoff = TimeSpan.FromHours(24);
+
     /// <summary>A winner who never answers must not block the next election.</summary>
     public const int DaysToAccept = 14;
 
-    public static Refusal? AskCall(Constituency branch, CallPostElection asked) => asked switch
-    {
-        _ when !branch.Organises => ElectionRefusals.Committee,
-        _ when !branch.IsBranch => ElectionRefusals.Branch,
-        { Role: not (Role.Operations or Role.Finance or Role.Publicist) } => OfficeRefusals.Role,
-        { NominationDays: < 3 or > 14 } => ElectionRefusals.NominationDays,
-        { VotingDays: < 1 or > 7 } => ElectionRefusals.VotingDays,
-        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
-        _ => null,
-    };
+    public static Refusal? AskCall(Constituency branch, CallPostElection asked) =>
+        asked switch
+        {
+            _ when !branch.Organises => ElectionRefusals.Committee,
+            _ when !branch.IsBranch => ElectionRefusals.Branch,
+            { Role: not (Role.Operations or Role.Finance or Role.Publicist) } => OfficeRefusals.Role,
+            { NominationDays: < 3 or > 14 } => ElectionRefusals.NominationDays,
+            { VotingDays: < 1 or > 7 } => ElectionRefusals.VotingDays,
+            { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
+            _ => null,
+        };
 
-    public static Refusal? AskStand(Constituency branch, PostElection election) => branch switch
-    {
-        { IsMember: true } => null,
-        { IsOnRoster: false } => OfficeRefusals.Place,
-        _ when election.Role == Role.Finance => OfficeRefusals.Finance,
-        _ => election.StaffMayStand ? null : ElectionRefusals.Staff,
-    };
+    public static Refusal? AskStand(Constituency branch, PostElection election) =>
+        branch switch
+        {
+            { IsMember: true } => null,
+            { IsOnRoster: false } => OfficeRefusals.Place,
+            _ when election.Role == Role.Finance => OfficeRefusals.Finance,
+            _ => election.StaffMayStand ? null : ElectionRefusals.Staff,
+        };
 
     /// <summary>A ballot offers the candidates, then "no" if there is only one, then abstention.</summary>
     public static int Options(int candidates) => Math.Max(candidates, 2) + 1;
 
-    /// <summary>The places on the ballot that are still in the race: none, the winner, or several who stand again.</summary>
+    /// <summary>
+    /// The places on the ballot that are still in the race: none, the winner, or several who stand again.
+    /// </summary>
     public static int[] Leaders(int candidates, int[] counts, bool needsMajority)
     {
         if (candidates == 1)

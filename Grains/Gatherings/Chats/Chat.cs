@@ -7,7 +7,9 @@ namespace Grains.Gatherings;
 /// <summary>Limits of a chat; all others are those of a room.</summary>
 public static class ChatLimits
 {
-    /// <summary>Entries that an activation reads of the log; older ones are read when something is done to them.</summary>
+    /// <summary>
+    /// Entries that an activation reads of the log; older ones are read when something is done to them.
+    /// </summary>
     public const int Tail = 500;
     public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
 }
@@ -15,13 +17,46 @@ public static class ChatLimits
 /// <summary>A chat as the activation finds it that has just taken the fence.</summary>
 [method: ExplicitConstructor]
 internal sealed record ChatRow(
-    string Id, string Node, string Path, string Name, string Epoch, long Head, long Fence, DateTimeOffset FoundedAt, DateTimeOffset AliveAt)
+    string Id,
+    string Node,
+    string Path,
+    string Name,
+    string Epoch,
+    long Head,
+    long Fence,
+    DateTimeOffset FoundedAt,
+    DateTimeOffset AliveAt
+)
 {
     /// <summary>A room for everyone there that has neither a summoner nor an end.</summary>
-    public GatheringRow Room => new(
-        new GatheringCharter(Id, Node, Path, Name, Subtree: true, GatheringType.Flash, Name, Activists: true, "", "", FoundedAt, FoundedAt),
-        new GatheringTerms(GatheringState.Open, FoundedAt, DateTimeOffset.FromUnixTimeMilliseconds(253_402_300_799_000), null, 0),
-        Epoch, Head, Fence, AliveAt);
+    public GatheringRow Room =>
+        new(
+            new GatheringCharter(
+                Id,
+                Node,
+                Path,
+                Name,
+                Subtree: true,
+                GatheringType.Flash,
+                Name,
+                Activists: true,
+                "",
+                "",
+                FoundedAt,
+                FoundedAt
+            ),
+            new GatheringTerms(
+                GatheringState.Open,
+                FoundedAt,
+                DateTimeOffset.FromUnixTimeMilliseconds(253_402_300_799_000),
+                null,
+                0
+            ),
+            Epoch,
+            Head,
+            Fence,
+            AliveAt
+        );
 }
 
 /// <summary>Somebody who takes part in a chat, and since when without a break.</summary>
@@ -31,10 +66,13 @@ internal sealed record ChatMember(string Member, string Name, DateTimeOffset Sin
 /// <summary>A message stays on top until a date.</summary>
 internal sealed record NoticeFact(long Seq, DateTimeOffset Until) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"insert into chat_notice (chat, seq, until) values ({gathering}, {Seq}, {Until})");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must($"insert into chat_notice (chat, seq, until) values ({gathering}, {Seq}, {Until})");
 }
 
-/// <summary>Notifies everyone in the chat about a notice; their phones ring if they have not read it after a while.</summary>
+/// <summary>
+/// Notifies everyone in the chat about a notice; their phones ring if they have not read it after a while.
+/// </summary>
 internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : IRoomFact
 {
     RowWrite IRoomFact.Row(string gathering)

@@ -22,13 +22,20 @@ public interface IChatGrain : IRoomGrain
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed partial class ChatGrain(
-    ChatQueries chats, IGatheringStore store, LogQueries messages, IJournal journal, TimeProvider clock, IOptions<RoomOptions> options, ILogger<ChatGrain> log)
-    : Grain, IChatGrain
+    ChatQueries chats,
+    IGatheringStore store,
+    LogQueries messages,
+    IJournal journal,
+    TimeProvider clock,
+    IOptions<RoomOptions> options,
+    ILogger<ChatGrain> log
+) : Grain, IChatGrain
 {
     /// <summary>However many are mentioned, the names are read no more often than that.</summary>
     private static readonly TimeSpan NamesKept = TimeSpan.FromMinutes(1);
     private static readonly Counts Uncounted = new(0, 0, 0, 0, 0, 0);
     private readonly RelaySet _relays = new();
+
     /// <summary>Who left while connected, and when: told with each frame until every node must have heard it.</summary>
     private readonly Dictionary<string, DateTimeOffset> _gone = [];
     private Room? _room;
@@ -80,7 +87,9 @@ internal sealed partial class ChatGrain(
         Wake();
         var here = await Here(room, commands);
         var before = new Dictionary<string, long>();
-        foreach (var member in commands.OfType<Enter>().Select(static c => c.By.Member).Where(here.ContainsKey).Distinct())
+        foreach (
+            var member in commands.OfType<Enter>().Select(static c => c.By.Member).Where(here.ContainsKey).Distinct()
+        )
         {
             before[member] = await chats.Before(Id, room.Head, here[member].Since);
         }
@@ -91,11 +100,16 @@ internal sealed partial class ChatGrain(
             (room.Names, _namedAt) = (new NameBook(await chats.Names(room.Charter.Node)), _last);
         }
 
-        var leaders = await chats.Leaders(room.Charter.Node, [.. commands.OfType<DismissFlags>().Select(c => room.Posting.AuthorOf(c.Seq)).OfType<string>()]);
+        var leaders = await chats.Leaders(
+            room.Charter.Node,
+            [.. commands.OfType<DismissFlags>().Select(c => room.Posting.AuthorOf(c.Seq)).OfType<string>()]
+        );
         var draft = room.Begin(Now, node);
-        var answers = Array.ConvertAll(commands, command => Ask(room, command, here, leaders) is { } refusal
-            ? new RoomAnswer(refusal, ClientId: (command as Post)?.ClientId)
-            : Decide(command));
+        var answers = Array.ConvertAll(commands, command =>
+            Ask(room, command, here, leaders) is { } refusal
+                ? new RoomAnswer(refusal, ClientId: (command as Post)?.ClientId)
+                : Decide(command)
+        );
         return await Commit(room, draft) is { } failed
             ? [.. answers.Select(a => a.Refusal is null ? new RoomAnswer(failed, ClientId: a.ClientId) : a)]
             : answers;
@@ -103,7 +117,12 @@ internal sealed partial class ChatGrain(
         RoomAnswer Decide(RoomCommand command)
         {
             var answer = room.Decide(command, draft);
-            return answer.Entrance is { } entrance ? answer with { Entrance = entrance with { From = before[command.By.Member] } } : answer;
+            return answer.Entrance is { } entrance
+                ? answer with
+                {
+                    Entrance = entrance with { From = before[command.By.Member] },
+                }
+                : answer;
         }
     }
 
@@ -115,9 +134,12 @@ internal sealed partial class ChatGrain(
         }
 
         await Recall(room, [seq]);
-        room.Moderation.Withheld[seq] = (await messages.Whole(Id, [seq])).Aggregate(static (it, next) => next.Kind == EntryKind.Edited ? it.ChangedBy(next) : it);
+        room.Moderation.Withheld[seq] = (await messages.Whole(Id, [seq])).Aggregate(
+            static (it, next) => next.Kind == EntryKind.Edited ? it.ChangedBy(next) : it
+        );
         var draft = room.Begin(Now);
-        var answer = matter.Appeal is not null ? room.Moderation.Decide(new DecideAppeal(by, seq, stands, reason), draft)
+        var answer =
+            matter.Appeal is not null ? room.Moderation.Decide(new DecideAppeal(by, seq, stands, reason), draft)
             : stands ? room.Moderation.Dismiss(new DismissFlags(by, seq), draft)
             : room.Moderation.Hide(new Hide(by, seq, reason), draft);
         return answer.Refusal ?? await Commit(room, draft);
@@ -147,7 +169,11 @@ internal sealed partial class ChatGrain(
     }
 
     private void Wake() =>
-        _beat ??= this.RegisterGrainTimer(static (grain, _) => grain.Beat(), this, new GrainTimerCreationOptions(RoomLimits.Beat, RoomLimits.Beat) { KeepAlive = true });
+        _beat ??= this.RegisterGrainTimer(
+            static (grain, _) => grain.Beat(),
+            this,
+            new GrainTimerCreationOptions(RoomLimits.Beat, RoomLimits.Beat) { KeepAlive = true }
+        );
 
     private async Task Beat()
     {
@@ -162,7 +188,9 @@ internal sealed partial class ChatGrain(
             room.Attendance.LoseNode(node, now);
         }
 
-        foreach (var member in _gone.Where(g => now - g.Value > RoomLimits.RelayLease).Select(static g => g.Key).ToList())
+        foreach (
+            var member in _gone.Where(g => now - g.Value > RoomLimits.RelayLease).Select(static g => g.Key).ToList()
+        )
         {
             _gone.Remove(member);
         }
@@ -192,18 +220,40 @@ internal sealed partial class ChatGrain(
     {
         var inside = room.Attendance.People.Where(static p => p.Inside).Select(static p => p.Member).ToArray();
         var here = await chats.Members(
-            room.Charter.Node, [.. inside.Concat(commands.Select(static c => c.By.Member)).Concat(commands.OfType<Mute>().Select(static m => m.Member)).Distinct()]);
+            room.Charter.Node,
+            [
+                .. inside
+                    .Concat(commands.Select(static c => c.By.Member))
+                    .Concat(commands.OfType<Mute>().Select(static m => m.Member))
+                    .Distinct(),
+            ]
+        );
         foreach (var member in here.Values)
         {
             _gone.Remove(member.Member);
             if (room.Attendance.Find(member.Member) is null)
             {
-                room.Attendance.Load([new RosterLine(member.Member, member.Name, "", Category.Guest, Relation.Unknown, Expected: false, Eligible: false)]);
+                room.Attendance.Load([
+                    new RosterLine(
+                        member.Member,
+                        member.Name,
+                        "",
+                        Category.Guest,
+                        Relation.Unknown,
+                        Expected: false,
+                        Eligible: false
+                    ),
+                ]);
             }
         }
 
         // Only who has come in can ask for anything but that: an activation that has just begun has not heard of them yet.
-        foreach (var member in commands.Where(static c => c is not (Enter or Exit)).Select(static c => c.By.Member).Where(here.ContainsKey))
+        foreach (
+            var member in commands
+                .Where(static c => c is not (Enter or Exit))
+                .Select(static c => c.By.Member)
+                .Where(here.ContainsKey)
+        )
         {
             room.Attendance.Apply(new AttendanceMark(member, Inside: true, Now));
         }
@@ -217,44 +267,80 @@ internal sealed partial class ChatGrain(
         return here;
     }
 
-    private Refusal? Ask(Room room, RoomCommand command, IReadOnlyDictionary<string, ChatMember> here, IReadOnlySet<string> leaders) => command switch
-    {
-        Exit => null,
-        _ when !here.ContainsKey(command.By.Member) => Rulebook.NotFound,
-        Post { Until: not null } when !room.IsOfficer(command.By) => ChatRefusals.Notice,
-        Post { Until: { } until } when until <= _last || until > _last + ChatLimits.NoticeLongest => ChatRefusals.Until,
-        Post or Edit when command.By.Memberships.Any(m => m.Path == room.Charter.NodePath && m.Terms.HasFlag(MembershipTerms.Suspended)) => RightRefusals.VirtualSuspended,
-        // What is said of a leader is for the organisation in charge.
-        DismissFlags dismiss when room.Posting.AuthorOf(dismiss.Seq) is { } author && leaders.Contains(author) => ModerationRefusals.FlagTarget,
-        Enter { Watching: false } or Post or Edit or React or Hide or Mute or SetSlowMode or Flag or DismissFlags or Appeal or AcceptRules => null,
-        _ => Rulebook.Invalid,
-    };
+    private Refusal? Ask(
+        Room room,
+        RoomCommand command,
+        IReadOnlyDictionary<string, ChatMember> here,
+        IReadOnlySet<string> leaders
+    ) =>
+        command switch
+        {
+            Exit => null,
+            _ when !here.ContainsKey(command.By.Member) => Rulebook.NotFound,
+            Post { Until: not null } when !room.IsOfficer(command.By) => ChatRefusals.Notice,
+            Post { Until: { } until } when until <= _last || until > _last + ChatLimits.NoticeLongest =>
+                ChatRefusals.Until,
+            Post
+            or Edit
+                when command.By.Memberships.Any(m =>
+                    m.Path == room.Charter.NodePath && m.Terms.HasFlag(MembershipTerms.Suspended)
+                ) => RightRefusals.VirtualSuspended,
+            // What is said of a leader is for the organisation in charge.
+            DismissFlags dismiss when room.Posting.AuthorOf(dismiss.Seq) is { } author && leaders.Contains(author) =>
+                ModerationRefusals.FlagTarget,
+            Enter { Watching: false }
+            or Post
+            or Edit
+            or React
+            or Hide
+            or Mute
+            or SetSlowMode
+            or Flag
+            or DismissFlags
+            or Appeal
+            or AcceptRules => null,
+            _ => Rulebook.Invalid,
+        };
 
     // The room remembers the last part of its log: what a command is about beyond that is read before.
     private async Task Recall(Room room, RoomCommand[] commands)
     {
-        var posts = commands.OfType<Post>().Where(p => !room.Posting.TryGetTaken(p.By.Member, p.ClientId, out _)).ToArray();
+        var posts = commands
+            .OfType<Post>()
+            .Where(p => !room.Posting.TryGetTaken(p.By.Member, p.ClientId, out _))
+            .ToArray();
         foreach (var entry in await chats.Sent(Id, posts))
         {
             room.Posting.Apply(entry);
         }
 
-        await Recall(room, [.. commands.Select(static c => c switch
-        {
-            Post post => post.ReplyTo,
-            Edit edit => edit.Seq,
-            React react => react.Seq,
-            Hide hide => hide.Seq,
-            Flag flag => flag.Seq,
-            DismissFlags dismiss => dismiss.Seq,
-            Appeal appeal => appeal.Seq,
-            _ => null,
-        }).OfType<long>()]);
+        await Recall(
+            room,
+            [
+                .. commands
+                    .Select(static c =>
+                        c switch
+                        {
+                            Post post => post.ReplyTo,
+                            Edit edit => edit.Seq,
+                            React react => react.Seq,
+                            Hide hide => hide.Seq,
+                            Flag flag => flag.Seq,
+                            DismissFlags dismiss => dismiss.Seq,
+                            Appeal appeal => appeal.Seq,
+                            _ => null,
+                        }
+                    )
+                    .OfType<long>(),
+            ]
+        );
     }
 
     private async Task Recall(Room room, long[] seqs)
     {
-        var unknown = seqs.Where(seq => seq > 0 && seq <= room.Head && room.Posting.AuthorOf(seq) is null).Distinct().ToArray();
+        var unknown = seqs.Where(seq => seq > 0 && seq <= room.Head && room.Posting.AuthorOf(seq) is null)
+            .Distinct()
+            .ToArray();
         if (unknown.Length == 0)
         {
             return;
@@ -272,7 +358,12 @@ internal sealed partial class ChatGrain(
     {
         // Nobody's coming and going is kept, and nothing that is said here earns anything.
         var facts = draft.ToFacts();
-        facts = facts with { Marks = [], Awards = [], Facts = [.. facts.Facts.Where(static f => f is not GatheringTerms)] };
+        facts = facts with
+        {
+            Marks = [],
+            Awards = [],
+            Facts = [.. facts.Facts.Where(static f => f is not GatheringTerms)],
+        };
         if (facts.Entries.Count + facts.Reactions.Count + facts.Audit.Count + facts.Facts.Count == 0)
         {
             return null;
@@ -295,7 +386,12 @@ internal sealed partial class ChatGrain(
     }
 
     private void Publish(Room room, Draft draft) =>
-        _relays.Publish(new RoomFrame(Id, room.Epoch, room.Head, [.. draft.Entries], Uncounted, [], draft.At, room.Fence) { Gone = [.. _gone.Keys] });
+        _relays.Publish(
+            new RoomFrame(Id, room.Epoch, room.Head, [.. draft.Entries], Uncounted, [], draft.At, room.Fence)
+            {
+                Gone = [.. _gone.Keys],
+            }
+        );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Chat {Id} drops its activation: {Outcome}")]
     private partial void LogDropped(string id, Commit outcome);

@@ -17,48 +17,93 @@ public sealed record OwnChat(string Node, string Name, NodeKind Kind, long Peopl
 [method: ExplicitConstructor]
 public sealed record ChatFile(string Media, string Name, long Bytes, string ContentType, DateTimeOffset At, string By);
 
-/// <summary>One message that the organisation in charge decides about: flagged, and said by somebody who leads there, or hidden, and its author appeals.</summary>
+/// <summary>
+/// One message that the organisation in charge decides about: flagged, and said by somebody who leads there, or hidden,
+/// and its author appeals.
+/// </summary>
 /// <param name="Appeal">What the author says against the hiding; null: it was flagged.</param>
-public sealed record ChatMatter(string Chat, string NodeName, long Seq, string Name, string Text, PictureRef? Picture, ClipRef? Clip, FileRef? File, string[] Reasons, string? Appeal, DateTimeOffset At);
+public sealed record ChatMatter(
+    string Chat,
+    string NodeName,
+    long Seq,
+    string Name,
+    string Text,
+    PictureRef? Picture,
+    ClipRef? Clip,
+    FileRef? File,
+    string[] Reasons,
+    string? Appeal,
+    DateTimeOffset At
+);
 
-/// <summary>Reads chats: for their members, and of one message for who decides about it. For everybody else they are not there.</summary>
+/// <summary>
+/// Reads chats: for their members, and of one message for who decides about it. For everybody else they are not there.
+/// </summary>
 public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IDesk, IMemberChats
 {
     private static readonly Sql Kinds = $"('Branch', 'JointBranch', 'Group', 'Virtual', 'LifeGroup')";
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
-    /// <summary>Whoever stands on the roster of the node or of a group below it, or belongs there beside the home roster.</summary>
-    private static readonly Sql Within = $"n.id = s.node and c.kind in {Kinds} and c.dissolved_at is null and substr(n.path, 1, length(c.path)) = c.path";
+    /// <summary>
+    /// Whoever stands on the roster of the node or of a group below it, or belongs there beside the home roster.
+    /// </summary>
+    private static readonly Sql Within =
+        $"n.id = s.node and c.kind in {Kinds} and c.dissolved_at is null and substr(n.path, 1, length(c.path)) = c.path";
 
-    /// <summary>Raises the fence by one and reads the row, which the first one founds. Null where the node has no chat.</summary>
-    internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) => database.WriteAsync(
-        async (_, transaction) =>
-        {
-            var (node, epoch) = (Chat.NodeOf(chat), Guid.NewGuid().ToString("N")[..8]);
-            await transaction.Execute($"""
-                insert into chat (id, node, epoch, head, fence, founded_at, alive_at)
-                select {chat}, n.id, {epoch}, 0, 0, {now}, {now} from node n where n.id = {node} and n.kind in {Kinds}
-                on conflict do nothing
-                """);
-            await transaction.Execute($"update chat set fence = fence + 1 where id = {chat}");
-            return await transaction.Query<ChatRow>($"""
-                select c.id, c.node, n.path, n.name, c.epoch, c.head, c.fence, c.founded_at, c.alive_at
-                from chat c join node n on n.id = c.node where c.id = {chat} and n.dissolved_at is null
-                """) is [var row] ? row : null;
-        },
-        cancellation);
+    /// <summary>
+    /// Raises the fence by one and reads the row, which the first one founds. Null where the node has no chat.
+    /// </summary>
+    internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) =>
+        database.WriteAsync(
+            async (_, transaction) =>
+            {
+                var (node, epoch) = (Chat.NodeOf(chat), Guid.NewGuid().ToString("N")[..8]);
+                await transaction.Execute(
+                    $"""
+                    insert into chat (id, node, epoch, head, fence, founded_at, alive_at)
+                    select {chat}, n.id, {epoch}, 0, 0, {now}, {now} from node n where n.id = {node}
+                        and n.kind in {Kinds}
+                    on conflict do nothing
+                    """
+                );
+                await transaction.Execute($"update chat set fence = fence + 1 where id = {chat}");
+                return
+                    await transaction.Query<ChatRow>(
+                        $"""
+                        select c.id, c.node, n.path, n.name, c.epoch, c.head, c.fence, c.founded_at, c.alive_at
+                        from chat c join node n on n.id = c.node where c.id = {chat} and n.dissolved_at is null
+                        """
+                    )
+                        is [var row]
+                    ? row
+                    : null;
+            },
+            cancellation
+        );
 
-    /// <summary>What the room is before the last part of its log, and who has tapped what under the notices among that.</summary>
-    internal async Task<(RoomState Before, IReadOnlyList<ReactionFact> Reactions)> Before(ChatRow chat, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>
+    /// What the room is before the last part of its log, and who has tapped what under the notices among that.
+    /// </summary>
+    internal async Task<(RoomState Before, IReadOnlyList<ReactionFact> Reactions)> Before(
+        ChatRow chat,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var after = Math.Max(0, chat.Head - ChatLimits.Tail);
         var state = RoomState.Before(chat.Room.Terms);
-        foreach (var order in await messages.Entries($"gathering = {chat.Id} and kind in ('Muted', 'Unmuted', 'SlowMode') and seq <= {after} order by seq", cancellation))
+        foreach (
+            var order in await messages.Entries(
+                $"gathering = {chat.Id} and kind in ('Muted', 'Unmuted', 'SlowMode') and seq <= {after} order by seq",
+                cancellation
+            )
+        )
         {
             state = (state with { Head = order.Seq - 1 }).Apply([order]);
         }
 
-        Sql onTop = $"gathering = {chat.Id} and seq in (select seq from chat_notice where chat = {chat.Id} and until > {now} and seq <= {after}) order by seq";
+        Sql onTop =
+            $"gathering = {chat.Id} and seq in (select seq from chat_notice where chat = {chat.Id} and until > {now} and seq <= {after}) order by seq";
         var notices = await messages.Entries(onTop, cancellation);
         var told = await messages.About(chat.Id, notices, cancellation);
         var reactions = await Reactions(chat.Id, long.MaxValue, [.. notices.Select(static n => n.Seq)], cancellation);
@@ -68,51 +113,106 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 Head = after,
                 Notices =
                 [
-                    .. notices.Select(told.Told).Where(static n => n.Text is not null).Select(n => new RoomMessage(
-                        n, Hidden: false,
-                        [.. reactions.Where(r => r.Seq == n.Seq).CountBy(static r => r.Emoji).Select(r => new ReactionCount(n.Seq, r.Key, r.Value))], Replies: 0)),
+                    .. notices
+                        .Select(told.Told)
+                        .Where(static n => n.Text is not null)
+                        .Select(n => new RoomMessage(
+                            n,
+                            Hidden: false,
+                            [
+                                .. reactions
+                                    .Where(r => r.Seq == n.Seq)
+                                    .CountBy(static r => r.Emoji)
+                                    .Select(r => new ReactionCount(n.Seq, r.Key, r.Value)),
+                            ],
+                            Replies: 0
+                        )),
                 ],
             },
-            reactions);
+            reactions
+        );
     }
 
     /// <summary>Reactions that stand under what follows <paramref name="after"/> and under these entries.</summary>
-    internal Task<IReadOnlyList<ReactionFact>> Reactions(string chat, long after, long[] seqs, CancellationToken cancellation = default) => database.Query<ReactionFact>($"""
-        select seq, member, emoji, 1 as "on", at from reaction where gathering = {chat} and (seq > {after} or seq in {seqs}) order by seq, member, emoji
-        """, cancellation);
+    internal Task<IReadOnlyList<ReactionFact>> Reactions(
+        string chat,
+        long after,
+        long[] seqs,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<ReactionFact>(
+            $"""
+            select seq, member, emoji, 1 as "on", at from reaction where gathering = {chat}
+                and (seq > {after} or seq in {seqs}) order by seq, member, emoji
+            """,
+            cancellation
+        );
 
     /// <summary>Those of the posts that are stored: sent again after their answer was lost.</summary>
-    internal async Task<Entry[]> Sent(string chat, Post[] posts) => posts.Length == 0 ? [] : await messages.Entries($"""
-        gathering = {chat} and author in {posts.Select(static p => p.By.Member).Distinct().ToArray()}
-            and client_id in {posts.Select(static p => p.ClientId).Distinct().ToArray()}
-        """, default);
+    internal async Task<Entry[]> Sent(string chat, Post[] posts) =>
+        posts.Length == 0
+            ? []
+            : await messages.Entries(
+                $"""
+                gathering = {chat} and author in {posts.Select(static p => p.By.Member).Distinct().ToArray()}
+                    and client_id in {posts.Select(static p => p.ClientId).Distinct().ToArray()}
+                """,
+                default
+            );
 
     /// <summary>The last entry before somebody came; moments in a log only rise.</summary>
-    public async Task<long> Before(string chat, long head, DateTimeOffset since, CancellationToken cancellation = default)
+    public async Task<long> Before(
+        string chat,
+        long head,
+        DateTimeOffset since,
+        CancellationToken cancellation = default
+    )
     {
         // Most were there before the first word: that is asked first.
         var (low, high, middle) = (0L, head, Math.Min(1L, head));
         for (; low < high; middle = (low + high + 1) / 2)
         {
-            var at = await database.First<DateTimeOffset>($"select at from message where gathering = {chat} and seq = {middle}", cancellation);
+            var at = await database.First<DateTimeOffset>(
+                $"select at from message where gathering = {chat} and seq = {middle}",
+                cancellation
+            );
             (low, high) = at < since ? (middle, high) : (low, middle - 1);
         }
 
         return low;
     }
 
-    /// <summary>Those of these people who take part now. Who moved from one group of a branch to another was there all the time.</summary>
-    internal async Task<IReadOnlyDictionary<string, ChatMember>> Members(string node, string[] members, CancellationToken cancellation = default)
+    /// <summary>
+    /// Those of these people who take part now. Who moved from one group of a branch to another was there all the time.
+    /// </summary>
+    internal async Task<IReadOnlyDictionary<string, ChatMember>> Members(
+        string node,
+        string[] members,
+        CancellationToken cancellation = default
+    )
     {
-        var rows = members.Length == 0 ? [] : await database.Query<(string Member, string Name, DateTimeOffset Since, DateTimeOffset? Until)>($"""
-            select s.member, m.name, s.since, s.until
-            from membership s join node n on n.id = s.node join member m on m.id = s.member join node c on c.id = {node} and {Within}
-            where s.member in {members} order by s.since desc
-            """, cancellation);
+        var rows =
+            members.Length == 0
+                ? []
+                : await database.Query<(string Member, string Name, DateTimeOffset Since, DateTimeOffset? Until)>(
+                    $"""
+                    select s.member, m.name, s.since, s.until
+                    from membership s join node n on n.id = s.node join member m on m.id = s.member
+                        join node c on c.id = {node} and {Within}
+                    where s.member in {members} order by s.since desc
+                    """,
+                    cancellation
+                );
         var here = new Dictionary<string, ChatMember>(StringComparer.Ordinal);
         foreach (var bot in members.Where(Bots.IsBot))
         {
-            if (await database.First<ChatMember>($"select id as member, name, at as since from api_token where id = {bot} and node = {node}", cancellation) is { } own)
+            if (
+                await database.First<ChatMember>(
+                    $"select id as member, name, at as since from api_token where id = {bot} and node = {node}",
+                    cancellation
+                ) is
+                { } own
+            )
             {
                 here[bot] = own;
             }
@@ -126,84 +226,147 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         foreach (var row in rows.Where(r => r.Until is not null && here.ContainsKey(r.Member)))
         {
             var known = here[row.Member];
-            here[row.Member] = row.Until >= known.Since && row.Since < known.Since ? known with { Since = row.Since } : known;
+            here[row.Member] =
+                row.Until >= known.Since && row.Since < known.Since ? known with { Since = row.Since } : known;
         }
 
         return here;
     }
 
     /// <summary>Everybody who takes part now, by name.</summary>
-    internal Task<IReadOnlyList<(string Member, string Name)>> Names(string node) => database.Query<(string, string)>($"""
-        select distinct m.id as member, m.name
-        from node n join membership s on s.node = n.id and s.until is null join member m on m.id = s.member where n.id = {node} or n.parent = {node}
-        """);
+    internal Task<IReadOnlyList<(string Member, string Name)>> Names(string node) =>
+        database.Query<(string, string)>(
+            $"""
+            select distinct m.id as member, m.name
+            from node n join membership s on s.node = n.id and s.until is null join member m on m.id = s.member
+                where n.id = {node} or n.parent = {node}
+            """
+        );
 
     /// <summary>Since when the member takes part; null: the chat is not there for this person.</summary>
     public async Task<DateTimeOffset?> Since(string chat, string member, CancellationToken cancellation) =>
-        Chat.Is(chat) && (await Members(Chat.NodeOf(chat), [member], cancellation)).TryGetValue(member, out var it) ? it.Since : null;
+        Chat.Is(chat) && (await Members(Chat.NodeOf(chat), [member], cancellation)).TryGetValue(member, out var it)
+            ? it.Since
+            : null;
 
     /// <summary>The member's chats, that with the fewest people first.</summary>
-    public async Task<IReadOnlyList<OwnChat>> OfMember(string member, CancellationToken cancellation) => await database.Query<OwnChat>($"""
-        select c.id as node, c.name, c.kind, min(s.since) as since, coalesce(
-            (select v.members from virtual_branch v where v.node = c.id),
-            (select count(distinct x.member) from node g join membership x on x.node = g.id and x.until is null where g.id = c.id or g.parent = c.id)) as people
-        from membership s join node n on n.id = s.node join node c on (c.id = n.id or (c.id = n.parent and n.kind = 'Group'))
-        where s.member = {member} and s.until is null and c.dissolved_at is null and c.kind in {Kinds}
-        group by c.id, c.name, c.kind order by people, c.id
-        """, cancellation);
+    public async Task<IReadOnlyList<OwnChat>> OfMember(string member, CancellationToken cancellation) =>
+        await database.Query<OwnChat>(
+            $"""
+            select c.id as node, c.name, c.kind, min(s.since) as since, coalesce(
+                (select v.members from virtual_branch v where v.node = c.id),
+                (select count(distinct x.member) from node g join membership x on x.node = g.id and x.until is null
+                    where g.id = c.id or g.parent = c.id)) as people
+            from membership s join node n on n.id = s.node
+                join node c on (c.id = n.id or (c.id = n.parent and n.kind = 'Group'))
+            where s.member = {member} and s.until is null and c.dissolved_at is null and c.kind in {Kinds}
+            group by c.id, c.name, c.kind order by people, c.id
+            """,
+            cancellation
+        );
 
     /// <summary>Of the last messages those since then, oldest first, without what they answer.</summary>
     public async Task<Entry[]> Last(string chat, DateTimeOffset since, int count, CancellationToken cancellation)
     {
-        var last = await messages.Entries($"gathering = {chat} and kind = 'Message' order by seq desc limit {count}", cancellation);
+        var last = await messages.Entries(
+            $"gathering = {chat} and kind = 'Message' order by seq desc limit {count}",
+            cancellation
+        );
         var told = await messages.About(chat, last, cancellation);
-        return [.. last.Where(entry => entry.At >= since).Reverse().Select(entry => told.Told(entry) with { Quote = null })];
+        return
+        [
+            .. last.Where(entry => entry.At >= since).Reverse().Select(entry => told.Told(entry) with { Quote = null }),
+        ];
     }
 
-    public Task<long> Head(string chat, CancellationToken cancellation) => database.First<long>($"select coalesce(max(head), 0) from chat where id = {chat}", cancellation);
+    public Task<long> Head(string chat, CancellationToken cancellation) =>
+        database.First<long>($"select coalesce(max(head), 0) from chat where id = {chat}", cancellation);
 
     /// <summary>All files that were sent and not hidden, the newest first: also for who came later.</summary>
-    public async Task<ChatFile[]> Files(string chat, DateTimeOffset? before, int count, CancellationToken cancellation) =>
-    [
-        .. await database.Query<ChatFile>($"""
-            select f.id as media, f.name, f.bytes, f.content_type, f.created_at as at, m.name as "by"
-            from media f join member m on m.id = f.owner
-            where f.gathering = {chat} and f.purpose = 'File' and f.created_at < {before ?? DateTimeOffset.MaxValue}
-                and exists (
-                    select 1 from message e
-                    where e.gathering = f.gathering and e.author = f.owner and e.client_id is not null and e.kind = 'Message' and e.body like '%"media":"' || f.id || '"%'
-                        and not exists (
-                            select 1 from message h where h.gathering = e.gathering and h.target = e.seq and h.kind = 'Hidden'
-                                and not exists (select 1 from message r where r.gathering = e.gathering and r.target = e.seq and r.kind = 'Restored')))
-            order by f.created_at desc, f.id limit {count}
-            """, cancellation),
-    ];
+    public async Task<ChatFile[]> Files(
+        string chat,
+        DateTimeOffset? before,
+        int count,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. await database.Query<ChatFile>(
+                $"""
+                select f.id as media, f.name, f.bytes, f.content_type, f.created_at as at, m.name as "by"
+                from media f join member m on m.id = f.owner
+                where f.gathering = {chat} and f.purpose = 'File' and f.created_at < {before ?? DateTimeOffset.MaxValue}
+                    and exists (
+                        select 1 from message e
+                        where e.gathering = f.gathering and e.author = f.owner and e.client_id is not null
+                            and e.kind = 'Message' and e.body like '%"media":"' || f.id || '"%'
+                            and not exists (
+                                select 1 from message h where h.gathering = e.gathering and h.target = e.seq
+                                    and h.kind = 'Hidden'
+                                    and not exists (select 1 from message r where r.gathering = e.gathering
+                                        and r.target = e.seq and r.kind = 'Restored')))
+                order by f.created_at desc, f.id limit {count}
+                """,
+                cancellation
+            ),
+        ];
 
     /// <summary>Bytes of all that was sent in it.</summary>
     public Task<long> Bytes(string chat, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(sum(bytes), 0) from media where gathering = {chat}", cancellation);
 
     /// <summary>Whether a notice that is on top shows the upload.</summary>
-    public async Task<bool> IsOnTop(string chat, string media, DateTimeOffset now, CancellationToken cancellation) => await database.First<long>($"""
-        select count(*) from chat_notice t join message e on e.gathering = t.chat and e.seq = t.seq
-        where t.chat = {chat} and t.until > {now} and e.body like '%"media":"' || {media} || '"%'
-        """, cancellation) > 0;
+    public async Task<bool> IsOnTop(string chat, string media, DateTimeOffset now, CancellationToken cancellation) =>
+        await database.First<long>(
+            $"""
+            select count(*) from chat_notice t join message e on e.gathering = t.chat and e.seq = t.seq
+            where t.chat = {chat} and t.until > {now} and e.body like '%"media":"' || {media} || '"%'
+            """,
+            cancellation
+        ) > 0;
 
     /// <summary>Those of these people who lead the node.</summary>
-    internal async Task<IReadOnlySet<string>> Leaders(string node, string[] members) => members.Length == 0 ? new HashSet<string>()
-        : (await database.Query<string>($"select member from office where node = {node} and member in {members} and role in {Leading} and ended_at is null", default)).ToHashSet();
+    internal async Task<IReadOnlySet<string>> Leaders(string node, string[] members) =>
+        members.Length == 0
+            ? new HashSet<string>()
+            : (
+                await database.Query<string>(
+                    $"select member from office where node = {node} and member in {members} and role in {Leading} and ended_at is null",
+                    default
+                )
+            ).ToHashSet();
 
-    /// <summary>Flagged messages for those who lead the chat: what is said of one of them goes to the organisation in charge.</summary>
+    /// <summary>
+    /// Flagged messages for those who lead the chat: what is said of one of them goes to the organisation in charge.
+    /// </summary>
     public async Task<FlaggedMessage[]> Flags(string chat, CancellationToken cancellation)
     {
-        var ofLeaders = (await database.Query<long>($"""
-            select f.seq from flag f join message m on m.gathering = f.gathering and m.seq = f.seq where f.gathering = {chat} and {IsByLeader(Chat.NodeOf(chat))}
-            """, cancellation)).ToHashSet();
-        return [.. (await messages.Flags(chat, reader: "", cancellation)).Where(flag => flag.Settled is null && !ofLeaders.Contains(flag.Seq))];
+        var ofLeaders = (
+            await database.Query<long>(
+                $"""
+                select f.seq from flag f join message m on m.gathering = f.gathering and m.seq = f.seq where f.gathering = {chat} and {IsByLeader(
+                    Chat.NodeOf(chat)
+                )}
+                """,
+                cancellation
+            )
+        ).ToHashSet();
+        return
+        [
+            .. (await messages.Flags(chat, reader: "", cancellation)).Where(flag =>
+                flag.Settled is null && !ofLeaders.Contains(flag.Seq)
+            ),
+        ];
     }
 
-    /// <summary>What the officer decides about as the organisation in charge, each with that one message alone.</summary>
-    public async Task<ChatMatter[]> Above(Actor officer, string? only = null, long seq = 0, CancellationToken cancellation = default)
+    /// <summary>
+    /// What the officer decides about as the organisation in charge, each with that one message alone.
+    /// </summary>
+    public async Task<ChatMatter[]> Above(
+        Actor officer,
+        string? only = null,
+        long seq = 0,
+        CancellationToken cancellation = default
+    )
     {
         var nodes = DeskScope.NodesOf(officer, Rights.AskOfficer);
         if (nodes.Length == 0)
@@ -212,39 +375,63 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         }
 
         Sql which = only is null ? $"" : (Sql)$"and w.gathering = {only} and w.seq = {seq}";
-        var rows = await database.Query<MatterRow>($"""
+        var rows = await database.Query<MatterRow>(
+            $"""
             select w.gathering as chat, n.name as node_name, w.seq, w.reason, w.appeal, w.at
             from (
-                select f.gathering, f.seq, f.reason, null as appeal, f.at, 1 as flagged from flag f where f.settled is null
+                select f.gathering, f.seq, f.reason, null as appeal, f.at, 1 as flagged from flag f
+                    where f.settled is null
                 union all
-                select a.gathering, a.seq, '', a.text, a.at, 0 from appeal a where a.restored is null and a.member <> {officer.Member}) w
+                select a.gathering, a.seq, '', a.text, a.at, 0 from appeal a where a.restored is null
+                    and a.member <> {officer.Member}) w
             join chat c on c.id = w.gathering join node n on n.id = c.node
             join message m on m.gathering = w.gathering and m.seq = w.seq
             left join virtual_branch v on v.node = n.id
-            where (w.flagged = 0 or exists (select 1 from office o where o.node = n.id and o.member = m.author and o.role in {Leading} and o.ended_at is null))
+            where (w.flagged = 0 or exists (select 1 from office o where o.node = n.id and o.member = m.author
+                and o.role in {Leading} and o.ended_at is null))
                 and m.author <> {officer.Member} and (
                     (v.node is null and not (n.id in {nodes}) and n.id in ({DeskScope.Near(nodes)}))
-                    or v.county in {nodes} or (v.node is not null and v.county is null and {Rights.AskOperator(officer) is null} = 1)) {which}
+                    or v.county in {nodes} or (v.node is not null and v.county is null and {Rights.AskOperator(officer)
+                is null} = 1)) {which}
             order by w.at, w.gathering, w.seq
-            """, cancellation);
+            """,
+            cancellation
+        );
         var matters = new List<ChatMatter>();
         foreach (var of in rows.GroupBy(static row => (row.Chat, row.Seq)))
         {
-            var message = (await messages.Whole(of.Key.Chat, [of.Key.Seq], cancellation))
-                .Aggregate(static (it, next) => next.Kind == EntryKind.Edited ? it.ChangedBy(next) : it);
+            var message = (await messages.Whole(of.Key.Chat, [of.Key.Seq], cancellation)).Aggregate(
+                static (it, next) => next.Kind == EntryKind.Edited ? it.ChangedBy(next) : it
+            );
             var first = of.First();
-            matters.Add(new ChatMatter(
-                first.Chat, first.NodeName, first.Seq, message.AuthorName ?? "", message.Text ?? "", message.Picture, message.Clip, message.File,
-                [.. of.Select(static row => row.Reason).Where(static reason => reason.Length > 0)], of.Select(static row => row.Appeal).FirstOrDefault(static it => it is not null),
-                first.At));
+            matters.Add(
+                new ChatMatter(
+                    first.Chat,
+                    first.NodeName,
+                    first.Seq,
+                    message.AuthorName ?? "",
+                    message.Text ?? "",
+                    message.Picture,
+                    message.Clip,
+                    message.File,
+                    [.. of.Select(static row => row.Reason).Where(static reason => reason.Length > 0)],
+                    of.Select(static row => row.Appeal).FirstOrDefault(static it => it is not null),
+                    first.At
+                )
+            );
         }
 
         return [.. matters];
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Above(officer, cancellation: cancellation)).Select(static it => new Matter(MatterKind.Chat, it.Chat, it.NodeName, it.At, null));
-
+        (await Above(officer, cancellation: cancellation)).Select(static it => new Matter(
+            MatterKind.Chat,
+            it.Chat,
+            it.NodeName,
+            it.At,
+            null
+        ));
 
     async Task<IEnumerable<BotChat>> IMemberChats.Of(string member, CancellationToken cancellation) =>
         (await OfMember(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
@@ -253,5 +440,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         $"exists (select 1 from office o where o.node = {node} and o.member = m.author and o.role in {Leading} and o.ended_at is null)";
 
     [method: ExplicitConstructor]
-    private sealed record MatterRow(string Chat, string NodeName, long Seq, string Reason, string? Appeal, DateTimeOffset At);
+    private sealed record MatterRow(
+        string Chat,
+        string NodeName,
+        long Seq,
+        string Reason,
+        string? Appeal,
+        DateTimeOffset At
+    );
 }

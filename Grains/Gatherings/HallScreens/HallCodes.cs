@@ -23,10 +23,12 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
     }
 
     /// <summary>Null if the code is the one on the screen.</summary>
-    public Task<Refusal?> Ask(string gathering, string? code, string member) => Ask(gathering, code, member, accepted: 1);
+    public Task<Refusal?> Ask(string gathering, string? code, string member) =>
+        Ask(gathering, code, member, accepted: 1);
 
     /// <summary>A guest types a name after scanning, so the codes of the last two minutes count.</summary>
-    public async Task<bool> AdmitsGuest(string gathering, string code, string address) => await Ask(gathering, code, address, accepted: 4) is null;
+    public async Task<bool> AdmitsGuest(string gathering, string code, string address) =>
+        await Ask(gathering, code, address, accepted: 4) is null;
 
     // Only wrong codes count against the caller, because a whole hall may share one address.
     private async Task<Refusal?> Ask(string gathering, string? code, string caller, int accepted)
@@ -51,7 +53,11 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
                 return HallRefusals.Tries;
             }
 
-            if (Enumerable.Range(0, accepted).Any(back => RollingCode.IsCode(secret, code, now.AddSeconds(-back * RollingCode.CodeSeconds))))
+            if (
+                Enumerable
+                    .Range(0, accepted)
+                    .Any(back => RollingCode.IsCode(secret, code, now.AddSeconds(-back * RollingCode.CodeSeconds)))
+            )
             {
                 return null;
             }
@@ -64,5 +70,6 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
     internal static Sql Create(string gathering) =>
         $"insert into hall (gathering, secret) values ({gathering}, {RandomNumberGenerator.GetHexString(64)}) on conflict do nothing";
 
-    private Task<string?> Secret(string gathering) => database.First<string>($"select secret from hall where gathering = {gathering}");
+    private Task<string?> Secret(string gathering) =>
+        database.First<string>($"select secret from hall where gathering = {gathering}");
 }

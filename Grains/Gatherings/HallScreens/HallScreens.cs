@@ -12,14 +12,24 @@ public sealed record PairScreen(string? RequestId, string? Code);
 [method: ExplicitConstructor]
 public sealed record HallScreen(string? Code, string? Gathering);
 
-/// <summary>Screens in halls. Nobody signs in on one: an officer pairs it with one meeting, and the pairing ends with that meeting.</summary>
-public sealed class HallScreens(CommandRunner commands, HubDatabase database, LogQueries log, MeetingLogs logs, TimeProvider clock) : IFeature
+/// <summary>
+/// Screens in halls. Nobody signs in on one: an officer pairs it with one meeting, and the pairing ends with that
+/// meeting.
+/// </summary>
+public sealed class HallScreens(
+    CommandRunner commands,
+    HubDatabase database,
+    LogQueries log,
+    MeetingLogs logs,
+    TimeProvider clock
+) : IFeature
 {
     private const int CodeDigits = 8;
 
     private static readonly TimeSpan CodeLife = TimeSpan.FromMinutes(10);
 
-    private static Sql IsPaired => $"exists (select 1 from gathering g where g.id = hall_screen.gathering and g.state in ('Planned', 'Open'))";
+    private static Sql IsPaired =>
+        $"exists (select 1 from gathering g where g.id = hall_screen.gathering and g.state in ('Planned', 'Open'))";
 
     /// <summary>Registers a new screen and returns its secret token.</summary>
     public async Task<string> Register()
@@ -30,57 +40,90 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
         do
         {
             var code = RandomNumberGenerator.GetString("0123456789", CodeDigits);
-            added = await database.Execute($"insert into hall_screen (id, code, at) values ({IdOf(token)}, {code}, {now}) on conflict do nothing");
-        }
-        while (added == 0);
+            added = await database.Execute(
+                $"insert into hall_screen (id, code, at) values ({IdOf(token)}, {code}, {now}) on conflict do nothing"
+            );
+        } while (added == 0);
         return token;
     }
 
     /// <summary>Null once its code has expired or its meeting is over.</summary>
-    public Task<HallScreen?> Find(string token) => database.First<HallScreen>(
-        $"select code, gathering from hall_screen where id = {IdOf(token)} and ((code is not null and at > {clock.Now() - CodeLife}) or {IsPaired})");
+    public Task<HallScreen?> Find(string token) =>
+        database.First<HallScreen>(
+            $"select code, gathering from hall_screen where id = {IdOf(token)} and ((code is not null and at > {clock.Now() - CodeLife}) or {IsPaired})"
+        );
 
-    public Task<int> Count(string gathering) => database.First<int>($"select count(*) from hall_screen where gathering = {gathering} and {IsPaired}");
+    public Task<int> Count(string gathering) =>
+        database.First<int>($"select count(*) from hall_screen where gathering = {gathering} and {IsPaired}");
 
-    public Task<Refusal?> Pair(Actor by, GatheringSummary meeting, PairScreen asked) => commands.Run(by.Member, asked.RequestId, $"pair {meeting.Charter.Id}", async now =>
-    {
-        if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
+    public Task<Refusal?> Pair(Actor by, GatheringSummary meeting, PairScreen asked) =>
+        commands.Run(by.Member, asked.RequestId, $"pair {meeting.Charter.Id}", async now =>
         {
-            return GatheringRefusals.NotOpen;
-        }
+            if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
+            {
+                return GatheringRefusals.NotOpen;
+            }
 
-        // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
-        if (by.Member != meeting.Charter.Summoner && await logs.Ask(meeting.Charter.Id, by.Member) is { } outside)
-        {
-            return outside;
-        }
+            // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
+            if (by.Member != meeting.Charter.Summoner && await logs.Ask(meeting.Charter.Id, by.Member) is { } outside)
+            {
+                return outside;
+            }
 
-        var code = string.Concat((asked.Code ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow));
-        return await database.First<string>($"select id from hall_screen where code = {code} and at > {now - CodeLife}") is { } screen
-            ? new Changes().Audit(HallActions.Pair, meeting.Charter.Id)
-                .Must($"update hall_screen set code = null, gathering = {meeting.Charter.Id} where id = {screen} and code = {code}")
-            : HallRefusals.Pairing;
-    });
+            var code = string.Concat(
+                (asked.Code ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow)
+            );
+            return
+                await database.First<string>(
+                    $"select id from hall_screen where code = {code} and at > {now - CodeLife}"
+                )
+                    is { } screen
+                ? new Changes()
+                    .Audit(HallActions.Pair, meeting.Charter.Id)
+                    .Must(
+                        $"update hall_screen set code = null, gathering = {meeting.Charter.Id} where id = {screen} and code = {code}"
+                    )
+                : HallRefusals.Pairing;
+        });
 
     public Task<Refusal?> Unpair(Actor by, string gathering) =>
-        commands.Run(new Changes().May($"delete from hall_screen where gathering = {gathering}").Audit(HallActions.Unpair, gathering), by.Member);
+        commands.Run(
+            new Changes()
+                .May($"delete from hall_screen where gathering = {gathering}")
+                .Audit(HallActions.Unpair, gathering),
+            by.Member
+        );
 
     /// <summary>Shows one message on the screens, or with null none.</summary>
-    public async Task<Refusal?> Pin(Actor by, string gathering, long? seq) => seq is { } message && await log.Visible(gathering, [message]) is not [{ Text.Length: > 0 }]
-        ? HallRefusals.Pin
-        : await commands.Run(
-            new Changes().May(HallCodes.Create(gathering))
-                .Must($"update hall set pinned = {seq}, pinned_at = {clock.Now()} where gathering = {gathering}").Audit(HallActions.Pin, gathering, $"{seq}"),
-            by.Member);
+    public async Task<Refusal?> Pin(Actor by, string gathering, long? seq) =>
+        seq is { } message && await log.Visible(gathering, [message]) is not [{ Text.Length: > 0 }]
+            ? HallRefusals.Pin
+            : await commands.Run(
+                new Changes()
+                    .May(HallCodes.Create(gathering))
+                    .Must($"update hall set pinned = {seq}, pinned_at = {clock.Now()} where gathering = {gathering}")
+                    .Audit(HallActions.Pin, gathering, $"{seq}"),
+                by.Member
+            );
 
-    /// <summary>The text without its author. It leaves the screen if it is hidden, or edited into something that no officer has chosen.</summary>
+    /// <summary>
+    /// The text without its author. It leaves the screen if it is hidden, or edited into something that no officer has
+    /// chosen.
+    /// </summary>
     /// <param name="officer">The reader, who must be allowed to read the log; null for a paired screen.</param>
     public async Task<string?> Pinned(string gathering, string? officer) =>
-        await database.First<(long Seq, DateTimeOffset At)?>($"select pinned, pinned_at from hall where gathering = {gathering} and pinned is not null") is var (seq, at)
+        await database.First<(long Seq, DateTimeOffset At)?>(
+            $"select pinned, pinned_at from hall where gathering = {gathering} and pinned is not null"
+        )
+            is var (seq, at)
         && (officer is null || await logs.Ask(gathering, officer) is null)
-        && await log.Visible(gathering, [seq]) is [var message] && !(message.EditedAt > at) ? message.Text : null;
+        && await log.Visible(gathering, [seq]) is [var message]
+        && !(message.EditedAt > at)
+            ? message.Text
+            : null;
 
-    private static string IdOf(string token) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+    private static string IdOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

@@ -21,7 +21,14 @@ public sealed record CatchUpTask(DateTimeOffset Until, CatchUpMaterial[] Materia
 public sealed record CatchUpNote([property: JsonIgnore] string Member, string Name, string Text, DateTimeOffset At);
 
 /// <summary>补学. It is kept apart from attendance, so it never counts as 实到 or 学时.</summary>
-public sealed class CatchUps(CommandRunner commands, HubDatabase database, MeetingPapers papers, LogQueries log, IGrainFactory grains, TimeProvider clock) : IFeature
+public sealed class CatchUps(
+    CommandRunner commands,
+    HubDatabase database,
+    MeetingPapers papers,
+    LogQueries log,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IFeature
 {
     public const string TheMinutes = "minutes";
 
@@ -33,8 +40,10 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
     public static bool IsOfferedFor(GatheringType type) => !type.IsCommittee() && !type.IsLife();
 
     /// <summary>Punctuation and spaces do not count, and neither does a letter in its other case.</summary>
-    public static bool IsEnough(string text) => PlainText.CodePoints(text) <= RoomLimits.TextCodePoints
-        && text.EnumerateRunes().Where(Rune.IsLetterOrDigit).Select(Rune.ToLowerInvariant).Distinct().Count() >= MinDifferentCharacters;
+    public static bool IsEnough(string text) =>
+        PlainText.CodePoints(text) <= RoomLimits.TextCodePoints
+        && text.EnumerateRunes().Where(Rune.IsLetterOrDigit).Select(Rune.ToLowerInvariant).Distinct().Count()
+            >= MinDifferentCharacters;
 
     /// <summary>Null if the member cannot catch up, or has done so.</summary>
     public async Task<CatchUpTask?> Pending(string gathering, string member)
@@ -45,21 +54,41 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
         }
 
         var opened = await OpenedBy(gathering, member);
-        var clips = await database.Query<long>($"""select seq from message where gathering = {gathering} and kind = 'Message' and body like '%"clip":%'""");
-        var recordings = (await log.Visible(gathering, [.. clips])).Where(static it => it.Clip is not null).DistinctBy(static it => it.Clip!.Media);
-        return new CatchUpTask(HubCalendar.Usual.LastMoment(missed.ClosedAt, WithinDays),
-        [
-            .. (await papers.Latest(gathering)).Select(it => new CatchUpMaterial(it.Media, it.Name, null, opened.Contains(it.Media))),
-            .. recordings.Select(it => new CatchUpMaterial(it.Clip!.Media, it.AuthorName ?? "", it.Clip, opened.Contains(it.Clip.Media))),
-        ]);
+        var clips = await database.Query<long>(
+            $"""select seq from message where gathering = {gathering} and kind = 'Message' and body like '%"clip":%'"""
+        );
+        var recordings = (await log.Visible(gathering, [.. clips]))
+            .Where(static it => it.Clip is not null)
+            .DistinctBy(static it => it.Clip!.Media);
+        return new CatchUpTask(
+            HubCalendar.Usual.LastMoment(missed.ClosedAt, WithinDays),
+            [
+                .. (await papers.Latest(gathering)).Select(it => new CatchUpMaterial(
+                    it.Media,
+                    it.Name,
+                    null,
+                    opened.Contains(it.Media)
+                )),
+                .. recordings.Select(it => new CatchUpMaterial(
+                    it.Clip!.Media,
+                    it.AuthorName ?? "",
+                    it.Clip,
+                    opened.Contains(it.Clip.Media)
+                )),
+            ]
+        );
     }
 
-    /// <summary>Called when something of a meeting is served. It is recorded only for people who can catch up.</summary>
+    /// <summary>
+    /// Called when something of a meeting is served. It is recorded only for people who can catch up.
+    /// </summary>
     public async Task Opened(string gathering, string member, string material)
     {
         if (await Missed(gathering, member) is not null)
         {
-            await database.Execute($"insert into catch_up_opened (gathering, member, material) values ({gathering}, {member}, {material}) on conflict do nothing");
+            await database.Execute(
+                $"insert into catch_up_opened (gathering, member, material) values ({gathering}, {member}, {material}) on conflict do nothing"
+            );
         }
     }
 
@@ -72,7 +101,10 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
                 return MinutesRefusals.CatchUpClosed;
             }
 
-            if (!(await OpenedBy(charter.Id, by.Member)).Contains(TheMinutes) || task.Materials.Any(static it => !it.Opened))
+            if (
+                !(await OpenedBy(charter.Id, by.Member)).Contains(TheMinutes)
+                || task.Materials.Any(static it => !it.Opened)
+            )
             {
                 return MinutesRefusals.CatchUpUnread;
             }
@@ -90,28 +122,45 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
     }
 
     /// <param name="only">Reads one member's note.</param>
-    public Task<IReadOnlyList<CatchUpNote>> Notes(string gathering, string? only = null) => database.Query<CatchUpNote>($"""
-        select c.member, m.name, c.text, c.at from catch_up c join member m on m.id = c.member
-        where c.gathering = {gathering} and ({only is null} = 1 or c.member = {only ?? ""}) order by c.at, c.member limit {MaxNotes}
-        """);
+    public Task<IReadOnlyList<CatchUpNote>> Notes(string gathering, string? only = null) =>
+        database.Query<CatchUpNote>(
+            $"""
+            select c.member, m.name, c.text, c.at from catch_up c join member m on m.id = c.member
+            where c.gathering = {gathering} and ({only is null} = 1 or c.member = {only
+                ?? ""}) order by c.at, c.member limit {MaxNotes}
+            """
+        );
 
     internal static Changes Record(GatheringCharter charter, string member, string text, DateTimeOffset now)
     {
         var changes = new Changes()
             .Must($"insert into catch_up (gathering, member, text, at) values ({charter.Id}, {member}, {text}, {now})")
-            .May($"delete from catch_up_opened where gathering = {charter.Id} and member = {member}").TouchGathering(charter.Id);
-        return charter.Type.EarnsPoints() ? changes.Write(new MeetingAward(new Award(member, PointRules.CaughtUp, charter.Id, now))) : changes;
+            .May($"delete from catch_up_opened where gathering = {charter.Id} and member = {member}")
+            .TouchGathering(charter.Id);
+        return charter.Type.EarnsPoints()
+            ? changes.Write(new MeetingAward(new Award(member, PointRules.CaughtUp, charter.Id, now)))
+            : changes;
     }
 
     private Task<IReadOnlyList<string>> OpenedBy(string gathering, string member) =>
-        database.Query<string>($"select material from catch_up_opened where gathering = {gathering} and member = {member}");
+        database.Query<string>(
+            $"select material from catch_up_opened where gathering = {gathering} and member = {member}"
+        );
 
-    private async Task<MissedRow?> Missed(string gathering, string member) => await database.First<MissedRow>($"""
-        select g.type, g.closed_at from gathering g join roster_line r on r.gathering = g.id and r.member = {member} and r.expected = 1
-        where g.id = {gathering} and g.closed_at >= {HubCalendar.Usual.FirstMoment(clock.Now(), WithinDays)}
-            and not exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member)
-            and not exists (select 1 from catch_up c where c.gathering = g.id and c.member = r.member)
-        """) is { } row && IsOfferedFor(row.Type) ? row : null;
+    private async Task<MissedRow?> Missed(string gathering, string member) =>
+        await database.First<MissedRow>(
+            $"""
+            select g.type, g.closed_at from gathering g join roster_line r on r.gathering = g.id and r.member = {member}
+                and r.expected = 1
+            where g.id = {gathering} and g.closed_at >= {HubCalendar.Usual.FirstMoment(clock.Now(), WithinDays)}
+                and not exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member)
+                and not exists (select 1 from catch_up c where c.gathering = g.id and c.member = r.member)
+            """
+        )
+            is { } row
+        && IsOfferedFor(row.Type)
+            ? row
+            : null;
 
     [method: ExplicitConstructor]
     private sealed record MissedRow(GatheringType Type, DateTimeOffset ClosedAt);

@@ -1,5 +1,5 @@
-using Storage.Journal;
 using Storage;
+using Storage.Journal;
 
 namespace Grains.Gatherings;
 
@@ -9,7 +9,12 @@ public interface IMeetingDuties
     Task<DutyProof> Of(Actor by, GatheringCharter charter);
 
     /// <summary>Checks the kind and the duties that the signer of the minutes chose.</summary>
-    Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties);
+    Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
+        Actor by,
+        GatheringCharter charter,
+        GatheringType? kind,
+        string[]? duties
+    );
 
     /// <summary>Within how many days minutes are to be signed, by the policy of that day.</summary>
     Task<int> SignDays(DateOnly day, CancellationToken cancellation);
@@ -20,7 +25,15 @@ public interface IMeetingDuties
 /// <param name="ForBranches">It is held above the branches or by a club, so each branch's own people decide whether it counts there.</param>
 /// <param name="Kinds">The kinds that an amendment can give it.</param>
 public sealed record DutyProof(
-    DutyClaim[] Duties, bool GroupStudy, bool IsSigned, bool LongEnough, bool EnoughPresent, int ShortestMinutes, bool ForBranches, GatheringType[] Kinds);
+    DutyClaim[] Duties,
+    bool GroupStudy,
+    bool IsSigned,
+    bool LongEnough,
+    bool EnoughPresent,
+    int ShortestMinutes,
+    bool ForBranches,
+    GatheringType[] Kinds
+);
 
 /// <summary>A duty that a gathering can serve.</summary>
 /// <param name="Chosen">The signer confirmed it; until then, the agenda proposes it.</param>
@@ -31,5 +44,6 @@ public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, boo
 [GenerateSerializer, Immutable, Alias("served-duties")]
 public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)} where id = {gathering}");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must($"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)} where id = {gathering}");
 }

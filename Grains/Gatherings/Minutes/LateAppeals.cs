@@ -4,29 +4,46 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>An appeal that nobody has decided within three working days goes to the level above.</summary>
-public sealed class LateAppeals(HubDatabase database, OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource
+public sealed class LateAppeals(HubDatabase database, OfficeService offices, WorkingDays workingDays)
+    : IFeature,
+        IDueSource
 {
     internal const int Days = 3;
 
     internal static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
 
-
     public DateTimeOffset DueAt(DateTimeOffset appealed) => workingDays.EndOf(appealed, Days);
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        var waiting = await database.Query<(string Gathering, long Seq, string Member, DateTimeOffset At, string Path)>($"""
+        var waiting = await database.Query<(string Gathering, long Seq, string Member, DateTimeOffset At, string Path)>(
+            $"""
             select a.gathering, a.seq, a.member, a.at, coalesce(g.node_path, n.path)
-            from appeal a left join gathering g on g.id = a.gathering left join forum_topic t on t.id = a.gathering left join node n on n.id = t.node
-            where a.restored is null and a.escalated = 0 and a.at < {now.AddDays(-Days)} and coalesce(g.node_path, n.path) like '/%/%/'
-            """, cancellation);
+            from appeal a left join gathering g on g.id = a.gathering left join forum_topic t on t.id = a.gathering
+                left join node n on n.id = t.node
+            where a.restored is null and a.escalated = 0 and a.at < {now.AddDays(
+                -Days
+            )} and coalesce(g.node_path, n.path) like '/%/%/'
+            """,
+            cancellation
+        );
         foreach (var appeal in waiting.Where(it => DueAt(it.At) <= now))
         {
             RoomCommand[] escalate = [new EscalateAppeal(Hub, appeal.Seq)];
-            await (Threads.IsTopic(appeal.Gathering)
-                ? grains.GetGrain<IReflectionsGrain>(appeal.Gathering).Submit(node: "", escalate) : grains.GetGrain<IGatheringGrain>(appeal.Gathering).Submit(node: "", escalate));
+            await (
+                Threads.IsTopic(appeal.Gathering)
+                    ? grains.GetGrain<IReflectionsGrain>(appeal.Gathering).Submit(node: "", escalate)
+                    : grains.GetGrain<IGatheringGrain>(appeal.Gathering).Submit(node: "", escalate)
+            );
             var line = NodePaths.Upwards(appeal.Path);
-            foreach (var officer in KeeperLine.Nearest(line, true, await offices.Keepers([.. line], now, cancellation), appeal.Member))
+            foreach (
+                var officer in KeeperLine.Nearest(
+                    line,
+                    true,
+                    await offices.Keepers([.. line], now, cancellation),
+                    appeal.Member
+                )
+            )
             {
                 grains.Tell(officer, new Notice(NoticeKinds.Moderation, appeal.Gathering));
             }

@@ -2,8 +2,17 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who may read what was said in a meeting, and for how long it is kept. Decisions, polls and votes stay with the minutes.</summary>
-public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, MeetingPolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource, IExpiring
+/// <summary>
+/// Who may read what was said in a meeting, and for how long it is kept. Decisions, polls and votes stay with the
+/// minutes.
+/// </summary>
+public sealed class MeetingLogs(
+    CommandRunner commands,
+    HubDatabase database,
+    MeetingPolicies policies,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource, IExpiring
 {
     /// <summary>Few at a time, because rooms that are open share the journal.</summary>
     private const int ErasedAtOnce = 20;
@@ -17,15 +26,20 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
     private static Sql IsLife => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
 
     /// <summary>Null if a person who can see the meeting may also read its log.</summary>
-    public async Task<Refusal?> Ask(string gathering, string member) => await database.First<(bool Erased, bool Outside)>($"""
-        select case when g.log_erased_at is not null or {LifeLogExpired(clock.Now())} then 1 else 0 end, case when {IsReadableBy(member)} then 0 else 1 end
-        from gathering g where g.id = {gathering}
-        """) switch
-    {
-        { Erased: true } => MinutesRefusals.LogErased,
-        { Outside: true } => MinutesRefusals.LogPrivate,
-        _ => null,
-    };
+    public async Task<Refusal?> Ask(string gathering, string member) =>
+        await database.First<(bool Erased, bool Outside)>(
+            $"""
+            select case when g.log_erased_at is not null or {LifeLogExpired(
+                clock.Now()
+            )} then 1 else 0 end, case when {IsReadableBy(member)} then 0 else 1 end
+            from gathering g where g.id = {gathering}
+            """
+        ) switch
+        {
+            { Erased: true } => MinutesRefusals.LogErased,
+            { Outside: true } => MinutesRefusals.LogPrivate,
+            _ => null,
+        };
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -36,8 +50,12 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
 
         _last = now;
         // These go on the minute, as their members were promised; all others with the daily job.
-        foreach (var gathering in await database.Query<string>(
-            $"select g.id from gathering g where g.log_erased_at is null and {LifeLogExpired(now)} limit {ErasedAtOnce}", cancellation))
+        foreach (
+            var gathering in await database.Query<string>(
+                $"select g.id from gathering g where g.log_erased_at is null and {LifeLogExpired(now)} limit {ErasedAtOnce}",
+                cancellation
+            )
+        )
         {
             await commands.Run(Erase(gathering, now));
         }
@@ -48,15 +66,26 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
         var kept = new Kept((await policies.On(calendar.DateOf(now))).LogYears, KeptUnit.Years);
         Sql old = $"""
             from gathering g
-            where g.log_erased_at is null and g.type in {Enum.GetNames<GatheringType>()} and g.closed_at <= {kept.Before(now)} and {MayErase}
+            where g.log_erased_at is null and g.type in {Enum.GetNames<GatheringType>()} and g.closed_at <= {kept.Before(
+                now
+            )} and {MayErase}
             """;
         Sql oldest = $"select min(opened_at) from gathering where log_erased_at is null";
         Sql due = $"select count(*) {old}";
-        return [new Expiry(DataKind.RoomText, kept, oldest, due, async () =>
-            await database.First<string>($"select g.id {old} limit 1") is { } gathering && await commands.Run(Erase(gathering, now)) is null ? 1 : 0)];
+        return
+        [
+            new Expiry(DataKind.RoomText, kept, oldest, due, async () =>
+                await database.First<string>($"select g.id {old} limit 1") is { } gathering
+                && await commands.Run(Erase(gathering, now)) is null
+                    ? 1
+                    : 0
+            ),
+        ];
     }
 
-    /// <summary>A condition on the gathering <c>g</c>: the log of a 生活会 is only for the people who were inside.</summary>
+    /// <summary>
+    /// A condition on the gathering <c>g</c>: the log of a 生活会 is only for the people who were inside.
+    /// </summary>
     internal static Sql IsReadableBy(string member) =>
         $"(not {IsLife} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}))";
 
@@ -64,13 +93,17 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
     /// A condition on the flag <c>f</c> of the message <c>m</c>. In a 生活会 it is for the officers who were inside, and goes to the
     /// others only if none but its author was.
     /// </summary>
-    internal static Sql FlagReaches(string officer) => $"""
-        not exists (
-            select 1 from gathering g join attendance_mark i on i.gathering = g.id join office o on o.member = i.member join node n on n.id = o.node
-            where g.id = f.gathering and not {IsReadableBy(officer)} and i.member <> m.author
-                and o.ended_at is null and o.role in {Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString())}
-                and substr(g.node_path, 1, length(n.path)) = n.path)
-        """;
+    internal static Sql FlagReaches(string officer) =>
+        $"""
+            not exists (
+                select 1 from gathering g join attendance_mark i on i.gathering = g.id
+                    join office o on o.member = i.member join node n on n.id = o.node
+                where g.id = f.gathering and not {IsReadableBy(officer)} and i.member <> m.author
+                    and o.ended_at is null and o.role in {Array.ConvertAll(Rights.ModeratorRoles, static role =>
+                role.ToString()
+            )}
+                    and substr(g.node_path, 1, length(n.path)) = n.path)
+            """;
 
     private static Sql MayErase => RetentionHolds.Allows(DataKind.RoomText, "g");
 
@@ -82,13 +115,21 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
     // The rows stay without their content, because a log has no gaps. The new fence stops a room that still has the text in memory.
     private Changes Erase(string id, DateTimeOffset now)
     {
-        var changes = new Changes().Audit(MinutesActions.EraseLog, id)
-            .Must($"update gathering set log_erased_at = {now}, fence = fence + 1 where id = {id} and log_erased_at is null")
-            .May($"""
+        var changes = new Changes()
+            .Audit(MinutesActions.EraseLog, id)
+            .Must(
+                $"update gathering set log_erased_at = {now}, fence = fence + 1 where id = {id} and log_erased_at is null"
+            )
+            .May(
+                $"""
                 update message set body = {Blank}
-                where gathering = {id} and kind in ('Message', 'Question', 'QuestionAnswered', 'Edited', 'Hidden', 'Restored', 'AppealDenied')
-                """)
-            .May($"update message set kind = 'Reactions', author = null, body = {Blank} where gathering = {id} and kind in ('Muted', 'Unmuted', 'Reactions')")
+                where gathering = {id} and kind in ('Message', 'Question', 'QuestionAnswered', 'Edited', 'Hidden',
+                    'Restored', 'AppealDenied')
+                """
+            )
+            .May(
+                $"update message set kind = 'Reactions', author = null, body = {Blank} where gathering = {id} and kind in ('Muted', 'Unmuted', 'Reactions')"
+            )
             .May($"delete from reaction where gathering = {id}")
             .May($"delete from flag where gathering = {id}")
             .May($"delete from appeal where gathering = {id}")

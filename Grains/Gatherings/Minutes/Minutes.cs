@@ -16,23 +16,38 @@ public sealed record MinutesVersion(
     [property: Id(3)] string? SignedBy,
     [property: Id(4)] string? SignedByName,
     [property: Id(5)] DateTimeOffset? SignedAt,
-    [property: Id(6)] string? Reason) : IRoomFact
+    [property: Id(6)] string? Reason
+) : IRoomFact
 {
-    public MinutesVersion SignedAs(Actor by, DateTimeOffset at, string remarks = "", string? reason = null, MinutesRecord? record = null) =>
-        new(Version + 1, at, Body with { Remarks = remarks, Record = record }, by.Member, by.Name, at, reason);
+    public MinutesVersion SignedAs(
+        Actor by,
+        DateTimeOffset at,
+        string remarks = "",
+        string? reason = null,
+        MinutesRecord? record = null
+    ) => new(Version + 1, at, Body with { Remarks = remarks, Record = record }, by.Member, by.Name, at, reason);
 
     // A version that is signed already stays as it is.
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into minutes (gathering, version, at, body, signed_by, signed_by_name, signed_at, reason)
-        values ({gathering}, {Version}, {At}, {JsonSerializer.Serialize(Body, StoredJson.Compact.MinutesBody)}, {SignedBy}, {SignedByName}, {SignedAt}, {Reason})
-        on conflict (gathering, version) do update
-        set at = excluded.at, body = excluded.body, signed_by = excluded.signed_by,
-            signed_by_name = excluded.signed_by_name, signed_at = excluded.signed_at, reason = excluded.reason
-        where minutes.signed_at is null
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into minutes (gathering, version, at, body, signed_by, signed_by_name, signed_at, reason)
+            values ({gathering}, {Version}, {At}, {JsonSerializer.Serialize(
+                Body,
+                StoredJson.Compact.MinutesBody
+            )}, {SignedBy}, {SignedByName}, {SignedAt}, {Reason})
+            on conflict (gathering, version) do update
+            set at = excluded.at, body = excluded.body, signed_by = excluded.signed_by,
+                signed_by_name = excluded.signed_by_name, signed_at = excluded.signed_at, reason = excluded.reason
+            where minutes.signed_at is null
+            """
+        );
 }
 
-/// <summary>What a version stores. The agenda, votes and papers are read from the meeting's own records, which a signature freezes.</summary>
+/// <summary>
+/// What a version stores. The agenda, votes and papers are read from the meeting's own records, which a signature
+/// freezes.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("minutes-body")]
 public sealed record MinutesBody(
     [property: Id(0)] Counts Counts,
@@ -40,9 +55,13 @@ public sealed record MinutesBody(
     [property: Id(2)] DateTimeOffset ClosedAt,
     [property: Id(5)] string[] Decisions,
     [property: Id(7)] string Remarks,
-    [property: Id(8)] MinutesRecord? Record = null)
+    [property: Id(8)] MinutesRecord? Record = null
+)
 {
-    /// <summary>With the two that follow, only in minutes that the first release drafted. For others <see cref="MinutesTalk"/> reads the log.</summary>
+    /// <summary>
+    /// With the two that follow, only in minutes that the first release drafted. For others <see cref="MinutesTalk"/>
+    /// reads the log.
+    /// </summary>
     [Id(3)]
     public int? Messages { get; init; }
 
@@ -55,11 +74,20 @@ public sealed record MinutesBody(
 
 /// <summary>The beginning of a message that drew reactions and replies.</summary>
 [GenerateSerializer, Immutable, Alias("top-post")]
-public sealed record TopPost([property: Id(0)] long Seq, [property: Id(1)] string AuthorName, [property: Id(2)] string Text, [property: Id(3)] int Weight);
+public sealed record TopPost(
+    [property: Id(0)] long Seq,
+    [property: Id(1)] string AuthorName,
+    [property: Id(2)] string Text,
+    [property: Id(3)] int Weight
+);
 
 /// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]
-public sealed record MinutesRecord([property: Id(0)] Counts Counts, [property: Id(1)] MinutesPerson[] People, [property: Id(2)] MinutesQuote[] Quotes)
+public sealed record MinutesRecord(
+    [property: Id(0)] Counts Counts,
+    [property: Id(1)] MinutesPerson[] People,
+    [property: Id(2)] MinutesQuote[] Quotes
+)
 {
     [Id(3)]
     public ServedDuties? Served { get; init; }
@@ -67,7 +95,11 @@ public sealed record MinutesRecord([property: Id(0)] Counts Counts, [property: I
 
 /// <summary>A message that the signer picked.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-quote")]
-public sealed record MinutesQuote([property: Id(0)] long Seq, [property: Id(1)] string Name, [property: Id(2)] string Text);
+public sealed record MinutesQuote(
+    [property: Id(0)] long Seq,
+    [property: Id(1)] string Name,
+    [property: Id(2)] string Text
+);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class MinutesActions

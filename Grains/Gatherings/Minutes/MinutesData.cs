@@ -4,20 +4,48 @@ public sealed class MinutesData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Minutes, StruckAttendance, CatchUps, CatchUpMaterials];
 
-    private static MyDataPart Minutes => new("minutes", "签署的纪要", ["minutes"], """
-        select g.topic, m.version, m.signed_at from minutes m join gathering g on g.id = m.gathering where m.signed_by = @Member order by m.signed_at
-        """);
+    private static MyDataPart Minutes =>
+        new(
+            "minutes",
+            "签署的纪要",
+            ["minutes"],
+            """
+            select g.topic, m.version, m.signed_at from minutes m join gathering g on g.id = m.gathering
+                where m.signed_by = @Member order by m.signed_at
+            """
+        );
 
-    private static MyDataPart StruckAttendance => new("struckAttendance", "更正前的出席记录", ["attendance_struck"], """
-        select g.topic, s.entry, s.at, c.was, c.wanted, c.decided_at from attendance_struck s join gathering g on g.id = s.gathering join correction c on c.id = s.correction
-        where s.member = @Member order by c.decided_at, s.at, s.entry
-        """);
+    private static MyDataPart StruckAttendance =>
+        new(
+            "struckAttendance",
+            "更正前的出席记录",
+            ["attendance_struck"],
+            """
+            select g.topic, s.entry, s.at, c.was, c.wanted, c.decided_at from attendance_struck s
+                join gathering g on g.id = s.gathering join correction c on c.id = s.correction
+            where s.member = @Member order by c.decided_at, s.at, s.entry
+            """
+        );
 
-    private static MyDataPart CatchUps => new("catchUps", "补学", ["catch_up"], """
-        select g.topic, c.text, c.at from catch_up c join gathering g on g.id = c.gathering where c.member = @Member order by c.at
-        """);
+    private static MyDataPart CatchUps =>
+        new(
+            "catchUps",
+            "补学",
+            ["catch_up"],
+            """
+            select g.topic, c.text, c.at from catch_up c join gathering g on g.id = c.gathering where c.member = @Member
+                order by c.at
+            """
+        );
 
-    private static MyDataPart CatchUpMaterials => new("catchUpMaterials", "补学时打开的材料", ["catch_up_opened"], """
-        select g.topic, o.material as name from catch_up_opened o join gathering g on g.id = o.gathering where o.member = @Member order by g.opens_at, o.material
-        """);
+    private static MyDataPart CatchUpMaterials =>
+        new(
+            "catchUpMaterials",
+            "补学时打开的材料",
+            ["catch_up_opened"],
+            """
+            select g.topic, o.material as name from catch_up_opened o join gathering g on g.id = o.gathering
+                where o.member = @Member order by g.opens_at, o.material
+            """
+        );
 }

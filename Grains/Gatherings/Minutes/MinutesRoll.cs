@@ -7,6 +7,7 @@ namespace Grains.Gatherings;
 public enum Capacity
 {
     Member,
+
     /// <summary>列席</summary>
     Observer,
     Guest,
@@ -15,8 +16,13 @@ public enum Capacity
 /// <summary>A person in the minutes. The reason for a 请假 is never part of it.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-person")]
 public sealed record MinutesPerson(
-    [property: Id(0)] string Member, [property: Id(1)] string Name, [property: Id(2)] Capacity Capacity, [property: Id(3)] Presence Presence,
-    [property: Id(4)] bool Late, [property: Id(5)] bool LeftEarly);
+    [property: Id(0)] string Member,
+    [property: Id(1)] string Name,
+    [property: Id(2)] Capacity Capacity,
+    [property: Id(3)] Presence Presence,
+    [property: Id(4)] bool Late,
+    [property: Id(5)] bool LeftEarly
+);
 
 /// <summary>Who came to a meeting that is over, and who was expected but did not.</summary>
 public sealed class MinutesRoll(HubDatabase database) : IFeature
@@ -29,25 +35,63 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
     {
         var (id, terms) = (meeting.Charter.Id, meeting.Terms);
         Sql which = only is null ? $"gathering = {id}" : (Sql)$"gathering = {id} and member = {only}";
-        var stays = (await database.Query<StayRow>($"select member, min(at) as came, max(at) as went from attendance_mark where {which} group by member"))
-            .ToDictionary(static it => it.Member);
-        var isTimed = await database.First<bool>($"select case when {AttendanceQueries.IsFolded(id)} then 0 else 1 end");
+        var stays = (
+            await database.Query<StayRow>(
+                $"select member, min(at) as came, max(at) as went from attendance_mark where {which} group by member"
+            )
+        ).ToDictionary(static it => it.Member);
+        var isTimed = await database.First<bool>(
+            $"select case when {AttendanceQueries.IsFolded(id)} then 0 else 1 end"
+        );
         var excused = (await database.Query<string>($"select member from excuse where {which}")).ToHashSet();
-        var lines = await database.Query<LineRow>($"""
+        var lines = await database.Query<LineRow>(
+            $"""
             select member, name, category, expected, 1 as listed from roster_line where {which}
             union all
-            select m.id, m.name, m.category, 0, case when m.id = {meeting.Charter.Summoner} then 1 else 0 end from member m
-            where m.id in (select member from attendance_mark where {which}) and not exists (select 1 from roster_line r where r.gathering = {id} and r.member = m.id)
+            select m.id, m.name, m.category, 0, case when m.id = {meeting.Charter.Summoner} then 1 else 0 end
+                from member m
+            where m.id in (select member from attendance_mark where {which}) and not exists (select 1 from roster_line r
+                where r.gathering = {id} and r.member = m.id)
             order by name, member
-            """);
+            """
+        );
         // An observer who followed from the console has no marks.
-        var observers = terms.Proceedings.Observers.Where(_ => only is null)
-            .Select(static it => new MinutesPerson(it.Member, it.Name, Capacity.Observer, Presence.Present, false, false));
-        return [.. lines.Where(line => line.Expected || stays.ContainsKey(line.Member)).Select(PersonOf).UnionBy(observers, static it => it.Member)];
+        var observers = terms
+            .Proceedings.Observers.Where(_ => only is null)
+            .Select(static it => new MinutesPerson(
+                it.Member,
+                it.Name,
+                Capacity.Observer,
+                Presence.Present,
+                false,
+                false
+            ));
+        return
+        [
+            .. lines
+                .Where(line => line.Expected || stays.ContainsKey(line.Member))
+                .Select(PersonOf)
+                .UnionBy(observers, static it => it.Member),
+        ];
 
-        MinutesPerson PersonOf(LineRow line) => stays.TryGetValue(line.Member, out var stay)
-            ? new(line.Member, line.Name, line.Capacity, Presence.Present, line.Expected && stay.Came > terms.OpenedAt + Grace, isTimed && line.Expected && stay.Went < terms.ClosedAt - Grace)
-            : new(line.Member, line.Name, line.Capacity, excused.Contains(line.Member) ? Presence.Excused : Presence.Absent, false, false);
+        MinutesPerson PersonOf(LineRow line) =>
+            stays.TryGetValue(line.Member, out var stay)
+                ? new(
+                    line.Member,
+                    line.Name,
+                    line.Capacity,
+                    Presence.Present,
+                    line.Expected && stay.Came > terms.OpenedAt + Grace,
+                    isTimed && line.Expected && stay.Went < terms.ClosedAt - Grace
+                )
+                : new(
+                    line.Member,
+                    line.Name,
+                    line.Capacity,
+                    excused.Contains(line.Member) ? Presence.Excused : Presence.Absent,
+                    false,
+                    false
+                );
     }
 
     [method: ExplicitConstructor]
@@ -56,11 +100,12 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
     [method: ExplicitConstructor]
     private sealed record LineRow(string Member, string Name, Category Category, bool Expected, bool Listed)
     {
-        public Capacity Capacity => Category switch
-        {
-            Category.Guest or Category.SeatHolder => Capacity.Guest,
-            _ when Expected || (Listed && Rights.IsPartyMember(Category)) => Capacity.Member,
-            _ => Capacity.Observer,
-        };
+        public Capacity Capacity =>
+            Category switch
+            {
+                Category.Guest or Category.SeatHolder => Capacity.Guest,
+                _ when Expected || (Listed && Rights.IsPartyMember(Category)) => Capacity.Member,
+                _ => Capacity.Observer,
+            };
     }
 }

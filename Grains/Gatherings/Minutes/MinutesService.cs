@@ -7,7 +7,13 @@ namespace Grains.Gatherings;
 /// <param name="Duties">The duties that it serves, three at most; those it has or that are proposed if absent.</param>
 /// <param name="Type">Another kind, where the one on record is wrong.</param>
 public sealed record SignMinutes(
-    int Version, string? Remarks, [Optional] string? Reason, [Optional] long[]? Messages, string[]? Duties = null, GatheringType? Type = null);
+    int Version,
+    string? Remarks,
+    [Optional] string? Reason,
+    [Optional] long[]? Messages,
+    string[]? Duties = null,
+    GatheringType? Type = null
+);
 
 /// <summary>A decision that was noted without a vote (未经表决).</summary>
 public sealed record NotedDecision(string Id, string Text);
@@ -17,13 +23,26 @@ public sealed record MinutesItem(int Number, string Title, string Gist, NotedDec
 
 /// <summary>Puts the minutes together from the meeting's records, and signs them.</summary>
 public sealed class MinutesService(
-    HubDatabase database, MinutesRoll roll, LogQueries log, VoteQueries votes, IMeetingDuties proofs, IGrainFactory grains, HubCalendar calendar) : IFeature
+    HubDatabase database,
+    MinutesRoll roll,
+    LogQueries log,
+    VoteQueries votes,
+    IMeetingDuties proofs,
+    IGrainFactory grains,
+    HubCalendar calendar
+) : IFeature
 {
     private const int MaxQuotes = 5;
 
     /// <summary>The newest first. The draft has no signature.</summary>
     public async Task<MinutesVersion[]> Versions(string gathering) =>
-        [.. (await database.Query<MinutesRow>($"{MinutesRow.Select} where gathering = {gathering} order by version desc")).Select(static row => row.Minutes)];
+        [
+            .. (
+                await database.Query<MinutesRow>(
+                    $"{MinutesRow.Select} where gathering = {gathering} order by version desc"
+                )
+            ).Select(static row => row.Minutes),
+        ];
 
     public async Task<SignAnswer> Sign(Actor by, GatheringSummary meeting, SignMinutes asked)
     {
@@ -40,31 +59,57 @@ public sealed class MinutesService(
         var (refusal, served) = await proofs.Confirm(by, meeting.Charter, asked.Type, asked.Duties);
         return refusal is not null ? new SignAnswer(refusal, null)
             : await Pick(meeting.Charter, latest, asked.Messages) is { } quotes
-            ? await grains.GetGrain<IGatheringGrain>(meeting.Charter.Id).Sign(by, asked.Version, asked.Remarks ?? "", asked.Reason, await Current(meeting) with { Quotes = quotes, Served = served })
+                ? await grains
+                    .GetGrain<IGatheringGrain>(meeting.Charter.Id)
+                    .Sign(
+                        by,
+                        asked.Version,
+                        asked.Remarks ?? "",
+                        asked.Reason,
+                        await Current(meeting) with
+                        {
+                            Quotes = quotes,
+                            Served = served,
+                        }
+                    )
             : new SignAnswer(MinutesRefusals.Quotes, null);
     }
 
     /// <summary>What a signature would fix now.</summary>
-    public async Task<MinutesRecord> Current(GatheringSummary meeting) => new(meeting.Counts(), await roll.Of(meeting), []);
+    public async Task<MinutesRecord> Current(GatheringSummary meeting) =>
+        new(meeting.Counts(), await roll.Of(meeting), []);
 
     /// <summary>
     /// The record of a version that was signed without one: its own figures, and the names as they stood before any correction. Such
     /// minutes marked nobody as late.
     /// </summary>
     /// <param name="first">The marks that stood before a correction.</param>
-    public static MinutesRecord AsSigned(MinutesVersion version, MinutesRecord current, IReadOnlyDictionary<string, MeetingMark> first)
+    public static MinutesRecord AsSigned(
+        MinutesVersion version,
+        MinutesRecord current,
+        IReadOnlyDictionary<string, MeetingMark> first
+    )
     {
-        return new MinutesRecord(version.Body.Counts, [.. current.People.Select(it => it with { Presence = Before(it), Late = false, LeftEarly = false })], []);
+        return new MinutesRecord(
+            version.Body.Counts,
+            [.. current.People.Select(it => it with { Presence = Before(it), Late = false, LeftEarly = false })],
+            []
+        );
 
-        Presence Before(MinutesPerson person) => !first.TryGetValue(person.Member, out var mark) ? person.Presence : mark switch
-        {
-            MeetingMark.Absent or MeetingMark.CaughtUp => Presence.Absent,
-            MeetingMark.Excused => Presence.Excused,
-            _ => Presence.Present,
-        };
+        Presence Before(MinutesPerson person) =>
+            !first.TryGetValue(person.Member, out var mark)
+                ? person.Presence
+                : mark switch
+                {
+                    MeetingMark.Absent or MeetingMark.CaughtUp => Presence.Absent,
+                    MeetingMark.Excused => Presence.Excused,
+                    _ => Presence.Present,
+                };
     }
 
-    /// <summary>A message that was hidden later disappears from every version, and comes back if it is restored.</summary>
+    /// <summary>
+    /// A message that was hidden later disappears from every version, and comes back if it is restored.
+    /// </summary>
     public async Task<MinutesQuote[]> Quotes(string gathering, MinutesRecord? record)
     {
         var quotes = record?.Quotes ?? [];
@@ -75,35 +120,58 @@ public sealed class MinutesService(
     public async Task<MinutesItem[]> Items(GatheringSummary meeting)
     {
         var id = meeting.Charter.Id;
-        var gists = (await database.Query<(int Item, string Text)>($"select item, text from agenda_gist where gathering = {id}")).ToDictionary();
-        var noted = (await log.Entries($"gathering = {id} and kind = 'Decision' order by seq", default))
-            .ToLookup(static it => it.Value ?? 0, static it => new NotedDecision($"noted/{it.Seq}", it.Text ?? ""));
+        var gists = (
+            await database.Query<(int Item, string Text)>($"select item, text from agenda_gist where gathering = {id}")
+        ).ToDictionary();
+        var noted = (await log.Entries($"gathering = {id} and kind = 'Decision' order by seq", default)).ToLookup(
+            static it => it.Value ?? 0,
+            static it => new NotedDecision($"noted/{it.Seq}", it.Text ?? "")
+        );
         var voted = (await votes.Of(id)).ToLookup(static it => it.Item ?? 0);
         return
         [
-            .. meeting.Terms.Proceedings.Agenda.Select(static item => item.Title).Prepend("")
-                .Select((title, number) => new MinutesItem(number, title, gists.GetValueOrDefault(number, ""), [.. noted[number]], [.. voted[number]]))
+            .. meeting
+                .Terms.Proceedings.Agenda.Select(static item => item.Title)
+                .Prepend("")
+                .Select(
+                    (title, number) =>
+                        new MinutesItem(
+                            number,
+                            title,
+                            gists.GetValueOrDefault(number, ""),
+                            [.. noted[number]],
+                            [.. voted[number]]
+                        )
+                )
                 .Where(static item => item is not { Number: 0, Gist: "", Decisions: [], Votes: [] }),
         ];
     }
 
-    /// <summary>Meetings of one kind are numbered per node and year in the order they were recorded, so a late entry renumbers nothing.</summary>
+    /// <summary>
+    /// Meetings of one kind are numbered per node and year in the order they were recorded, so a late entry renumbers
+    /// nothing.
+    /// </summary>
     public async Task<(int Year, int Number)> Number(GatheringSummary meeting)
     {
         var charter = meeting.Charter;
         var year = calendar.DateOf(charter.OpensAt).Year;
-        var held = await database.Query<string>($"""
+        var held = await database.Query<string>(
+            $"""
             select id from gathering
-            where node_path = {charter.NodePath} and node = {charter.Node} and type = {charter.Type} and state in ('Closed', 'Signed')
+            where node_path = {charter.NodePath} and node = {charter.Node} and type = {charter.Type}
+                and state in ('Closed', 'Signed')
                 and opens_at >= {StartOf(year)} and opens_at < {StartOf(year + 1)}
             order by case when summoned_at > closed_at then summoned_at else closed_at end, id
-            """);
+            """
+        );
         return (year, held.TakeWhile(id => id != charter.Id).Count() + 1);
     }
 
     private DateTimeOffset StartOf(int year) => calendar.At(new DateOnly(year, 1, 1), TimeOnly.MinValue);
 
-    /// <summary>Null if the choice is not allowed. Earlier quotes keep their text, because the log may be erased by now.</summary>
+    /// <summary>
+    /// Null if the choice is not allowed. Earlier quotes keep their text, because the log may be erased by now.
+    /// </summary>
     private async Task<MinutesQuote[]?> Pick(GatheringCharter charter, MinutesVersion latest, long[]? messages)
     {
         var earlier = await Quotes(charter.Id, latest.Body.Record);
@@ -120,7 +188,10 @@ public sealed class MinutesService(
         MinutesQuote[] quotes =
         [
             .. (await log.Visible(charter.Id, messages))
-                .Select(it => Array.Find(earlier, quote => quote.Seq == it.Seq) ?? new MinutesQuote(it.Seq, it.AuthorName ?? "", it.Text ?? ""))
+                .Select(it =>
+                    Array.Find(earlier, quote => quote.Seq == it.Seq)
+                    ?? new MinutesQuote(it.Seq, it.AuthorName ?? "", it.Text ?? "")
+                )
                 .Where(static quote => quote.Text.Length > 0),
         ];
         return quotes.Length == messages.Length ? quotes : null;

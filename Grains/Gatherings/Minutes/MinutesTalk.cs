@@ -5,7 +5,9 @@ namespace Grains.Gatherings;
 /// <summary>How much was said in a meeting, and what drew the most answers.</summary>
 public sealed record Talk(int Messages, int Speakers, TopPost[] TopPosts);
 
-/// <summary>Reads the talk of a meeting for programs. Its texts are shown only as far as the reader may read the log.</summary>
+/// <summary>
+/// Reads the talk of a meeting for programs. Its texts are shown only as far as the reader may read the log.
+/// </summary>
 public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLogs logs) : IFeature
 {
     private const int MaxTopPosts = 5;
@@ -14,9 +16,16 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
     public async Task<Talk> Of(GatheringCharter meeting, MinutesBody body, string reader, bool isOfficer)
     {
         var (messages, speakers) = await database.First<(int, int)>(
-            $"select count(*), count(distinct author) from message where gathering = {meeting.Id} and kind = 'Message'");
-        var mayRead = body.TopPosts is null ? isOfficer && !meeting.Type.IsLife() : await logs.Ask(meeting.Id, reader) is null;
-        return new Talk(body.Messages ?? messages, body.Speakers ?? speakers, mayRead ? await Top(meeting.Id, body.TopPosts) : []);
+            $"select count(*), count(distinct author) from message where gathering = {meeting.Id} and kind = 'Message'"
+        );
+        var mayRead = body.TopPosts is null
+            ? isOfficer && !meeting.Type.IsLife()
+            : await logs.Ask(meeting.Id, reader) is null;
+        return new Talk(
+            body.Messages ?? messages,
+            body.Speakers ?? speakers,
+            mayRead ? await Top(meeting.Id, body.TopPosts) : []
+        );
     }
 
     private async Task<TopPost[]> Top(string gathering, TopPost[]? stored)
@@ -28,18 +37,30 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
         }
 
         // More than are shown, because some may be hidden or have no text.
-        var weights = (await database.Query<(long Seq, int Weight)>($"""
-            select seq, count(*) from (
-                select seq from reaction where gathering = {gathering}
-                union all
-                select target from message where gathering = {gathering} and kind = 'Message' and target is not null) answers
-            group by seq order by count(*) desc, seq limit {10 * MaxTopPosts}
-            """)).ToDictionary();
+        var weights = (
+            await database.Query<(long Seq, int Weight)>(
+                $"""
+                select seq, count(*) from (
+                    select seq from reaction where gathering = {gathering}
+                    union all
+                    select target from message where gathering = {gathering} and kind = 'Message'
+                        and target is not null) answers
+                group by seq order by count(*) desc, seq limit {10 * MaxTopPosts}
+                """
+            )
+        ).ToDictionary();
         return
         [
-            .. (await log.Visible(gathering, [.. weights.Keys])).Where(static it => it.Text != "")
-                .Select(it => new TopPost(it.Seq, it.AuthorName ?? "", string.Concat(it.Text!.EnumerateRunes().Take(RoomLimits.QuoteLength)), weights[it.Seq]))
-                .OrderByDescending(static it => it.Weight).Take(MaxTopPosts),
+            .. (await log.Visible(gathering, [.. weights.Keys]))
+                .Where(static it => it.Text != "")
+                .Select(it => new TopPost(
+                    it.Seq,
+                    it.AuthorName ?? "",
+                    string.Concat(it.Text!.EnumerateRunes().Take(RoomLimits.QuoteLength)),
+                    weights[it.Seq]
+                ))
+                .OrderByDescending(static it => it.Weight)
+                .Take(MaxTopPosts),
         ];
     }
 }

@@ -4,15 +4,30 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>What the record of a meeting says about one member. The names are stored; never rename one.</summary>
-public enum MeetingMark { Present, Late, LeftEarly, LateAndLeftEarly, Excused, Absent, CaughtUp }
+public enum MeetingMark
+{
+    Present,
+    Late,
+    LeftEarly,
+    LateAndLeftEarly,
+    Excused,
+    Absent,
+    CaughtUp,
+}
 
-/// <summary>A member's mark at a meeting that is over, and how an accepted 有误 changes it. Votes are never recounted.</summary>
-public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, MinutesRoll roll, CatchUps catchUps) : IFeature
+/// <summary>
+/// A member's mark at a meeting that is over, and how an accepted 有误 changes it. Votes are never recounted.
+/// </summary>
+public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, MinutesRoll roll, CatchUps catchUps)
+    : IFeature
 {
     /// <summary>Null if the meeting is not over, or the member neither came nor was expected.</summary>
     public async Task<MeetingMark?> Of(GatheringSummary meeting, string member)
     {
-        if (meeting.Terms.State is not (GatheringState.Closed or GatheringState.Signed) || await roll.Of(meeting, member) is not [{ Capacity: Capacity.Member } person])
+        if (
+            meeting.Terms.State is not (GatheringState.Closed or GatheringState.Signed)
+            || await roll.Of(meeting, member) is not [{ Capacity: Capacity.Member } person]
+        )
         {
             return null;
         }
@@ -29,36 +44,62 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
         };
     }
 
-    /// <summary>The marks that a member can ask for. Late and left early follow from times, so they can only be removed.</summary>
+    /// <summary>
+    /// The marks that a member can ask for. Late and left early follow from times, so they can only be removed.
+    /// </summary>
     public static MeetingMark[] Choices(GatheringType type) =>
-        [MeetingMark.Present, MeetingMark.Excused, MeetingMark.Absent, .. CatchUps.IsOfferedFor(type) ? [MeetingMark.CaughtUp] : Array.Empty<MeetingMark>()];
+        [
+            MeetingMark.Present,
+            MeetingMark.Excused,
+            MeetingMark.Absent,
+            .. CatchUps.IsOfferedFor(type) ? [MeetingMark.CaughtUp] : Array.Empty<MeetingMark>(),
+        ];
 
-    internal async Task<MeetingMark?> Of(string gathering, string member) => await gatherings.One(gathering) is { } meeting ? await Of(meeting, member) : null;
+    internal async Task<MeetingMark?> Of(string gathering, string member) =>
+        await gatherings.One(gathering) is { } meeting ? await Of(meeting, member) : null;
 
     /// <summary>The stored name of the mark that was asked for; null if it is not a choice.</summary>
-    internal async Task<string?> Wanted(string gathering, string? asked) => Choices((await gatherings.One(gathering))!.Charter.Type)
-        .Select(static it => it.ToString()).FirstOrDefault(name => name.Equals(asked, StringComparison.OrdinalIgnoreCase));
+    internal async Task<string?> Wanted(string gathering, string? asked) =>
+        Choices((await gatherings.One(gathering))!.Charter.Type)
+            .Select(static it => it.ToString())
+            .FirstOrDefault(name => name.Equals(asked, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Officers who set a mark for the member by hand or entered the whole meeting later, and so cannot decide a dispute about it.</summary>
+    /// <summary>
+    /// Officers who set a mark for the member by hand or entered the whole meeting later, and so cannot decide a
+    /// dispute about it.
+    /// </summary>
     internal Task<IReadOnlyList<string>> EnteredBy(string gathering, string member) =>
-        database.Query<string>($"select distinct a.actor from audit a where a.subject = {gathering} and {Enters(member)}");
+        database.Query<string>(
+            $"select distinct a.actor from audit a where a.subject = {gathering} and {Enters(member)}"
+        );
 
     /// <summary>The same officers, for a figure that adds up the member's meetings <c>g</c> of some time.</summary>
-    internal static Sql EnteredIn(string member, DateTimeOffset from, DateTimeOffset to) => $"""
-        select a.actor from roster_line l cross join gathering g cross join audit a
-        where l.member = {member} and g.id = l.gathering and g.opened_at >= {from} and g.opened_at < {to} and a.subject = g.id and {Enters(member)}
-        """;
+    internal static Sql EnteredIn(string member, DateTimeOffset from, DateTimeOffset to) =>
+        $"""
+            select a.actor from roster_line l cross join gathering g cross join audit a
+            where l.member = {member} and g.id = l.gathering and g.opened_at >= {from} and g.opened_at < {to} and a.subject = g.id and {Enters(
+                member
+            )}
+            """;
 
-    private static Sql Enters(string member) => $"""
-        a.actor <> {member}
-            and (a.action = {VoteActions.EnterLate} or (a.detail = {member} and a.action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})))
-        """;
+    private static Sql Enters(string member) =>
+        $"""
+            a.actor <> {member}
+                and (a.action = {VoteActions.EnterLate} or (a.detail = {member} and a.action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})))
+            """;
 
     /// <summary>
     /// As in a ledger, the wrong entries are struck out and stay legible, and new ones follow for months, 学时 and exports to read. Signed
     /// minutes keep their own copy until they are amended.
     /// </summary>
-    internal async Task<Changes> Correct(Actor by, string correction, string gathering, string member, MeetingMark wanted, DateTimeOffset now)
+    internal async Task<Changes> Correct(
+        Actor by,
+        string correction,
+        string gathering,
+        string member,
+        MeetingMark wanted,
+        DateTimeOffset now
+    )
     {
         var meeting = (await gatherings.One(gathering))!;
         if (await Of(meeting, member) == wanted)
@@ -67,36 +108,63 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
         }
 
         Sql own = $"gathering = {gathering} and member = {member}";
-        var changes = Strike($"attendance_mark", $"case when inside = 1 then 'In' else 'Out' end").Then(Strike($"catch_up", $"'CaughtUp'"))
+        var changes = Strike($"attendance_mark", $"case when inside = 1 then 'In' else 'Out' end")
+            .Then(Strike($"catch_up", $"'CaughtUp'"))
             .Write(await Points(gathering, member, wanted, now));
         return wanted switch
         {
-            MeetingMark.Present => changes.Must(Mark(true, meeting.Terms.OpenedAt)).Must(Mark(false, meeting.Terms.ClosedAt)),
-            MeetingMark.Excused => changes.May($"""
-                insert into excuse (gathering, member, reason, excused_by, at) values ({gathering}, {member}, {Excuse.NoReason}, {by.Member}, {now}) on conflict do nothing
-                """),
+            MeetingMark.Present => changes
+                .Must(Mark(true, meeting.Terms.OpenedAt))
+                .Must(Mark(false, meeting.Terms.ClosedAt)),
+            MeetingMark.Excused => changes.May(
+                $"""
+                insert into excuse (gathering, member, reason, excused_by, at)
+                    values ({gathering}, {member}, {Excuse.NoReason}, {by.Member}, {now}) on conflict do nothing
+                """
+            ),
             MeetingMark.CaughtUp => changes.Then(CatchUps.Record(meeting.Charter, member, "", now)),
             _ => changes.Then(Strike($"excuse", $"'Excused'")),
         };
 
-        Changes Strike(Sql table, Sql entry) => new Changes()
-            .May($"insert into attendance_struck (correction, gathering, member, entry, at) select {correction}, gathering, member, {entry}, at from {table} where {own}")
-            .May($"delete from {table} where {own}");
+        Changes Strike(Sql table, Sql entry) =>
+            new Changes()
+                .May(
+                    $"insert into attendance_struck (correction, gathering, member, entry, at) select {correction}, gathering, member, {entry}, at from {table} where {own}"
+                )
+                .May($"delete from {table} where {own}");
 
-        Sql Mark(bool inside, DateTimeOffset? at) => $"insert into attendance_mark (gathering, member, inside, at) values ({gathering}, {member}, {inside}, {at})";
+        Sql Mark(bool inside, DateTimeOffset? at) =>
+            $"insert into attendance_mark (gathering, member, inside, at) values ({gathering}, {member}, {inside}, {at})";
     }
 
-    /// <summary>Takes back what the old mark earned. A member who was present gets what the others got for attending.</summary>
-    private async Task<IEnumerable<MeetingAward>> Points(string gathering, string member, MeetingMark wanted, DateTimeOffset now)
+    /// <summary>
+    /// Takes back what the old mark earned. A member who was present gets what the others got for attending.
+    /// </summary>
+    private async Task<IEnumerable<MeetingAward>> Points(
+        string gathering,
+        string member,
+        MeetingMark wanted,
+        DateTimeOffset now
+    )
     {
-        var given = await database.Query<Award>($"""
-            select l.member, l.rule, l.source, l.at, l.reversal as reverses from roster_line r join ledger l on l.member = r.member and l.source = r.gathering
+        var given = await database.Query<Award>(
+            $"""
+            select l.member, l.rule, l.source, l.at, l.reversal as reverses from roster_line r
+                join ledger l on l.member = r.member and l.source = r.gathering
             where r.gathering = {gathering} and l.reversal = 0
             union all
-            select member, rule, source, at, reverses from award_due where gathering = {gathering} and source = {gathering} and reverses = 0
-            """);
-        var earned = given.Where(it => wanted == MeetingMark.Present && it.Rule != PointRules.CaughtUp).Take(1).Select(it => it with { Member = member }).ToList();
-        var lost = given.Where(it => it.Member == member && !earned.Exists(award => award.Rule == it.Rule)).Select(it => it with { At = now, Reverses = true });
+            select member, rule, source, at, reverses from award_due where gathering = {gathering}
+                and source = {gathering} and reverses = 0
+            """
+        );
+        var earned = given
+            .Where(it => wanted == MeetingMark.Present && it.Rule != PointRules.CaughtUp)
+            .Take(1)
+            .Select(it => it with { Member = member })
+            .ToList();
+        var lost = given
+            .Where(it => it.Member == member && !earned.Exists(award => award.Rule == it.Rule))
+            .Select(it => it with { At = now, Reverses = true });
         return earned.Concat(lost).Select(static award => new MeetingAward(award));
     }
 }

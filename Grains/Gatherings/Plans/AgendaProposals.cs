@@ -6,7 +6,12 @@ using Storage.Queries;
 namespace Grains.Gatherings;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ProposalState { Open, Accepted, Declined }
+public enum ProposalState
+{
+    Open,
+    Accepted,
+    Declined,
+}
 
 /// <summary>A member proposes an agenda item.</summary>
 public sealed record ProposeItem(string? RequestId, string? Title);
@@ -17,37 +22,60 @@ public sealed record DecideProposal(string? RequestId, [property: JsonRequired] 
 /// <summary>A proposed agenda item. Only its author and the people who decide see it.</summary>
 [method: ExplicitConstructor]
 public sealed record AgendaProposal(
-    string Id, string Gathering, [property: JsonIgnore] string Member, string Name, string Title, DateTimeOffset At, ProposalState State, string Answer, DateTimeOffset? DecidedAt);
+    string Id,
+    string Gathering,
+    [property: JsonIgnore] string Member,
+    string Name,
+    string Title,
+    DateTimeOffset At,
+    ProposalState State,
+    string Answer,
+    DateTimeOffset? DecidedAt
+);
 
 /// <summary>Members propose agenda items, and each proposal gets an answer.</summary>
 public sealed class AgendaProposals(
-    CommandRunner commands, HubDatabase database, GatheringQueries gatherings, PlanQueries plans, PlanService service, IGrainFactory grains) : IFeature, IDesk
+    CommandRunner commands,
+    HubDatabase database,
+    GatheringQueries gatherings,
+    PlanQueries plans,
+    PlanService service,
+    IGrainFactory grains
+) : IFeature, IDesk
 {
-    public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem asked) => commands.Run(by.Member, asked.RequestId, $"propose {meeting.Charter.Id}", async now =>
-    {
-        var id = meeting.Charter.Id;
-        if (!meeting.Charter.IsAhead(meeting.Terms, now))
+    public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem asked) =>
+        commands.Run(by.Member, asked.RequestId, $"propose {meeting.Charter.Id}", async now =>
         {
-            return PlanRefusals.Over;
-        }
+            var id = meeting.Charter.Id;
+            if (!meeting.Charter.IsAhead(meeting.Terms, now))
+            {
+                return PlanRefusals.Over;
+            }
 
-        if (PlanRules.Line(asked.Title, RoomLimits.TopicCodePoints) is not { } title)
-        {
-            return PlanRefusals.ProposalTitle;
-        }
+            if (PlanRules.Line(asked.Title, RoomLimits.TopicCodePoints) is not { } title)
+            {
+                return PlanRefusals.ProposalTitle;
+            }
 
-        Sql waiting = $"select count(*) from agenda_proposal where gathering = {id} and member = {by.Member} and state = 'Open'";
-        if (await database.First<int>(waiting) >= PlanRules.MaxOpenProposals)
-        {
-            return PlanRefusals.ProposalTooMany;
-        }
+            Sql waiting =
+                $"select count(*) from agenda_proposal where gathering = {id} and member = {by.Member} and state = 'Open'";
+            if (await database.First<int>(waiting) >= PlanRules.MaxOpenProposals)
+            {
+                return PlanRefusals.ProposalTooMany;
+            }
 
-        var changes = new Changes().Must($"""
-            insert into agenda_proposal (id, gathering, member, title, at, state, answer)
-            select {Ids.New("a-")}, {id}, {by.Member}, {title}, {now}, 'Open', '' where ({waiting}) < {PlanRules.MaxOpenProposals}
-            """);
-        return (await plans.Organisers(meeting.Charter)).Aggregate(changes, (all, officer) => all.Tell(officer, PlanRules.Changed, id));
-    });
+            var changes = new Changes().Must(
+                $"""
+                insert into agenda_proposal (id, gathering, member, title, at, state, answer)
+                select {Ids.New(
+                    "a-"
+                )}, {id}, {by.Member}, {title}, {now}, 'Open', '' where ({waiting}) < {PlanRules.MaxOpenProposals}
+                """
+            );
+            return (await plans.Organisers(meeting.Charter)).Aggregate(changes, (all, officer) =>
+                all.Tell(officer, PlanRules.Changed, id)
+            );
+        });
 
     public async Task<Refusal?> Decide(Actor by, GatheringCharter charter, string id, DecideProposal asked)
     {
@@ -66,7 +94,11 @@ public sealed class AgendaProposals(
             return asked.Accept == (proposal.State == ProposalState.Accepted) ? null : PlanRefusals.ProposalDecided;
         }
 
-        var refusal = await (asked.Accept ? service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title)) : Decline(by, proposal, asked));
+        var refusal = await (
+            asked.Accept
+                ? service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title))
+                : Decline(by, proposal, asked)
+        );
         if (refusal is null)
         {
             grains.Tell(proposal.Member, new Notice(PlanRules.Changed, charter.Id));
@@ -76,9 +108,12 @@ public sealed class AgendaProposals(
     }
 
     public Task<IReadOnlyList<AgendaProposal>> Of(GatheringCharter charter, Actor reader) =>
-        Read($"p.gathering = {charter.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(charter, reader)} = 1)");
+        Read(
+            $"p.gathering = {charter.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(charter, reader)} = 1)"
+        );
 
-    public Task<IReadOnlyList<AgendaProposal>> Answered(string member, DateTimeOffset since) => Read($"p.member = {member} and p.decided_at > {since}");
+    public Task<IReadOnlyList<AgendaProposal>> Answered(string member, DateTimeOffset since) =>
+        Read($"p.member = {member} and p.decided_at > {since}");
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -88,7 +123,10 @@ public sealed class AgendaProposals(
         var matters = new List<Matter>();
         foreach (var proposal in open.DistinctBy(static it => it.Gathering))
         {
-            if (await gatherings.One(proposal.Gathering, cancellation) is { Charter: var charter } && PlanRules.MayArrange(charter, officer))
+            if (
+                await gatherings.One(proposal.Gathering, cancellation) is { Charter: var charter }
+                && PlanRules.MayArrange(charter, officer)
+            )
             {
                 matters.Add(new Matter(MatterKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt));
             }
@@ -100,14 +138,23 @@ public sealed class AgendaProposals(
     internal static Sql Close(string id, ProposalState state, string answer, DateTimeOffset now) =>
         $"update agenda_proposal set state = {state}, answer = {answer}, decided_at = {now} where id = {id} and state = 'Open'";
 
-    private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) => commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
-        Task.FromResult(PlanRules.Line(asked.Answer, RoomLimits.ReasonCodePoints) is { } answer
-            ? new Changes().Must(Close(proposal.Id, ProposalState.Declined, answer, now)).Audit(PlanActions.DecideProposal, proposal.Gathering)
-            : PlanRefusals.Reason));
+    private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
+            Task.FromResult(
+                PlanRules.Line(asked.Answer, RoomLimits.ReasonCodePoints) is { } answer
+                    ? new Changes()
+                        .Must(Close(proposal.Id, ProposalState.Declined, answer, now))
+                        .Audit(PlanActions.DecideProposal, proposal.Gathering)
+                    : PlanRefusals.Reason
+            )
+        );
 
-    private Task<IReadOnlyList<AgendaProposal>> Read(Sql which) => database.Query<AgendaProposal>($"""
-        select p.id, p.gathering, p.member, m.name, p.title, p.at, p.state, p.answer, p.decided_at
-        from agenda_proposal p join member m on m.id = p.member
-        where {which} order by p.state <> 'Open', p.at, p.id limit {Paging.Most}
-        """);
+    private Task<IReadOnlyList<AgendaProposal>> Read(Sql which) =>
+        database.Query<AgendaProposal>(
+            $"""
+            select p.id, p.gathering, p.member, m.name, p.title, p.at, p.state, p.answer, p.decided_at
+            from agenda_proposal p join member m on m.id = p.member
+            where {which} order by p.state <> 'Open', p.at, p.id limit {Paging.Most}
+            """
+        );
 }

@@ -11,15 +11,18 @@ public sealed record MeetingPaper(string Paper, int Version, string Media, strin
 public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, MediaStore media) : IFeature
 {
     /// <summary>All versions: papers in the order they were added, each with its newest version first.</summary>
-    public async Task<MeetingPaper[]> Of(string gathering) =>
-    [
-        .. (await database.Query<MeetingPaper>($"""
-            select p.paper, p.version, p.media, m.name, m.bytes, p.at from meeting_paper p join media m on m.id = p.media
-            where p.gathering = {gathering} order by p.version, p.at, m.name
-            """)).GroupBy(static it => it.Paper).SelectMany(static versions => versions.Reverse()),
-    ];
+    public async Task<MeetingPaper[]> Of(string gathering) => [.. (
+                await database.Query<MeetingPaper>(
+                    $"""
+                    select p.paper, p.version, p.media, m.name, m.bytes, p.at from meeting_paper p
+                        join media m on m.id = p.media
+                    where p.gathering = {gathering} order by p.version, p.at, m.name
+                    """
+                )
+            ).GroupBy(static it => it.Paper).SelectMany(static versions => versions.Reverse())];
 
-    public async Task<MeetingPaper[]> Latest(string gathering) => [.. (await Of(gathering)).DistinctBy(static it => it.Paper)];
+    public async Task<MeetingPaper[]> Latest(string gathering) =>
+        [.. (await Of(gathering)).DistinctBy(static it => it.Paper)];
 
     public static Refusal? AskChange(GatheringSummary meeting, Actor by)
     {
@@ -28,12 +31,23 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
             return RightRefusals.OfficerOnly;
         }
 
-        return meeting.Terms.State is GatheringState.Planned or GatheringState.Open or GatheringState.Closed ? null : PlanRefusals.PaperFinal;
+        return meeting.Terms.State is GatheringState.Planned or GatheringState.Open or GatheringState.Closed
+            ? null
+            : PlanRefusals.PaperFinal;
     }
 
-    /// <summary>Adds a file whose content was checked. It is a new version of <paramref name="paper"/>, or else of the paper with the same name.</summary>
-    public Task<Refusal?> Add(Actor by, string gathering, string? request, string? paper, string name, Stream content) =>
-        commands.Run(by.Member, request, $"add paper {gathering}", async now =>
+    /// <summary>
+    /// Adds a file whose content was checked. It is a new version of <paramref name="paper"/>, or else of the paper
+    /// with the same name.
+    /// </summary>
+    public Task<Refusal?> Add(
+        Actor by,
+        string gathering,
+        string? request,
+        string? paper,
+        string name,
+        Stream content
+    ) => commands.Run(by.Member, request, $"add paper {gathering}", async now =>
         {
             var papers = await Latest(gathering);
             var previous = Array.Find(papers, it => paper is null ? it.Name == name : it.Paper == paper);
@@ -42,20 +56,33 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
                 return Rulebook.NotFound;
             }
 
-            if (previous is null ? papers.Length >= PlanRules.MaxPapers : previous.Version >= PlanRules.MaxPaperVersions)
+            if (
+                previous is null ? papers.Length >= PlanRules.MaxPapers : previous.Version >= PlanRules.MaxPaperVersions
+            )
             {
                 return PlanRefusals.PaperTooMany;
             }
 
             // It belongs to no room, so the route for a room's pictures does not serve it, and erasing a log does not delete it.
             var file = await media.SaveAsync(
-                new NewMedia(by.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = name, Most = PlanRules.MaxPaperBytes }, content);
+                new NewMedia(by.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
+                {
+                    Name = name,
+                    Most = PlanRules.MaxPaperBytes,
+                },
+                content
+            );
             var id = previous?.Paper ?? file.Id;
-            return WhileUnsigned(gathering).Audit(PlanActions.AddPaper, gathering).Must($"""
-                insert into meeting_paper (gathering, paper, version, media, at)
-                select {gathering}, {id}, {(previous?.Version ?? 0) + 1}, {file.Id}, {now}
-                where (select count(distinct paper) from meeting_paper where gathering = {gathering} and paper <> {id}) < {PlanRules.MaxPapers}
-                """);
+            return WhileUnsigned(gathering)
+                .Audit(PlanActions.AddPaper, gathering)
+                .Must(
+                    $"""
+                    insert into meeting_paper (gathering, paper, version, media, at)
+                    select {gathering}, {id}, {(previous?.Version ?? 0) + 1}, {file.Id}, {now}
+                    where (select count(distinct paper) from meeting_paper where gathering = {gathering}
+                        and paper <> {id}) < {PlanRules.MaxPapers}
+                    """
+                );
         });
 
     /// <summary>For a file that was added by mistake: all its versions go.</summary>
@@ -63,12 +90,18 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     {
         var id = meeting.Charter.Id;
         Sql versions = $"from meeting_paper where gathering = {id} and paper = {paper}";
-        return AskChange(meeting, by) ?? await commands.Run(
-            WhileUnsigned(id).May(MediaStore.Remove(Files(versions))).May($"delete {versions}").Audit(PlanActions.RemovePaper, id), by.Member);
+        return AskChange(meeting, by)
+            ?? await commands.Run(
+                WhileUnsigned(id)
+                    .May(MediaStore.Remove(Files(versions)))
+                    .May($"delete {versions}")
+                    .Audit(PlanActions.RemovePaper, id),
+                by.Member
+            );
     }
-
 
     private static Sql Files(Sql versions) => $"id in (select media {versions})";
 
-    private static Changes WhileUnsigned(string gathering) => new Changes().Must($"update gathering set revision = revision where id = {gathering} and state <> 'Signed'");
+    private static Changes WhileUnsigned(string gathering) =>
+        new Changes().Must($"update gathering set revision = revision where id = {gathering} and state <> 'Signed'");
 }

@@ -7,8 +7,30 @@ public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposal
     {
         var planned = await plans.Notices(request.Member, request.Now, cancellation);
         var answered = await proposals.Answered(request.Member, request.Since);
-        return [.. planned.Select(static meeting =>
-                new NoticeView(meeting.CancelReason is null ? NoticeKind.Invited : NoticeKind.Cancelled, meeting.Id, "", "", meeting.At) { Title = meeting.Topic, OpensAt = meeting.OpensAt, Why = meeting.CancelReason }), .. answered.Select(static proposal =>
-                new NoticeView(NoticeKind.ProposalAnswered, $"{proposal.Gathering}/{proposal.Id}", "", "", proposal.DecidedAt!.Value) { Title = proposal.Title })];
+        return
+        [
+            .. planned.Select(static meeting => new NoticeView(
+                meeting.CancelReason is null ? NoticeKind.Invited : NoticeKind.Cancelled,
+                meeting.Id,
+                "",
+                "",
+                meeting.At
+            )
+            {
+                Title = meeting.Topic,
+                OpensAt = meeting.OpensAt,
+                Why = meeting.CancelReason,
+            }),
+            .. answered.Select(static proposal => new NoticeView(
+                NoticeKind.ProposalAnswered,
+                $"{proposal.Gathering}/{proposal.Id}",
+                "",
+                "",
+                proposal.DecidedAt!.Value
+            )
+            {
+                Title = proposal.Title,
+            }),
+        ];
     }
 }

@@ -1,7 +1,11 @@
 namespace Grains.Gatherings;
 
 /// <summary>How often a series meets.</summary>
-public enum Recurrence { Weekly, Monthly }
+public enum Recurrence
+{
+    Weekly,
+    Monthly,
+}
 
 /// <summary>Limits and pure rules of planned meetings.</summary>
 public static class PlanRules
@@ -18,29 +22,46 @@ public static class PlanRules
     public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
 
     /// <summary>Cancelled, or 未召开. Such a meeting has no roster, so nobody is absent.</summary>
-    public static bool IsCalledOff(this GatheringState state) => state is GatheringState.Cancelled or GatheringState.NotHeld;
+    public static bool IsCalledOff(this GatheringState state) =>
+        state is GatheringState.Cancelled or GatheringState.NotHeld;
 
     public static bool WasPlanned(this GatheringCharter charter) => charter.OpensAt > charter.SummonedAt;
 
-    /// <summary>Its time has not come. The state alone does not say so, because it changes only at the next tick.</summary>
+    /// <summary>
+    /// Its time has not come. The state alone does not say so, because it changes only at the next tick.
+    /// </summary>
     public static bool IsAhead(this GatheringCharter charter, GatheringTerms terms, DateTimeOffset now) =>
         terms.State == GatheringState.Planned && now < charter.OpensAt;
 
     /// <summary>Members had until the opening of a planned meeting to enter 请假.</summary>
-    public static bool RepliesClosed(this GatheringCharter charter, GatheringTerms terms) => terms.State == GatheringState.Open && charter.WasPlanned();
+    public static bool RepliesClosed(this GatheringCharter charter, GatheringTerms terms) =>
+        terms.State == GatheringState.Open && charter.WasPlanned();
 
     /// <summary>
     /// Officers from above only sit in, unless they called the gathering. A meeting that votes takes its chair, or its own officer who
     /// keeps the files.
     /// </summary>
-    public static bool MayArrange(GatheringCharter charter, Actor actor) => RosterScope.IsOfficer(charter, actor)
+    public static bool MayArrange(GatheringCharter charter, Actor actor) =>
+        RosterScope.IsOfficer(charter, actor)
         && (charter.Summoner == actor.Member || RosterScope.KeepsAttendance(charter, actor))
-        && (!charter.Type.Votes() || RosterScope.MayChair(charter, actor)
-            || Rights.AskPersonnel(actor with { Offices = [.. actor.Offices.Where(o => o.Path == charter.NodePath)] }, charter.NodePath) is null);
+        && (
+            !charter.Type.Votes()
+            || RosterScope.MayChair(charter, actor)
+            || Rights.AskPersonnel(
+                actor with
+                {
+                    Offices = [.. actor.Offices.Where(o => o.Path == charter.NodePath)],
+                },
+                charter.NodePath
+            )
+                is null
+        );
 
     /// <summary>Counts from the first date, so a series on the 31st returns to the 31st after a short month.</summary>
     public static DateTimeOffset Occurrence(DateTimeOffset first, Recurrence every, int nth, HubCalendar calendar) =>
-        every == Recurrence.Weekly ? first.AddDays(7 * nth) : first.ToOffset(calendar.Offset).AddMonths(nth).ToUniversalTime();
+        every == Recurrence.Weekly
+            ? first.AddDays(7 * nth)
+            : first.ToOffset(calendar.Offset).AddMonths(nth).ToUniversalTime();
 
     /// <summary>The cleaned text, or null if it is empty or too long.</summary>
     internal static string? Line(string? typed, int max)

@@ -8,7 +8,13 @@ public sealed record RepeatMeeting(string? RequestId, [property: JsonRequired] R
 
 /// <summary>Replies, series and cancellations.</summary>
 public sealed class PlanService(
-    CommandRunner commands, HubDatabase database, GatheringQueries gatherings, PlanQueries plans, IGrainFactory grains, HubCalendar calendar) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    GatheringQueries gatherings,
+    PlanQueries plans,
+    IGrainFactory grains,
+    HubCalendar calendar
+) : IFeature
 {
     /// <summary>Records 参加 or 请假 and reloads the officers' list.</summary>
     public async Task<Refusal?> Reply(GatheringCharter charter, RoomCommand reply)
@@ -30,7 +36,12 @@ public sealed class PlanService(
     public async Task<Refusal?> Cancel(Actor by, GatheringCharter charter, string reason, bool following)
     {
         var later = following ? await plans.Series(charter.Id) : [];
-        foreach (var id in later.Where(it => it.State == GatheringState.Planned && it.OpensAt > charter.OpensAt).Select(static it => it.Id).Prepend(charter.Id))
+        foreach (
+            var id in later
+                .Where(it => it.State == GatheringState.Planned && it.OpensAt > charter.OpensAt)
+                .Select(static it => it.Id)
+                .Prepend(charter.Id)
+        )
         {
             if (await Submit(id, new CancelMeeting(by, reason)) is { } refusal)
             {
@@ -43,12 +54,17 @@ public sealed class PlanService(
 
     public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting asked)
     {
-        var refusal = PlanRules.MayArrange(charter, by) ? Rights.AskSigned(by, charter.NodePath) : RightRefusals.OfficerOnly;
-        refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now => DecideRepeat(charter.Id, asked, now));
+        var refusal = PlanRules.MayArrange(charter, by)
+            ? Rights.AskSigned(by, charter.NodePath)
+            : RightRefusals.OfficerOnly;
+        refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now =>
+            DecideRepeat(charter.Id, asked, now)
+        );
         foreach (var meeting in refusal is null ? await plans.Series(charter.Id) : [])
         {
             var it = (await gatherings.One(meeting.Id))!;
-            await grains.GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+            await grains
+                .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
                 .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, it.Counts()), null));
         }
 
@@ -76,15 +92,27 @@ public sealed class PlanService(
         }
 
         var start = first.Charter.OpensAt;
-        var changes = new Changes().Audit(PlanActions.Repeat, id)
-            .Must($"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}");
+        var changes = new Changes()
+            .Audit(PlanActions.Repeat, id)
+            .Must(
+                $"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}"
+            );
         for (var nth = 1; nth < asked.Times; nth++)
         {
-            var charter = first.Charter with { Id = Ids.New("g-"), OpensAt = PlanRules.Occurrence(start, asked.Every, nth, calendar), SummonedAt = now, Emergency = null };
+            var charter = first.Charter with
+            {
+                Id = Ids.New("g-"),
+                OpensAt = PlanRules.Occurrence(start, asked.Every, nth, calendar),
+                SummonedAt = now,
+                Emergency = null,
+            };
             var terms = first.Terms with { ClosesAt = charter.OpensAt + (first.Terms.ClosesAt - start) };
-            changes.Must(GatheringStore.Insert(charter, terms, first.Epoch))
+            changes
+                .Must(GatheringStore.Insert(charter, terms, first.Epoch))
                 .Must($"update gathering set series = {id} where id = {charter.Id}")
-                .May($"insert into gathering_unit (gathering, node, gap) select {charter.Id}, node, gap from gathering_unit where gathering = {id}");
+                .May(
+                    $"insert into gathering_unit (gathering, node, gap) select {charter.Id}, node, gap from gathering_unit where gathering = {id}"
+                );
         }
 
         return changes;

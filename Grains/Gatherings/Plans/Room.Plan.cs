@@ -5,7 +5,11 @@ namespace Grains.Gatherings;
 
 /// <summary>Moves a planned meeting. It keeps its length, and its place unless a new one is given.</summary>
 [GenerateSerializer, Immutable, Alias("reschedule")]
-public sealed record Reschedule(Actor By, [property: Id(0)] DateTimeOffset OpensAt, [property: Id(1)] string? Place = null) : RoomCommand(By), IOrder
+public sealed record Reschedule(
+    Actor By,
+    [property: Id(0)] DateTimeOffset OpensAt,
+    [property: Id(1)] string? Place = null
+) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
 
@@ -28,14 +32,20 @@ public sealed record AcceptInvitation(Actor By) : RoomCommand(By)
 
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
-        draft.Add(PlanFact.May($"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"));
+        draft.Add(
+            PlanFact.May(
+                $"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"
+            )
+        );
         return room.DecideWithdraw(new WithdrawExcuse(By, By.Member), draft, AttendanceActions.Accept);
     }
 }
 
 /// <summary>Puts a member's proposal on the agenda, in the same commit that marks it as accepted.</summary>
 [GenerateSerializer, Immutable, Alias("accept-proposal")]
-public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal, [property: Id(1)] string Title) : RoomCommand(By), IOrder
+public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal, [property: Id(1)] string Title)
+    : RoomCommand(By),
+        IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -90,7 +100,11 @@ internal sealed partial class Room
         }
 
         Charter = Charter with { OpensAt = opensAt, Place = place };
-        draft.Add(PlanFact.May($"update gathering set opens_at = {opensAt}, place = {place}, revision = revision + 1 where id = {Id}"));
+        draft.Add(
+            PlanFact.May(
+                $"update gathering set opens_at = {opensAt}, place = {place}, revision = revision + 1 where id = {Id}"
+            )
+        );
         TellInvited(draft, Urgency.Meeting, Id, to.By);
         draft.Audit(to.By.Member, RoomActions.Reschedule, Id, $"{opensAt.ToUnixTimeMilliseconds()}");
         draft.News.Add(("planned", null));
@@ -133,17 +147,22 @@ internal sealed partial class Room
         Change(draft, Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
         ForgetReplies(draft);
         draft.Add(PlanFact.May($"delete from roster_line where gathering = {Id}"));
-        draft.Add(PlanFact.May($"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {Id}"));
+        draft.Add(
+            PlanFact.May(
+                $"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {Id}"
+            )
+        );
         draft.News.Add(("closed", null));
     }
 
-    private Refusal? AskChange(Actor by, DateTimeOffset now) => Terms.State switch
-    {
-        _ when !PlanRules.MayArrange(Charter, by) => RightRefusals.OfficerOnly,
-        _ when Charter.IsAhead(Terms, now) => null,
-        var state when state.IsCalledOff() => PlanRefusals.Over,
-        _ => GatheringRefusals.HasOpened,
-    };
+    private Refusal? AskChange(Actor by, DateTimeOffset now) =>
+        Terms.State switch
+        {
+            _ when !PlanRules.MayArrange(Charter, by) => RightRefusals.OfficerOnly,
+            _ when Charter.IsAhead(Terms, now) => null,
+            var state when state.IsCalledOff() => PlanRefusals.Over,
+            _ => GatheringRefusals.HasOpened,
+        };
 
     private Refusal? AskNewTime(DateTimeOffset opensAt, DateTimeOffset now)
     {

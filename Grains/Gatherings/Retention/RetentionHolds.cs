@@ -4,7 +4,9 @@ using Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>A retention rule touches data from before its time only after somebody has seen the amounts and confirmed.</summary>
+/// <summary>
+/// A retention rule touches data from before its time only after somebody has seen the amounts and confirmed.
+/// </summary>
 public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRetentionHolds
 {
     /// <summary>The migration that brought the rules.</summary>
@@ -23,7 +25,8 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
             var kept = await KeptOf(kind, now, hasRules: version >= RulesSince);
             var (rows, expired) = Rows(kind, kept.Before(now), now);
             var (count, due) = await database.First<(long, long)>(
-                $"select count(*), count(case when {expired} then 1 end) from {rows} and {Predates(kind, version, isMarked)}");
+                $"select count(*), count(case when {expired} then 1 end) from {rows} and {Predates(kind, version, isMarked)}"
+            );
             held.Add(new HeldData(kind, kept, count, due));
         }
 
@@ -37,15 +40,26 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
             return Kinds.Contains(asked.Kind) ? null : Rulebook.Invalid;
         }
 
-        return held.Count != asked.Count ? RetentionRefusals.Amount : await database.WriteAsync<Refusal?>(
-            async (connection, transaction) =>
-            {
-                await transaction.Execute($"insert into retention_confirmed (kind, at) values ({held.Kind}, {now}) on conflict do nothing");
-                var fact = new AuditFact(now, by, RetentionActions.Confirm, "retention", $"{held.Kind} {held.Count} {held.Due}");
-                await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
-                return null;
-            },
-            default);
+        return held.Count != asked.Count
+            ? RetentionRefusals.Amount
+            : await database.WriteAsync<Refusal?>(
+                async (connection, transaction) =>
+                {
+                    await transaction.Execute(
+                        $"insert into retention_confirmed (kind, at) values ({held.Kind}, {now}) on conflict do nothing"
+                    );
+                    var fact = new AuditFact(
+                        now,
+                        by,
+                        RetentionActions.Confirm,
+                        "retention",
+                        $"{held.Kind} {held.Count} {held.Due}"
+                    );
+                    await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
+                    return null;
+                },
+                default
+            );
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
@@ -53,15 +67,22 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
         foreach (var kind in Kinds)
         {
             Sql waiting = $"""
-                select 1 from {Rows(kind, now, now).Rows} and {Predates(kind, RulesSince, isMarked: true)} and not {IsConfirmed(kind)} limit 1
+                select 1 from {Rows(kind, now, now).Rows} and {Predates(
+                    kind,
+                    RulesSince,
+                    isMarked: true
+                )} and not {IsConfirmed(kind)} limit 1
                 """;
             if (await database.First<long>(waiting, cancellation) > 0)
             {
                 return
                 [
                     new Trouble(
-                        "retention held", "有些数据是在有保留期限之前存下的，确认之前不会删除。请查看数量后确认。",
-                        "Some data is older than the retention rules and is kept until you have seen the amounts and confirmed.", "/admin/retention"),
+                        "retention held",
+                        "有些数据是在有保留期限之前存下的，确认之前不会删除。请查看数量后确认。",
+                        "Some data is older than the retention rules and is kept until you have seen the amounts and confirmed.",
+                        "/admin/retention"
+                    ),
                 ];
             }
         }
@@ -70,7 +91,8 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
     }
 
     /// <summary>A condition on a row of <c>gathering</c> or <c>media</c>: the rule of this kind may touch it.</summary>
-    internal static Sql Allows(DataKind kind, string row) => $"({Sql.Names(row)}.predates_retention = 0 or {IsConfirmed(kind)})";
+    internal static Sql Allows(DataKind kind, string row) =>
+        $"({Sql.Names(row)}.predates_retention = 0 or {IsConfirmed(kind)})";
 
     private static Sql IsConfirmed(DataKind kind) => $"exists (select 1 from retention_confirmed where kind = {kind})";
 
@@ -79,12 +101,19 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
         Sql old = $"g.closed_at < {before}";
         return kind switch
         {
-            DataKind.RoomMedia => ((Sql)$"media x join gathering g on g.id = x.gathering where x.original is null", old),
+            DataKind.RoomMedia => (
+                (Sql)$"media x join gathering g on g.id = x.gathering where x.original is null",
+                old
+            ),
             DataKind.Attendance => ((Sql)$"gathering g cross join attendance_mark x where x.gathering = g.id", old),
-            _ => ((Sql)$"""
-                gathering g cross join message x
-                where x.gathering = g.id and x.kind in ('Message', 'Question') and x.body <> {MeetingLogs.Blank}
-                """, (Sql)$"{old} or {MeetingLogs.LifeLogIsOld(now)}"),
+            _ => (
+                (Sql)
+                    $"""
+                    gathering g cross join message x
+                    where x.gathering = g.id and x.kind in ('Message', 'Question') and x.body <> {MeetingLogs.Blank}
+                    """,
+                (Sql)$"{old} or {MeetingLogs.LifeLogIsOld(now)}"
+            ),
         };
     }
 
@@ -99,7 +128,8 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
 
         Sql earlier = $"""
             {Sql.Names(row)}.{Sql.Names(stored)} < (
-                select applied_at from schema_version where version = {RulesSince} and not exists (select 1 from schema_floor where version = 1))
+                select applied_at from schema_version where version = {RulesSince} and not exists (select 1
+                    from schema_floor where version = 1))
             """;
         return version < RulesSince ? (Sql)$"1 = 1" : earlier;
     }

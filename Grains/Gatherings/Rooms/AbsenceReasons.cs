@@ -10,14 +10,26 @@ public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) :
     public Sql Count(string member) => $"select count(*) from excuse where {Reasons(member)}";
 
     public async Task<Changes> Forget(Actor by) =>
-        await ForgetInRooms(by) ?? new Changes().May($"update excuse set reason = {Excuse.NoReason} where {Reasons(by.Member)}");
+        await ForgetInRooms(by)
+        ?? new Changes().May($"update excuse set reason = {Excuse.NoReason} where {Reasons(by.Member)}");
 
     /// <summary>An open room has the reason in its memory, too.</summary>
     private async Task<Refusal?> ForgetInRooms(Actor by)
     {
-        foreach (var open in await database.Query<string>($"select gathering from excuse join gathering g on g.id = gathering where {Reasons(by.Member)} and g.state = 'Open'"))
+        foreach (
+            var open in await database.Query<string>(
+                $"select gathering from excuse join gathering g on g.id = gathering where {Reasons(by.Member)} and g.state = 'Open'"
+            )
+        )
         {
-            if ((await grains.GetGrain<IGatheringGrain>(open).Submit("", [new ExcuseMember(by, by.Member, Excuse.NoReason)]))[0].Refusal is { Status: >= 500 } refusal)
+            if (
+                (
+                    await grains
+                        .GetGrain<IGatheringGrain>(open)
+                        .Submit("", [new ExcuseMember(by, by.Member, Excuse.NoReason)])
+                )[0].Refusal is
+                { Status: >= 500 } refusal
+            )
             {
                 return refusal;
             }

@@ -4,7 +4,10 @@ using Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Replaces the agenda. Once the meeting is open items can only be added, because votes and gists refer to them by number.</summary>
+/// <summary>
+/// Replaces the agenda. Once the meeting is open items can only be added, because votes and gists refer to them by
+/// number.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("set-agenda")]
 public sealed record SetAgenda(Actor By, [property: Id(0)] AgendaItem[] Items) : RoomCommand(By), IOrder
 {
@@ -32,18 +35,25 @@ public sealed record WriteGist(Actor By, [property: Id(0)] int Item, [property: 
 [method: ExplicitConstructor]
 public sealed record ItemGist(int Item, string Text) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into agenda_gist (gathering, item, text) values ({gathering}, {Item}, {Text})
-        on conflict (gathering, item) do update set text = excluded.text
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into agenda_gist (gathering, item, text) values ({gathering}, {Item}, {Text})
+            on conflict (gathering, item) do update set text = excluded.text
+            """
+        );
 }
 
 /// <summary>The study item that the room shows on top.</summary>
 internal sealed record StudyMaterial(string Item) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into study_gathering (gathering, item) values ({gathering}, {Item}) on conflict (gathering) do update set item = excluded.item
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into study_gathering (gathering, item) values ({gathering}, {Item})
+                on conflict (gathering) do update set item = excluded.item
+            """
+        );
 }
 
 /// <summary>The agenda: the roll call, then item by item.</summary>
@@ -69,7 +79,10 @@ internal sealed partial class Room
             draft.Audit(set.By.Member, RoomActions.Agenda, Id);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     internal RoomAnswer DecideItem(GoToItem go, Draft draft)
@@ -84,7 +97,10 @@ internal sealed partial class Room
             Proceed(draft, Proceedings with { Current = go.Item });
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     internal RoomAnswer DecideGist(WriteGist write, Draft draft)
@@ -95,7 +111,8 @@ internal sealed partial class Room
         }
 
         var text = PlainText.Clean(write.Text, lines: true);
-        var refusal = Terms.State is not (GatheringState.Open or GatheringState.Closed) ? AgendaRefusals.GistSigned
+        var refusal =
+            Terms.State is not (GatheringState.Open or GatheringState.Closed) ? AgendaRefusals.GistSigned
             : PlainText.CodePoints(text) > AgendaItem.GistCodePoints ? AgendaRefusals.GistTooLong
             : AskItem(write.Item);
         if (refusal is not null)
@@ -107,11 +124,16 @@ internal sealed partial class Room
         return Done with { At = draft.At };
     }
 
-    /// <summary>Until enough people are there, a 民主生活会 is only a roll call. People who leave after its first item stop nothing.</summary>
+    /// <summary>
+    /// Until enough people are there, a 民主生活会 is only a roll call. People who leave after its first item stop nothing.
+    /// </summary>
     private bool WaitsForPeople(RoomCommand command) =>
-        Charter.Type == GatheringType.DemocraticLife && IsOpen && Proceedings.Current == 0
+        Charter.Type == GatheringType.DemocraticLife
+        && IsOpen
+        && Proceedings.Current == 0
         && command is GoToItem or WriteGist or Post or AskQuestion or GiveFloor or OpenPoll or Gatherings.Decide
-        && Attendance.People.Count(static who => who is { Expected: true, Inside: true }) < Charter.Type.NeededToBegin(Counts.Expected);
+        && Attendance.People.Count(static who => who is { Expected: true, Inside: true })
+            < Charter.Type.NeededToBegin(Counts.Expected);
 
     private Refusal? AskItem(int item) => item >= 1 && item <= Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
@@ -133,7 +155,13 @@ internal sealed partial class Room
     private void ShowMaterial(Draft draft)
     {
         var material = Proceedings.Agenda.Select(static item => item.Study).ToArray();
-        if ((material.Take(Proceedings.Current).OfType<string>().LastOrDefault() ?? material.OfType<string>().FirstOrDefault()) is { } study)
+        if (
+            (
+                material.Take(Proceedings.Current).OfType<string>().LastOrDefault()
+                ?? material.OfType<string>().FirstOrDefault()
+            ) is
+            { } study
+        )
         {
             draft.Add(new StudyMaterial(study));
         }

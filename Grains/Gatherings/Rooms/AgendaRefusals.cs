@@ -2,29 +2,91 @@ namespace Grains.Gatherings;
 
 public static class AgendaRefusals
 {
-    public static readonly Refusal ChairNamed = new("chair.named", "有表决的会议由本组织的书记，或书记委托的副书记、委员召集和主持。", "A meeting that votes is called and chaired by the organisation's own secretary, or by a deputy or committee member the secretary has named.", 403);
+    public static readonly Refusal ChairNamed = new(
+        "chair.named",
+        "有表决的会议由本组织的书记，或书记委托的副书记、委员召集和主持。",
+        "A meeting that votes is called and chaired by the organisation's own secretary, or by a deputy or committee member the secretary has named.",
+        403
+    );
 
-    public static readonly Refusal ChairOnly = new("chair.only", "只有主持人可以这样做。", "Only the chair can do this.", 403);
+    public static readonly Refusal ChairOnly = new(
+        "chair.only",
+        "只有主持人可以这样做。",
+        "Only the chair can do this.",
+        403
+    );
 
-    public static readonly Refusal ChairHere = new("chair.here", "主持人离开满 3 分钟后才能接替。", "You can take over once the chair has been gone for 3 minutes.");
+    public static readonly Refusal ChairHere = new(
+        "chair.here",
+        "主持人离开满 3 分钟后才能接替。",
+        "You can take over once the chair has been gone for 3 minutes."
+    );
 
-    public static readonly Refusal StandInSecretary = new("chair.secretary-only", "只有本组织的书记可以委托他人主持。", "Only the organisation's secretary can name someone else to chair.", 403);
+    public static readonly Refusal StandInSecretary = new(
+        "chair.secretary-only",
+        "只有本组织的书记可以委托他人主持。",
+        "Only the organisation's secretary can name someone else to chair.",
+        403
+    );
 
-    public static readonly Refusal StandInPost = new("chair.post", "只能委托本组织的副书记或委员。", "You can only name a deputy or a member of this committee.", 400);
+    public static readonly Refusal StandInPost = new(
+        "chair.post",
+        "只能委托本组织的副书记或委员。",
+        "You can only name a deputy or a member of this committee.",
+        400
+    );
 
-    public static readonly Refusal Recorder = new("agenda.recorder", "记录人应是本组织的成员或参会人员。", "The minute-taker must belong to this organisation or be invited to the meeting.", 400);
+    public static readonly Refusal Recorder = new(
+        "agenda.recorder",
+        "记录人应是本组织的成员或参会人员。",
+        "The minute-taker must belong to this organisation or be invited to the meeting.",
+        400
+    );
 
-    public static readonly Refusal RecorderOnly = new("agenda.recorder-only", "只有记录人和负责人可以记录要点。", "Only the minute-taker and officers can take notes.", 403);
+    public static readonly Refusal RecorderOnly = new(
+        "agenda.recorder-only",
+        "只有记录人和负责人可以记录要点。",
+        "Only the minute-taker and officers can take notes.",
+        403
+    );
 
-    public static readonly Refusal Agenda = new("agenda.form", "议程最多 20 项，每项 1 到 100 个字。", "An agenda has up to 20 items of 1 to 100 characters each.", 400);
+    public static readonly Refusal Agenda = new(
+        "agenda.form",
+        "议程最多 20 项，每项 1 到 100 个字。",
+        "An agenda has up to 20 items of 1 to 100 characters each.",
+        400
+    );
 
-    public static readonly Refusal Study = new("agenda.study", "这份学习材料不存在或已撤回。", "That study material doesn't exist or was withdrawn.", 400);
+    public static readonly Refusal Study = new(
+        "agenda.study",
+        "这份学习材料不存在或已撤回。",
+        "That study material doesn't exist or was withdrawn.",
+        400
+    );
 
-    public static readonly Refusal Fixed = new("agenda.fixed", "会议开始后只能在最后增加议程。", "Once the meeting is open, items can only be added at the end.");
+    public static readonly Refusal Fixed = new(
+        "agenda.fixed",
+        "会议开始后只能在最后增加议程。",
+        "Once the meeting is open, items can only be added at the end."
+    );
 
-    public static readonly Refusal Item = new("agenda.item", "议程里没有这一项。", "There is no such item on the agenda.", 400);
+    public static readonly Refusal Item = new(
+        "agenda.item",
+        "议程里没有这一项。",
+        "There is no such item on the agenda.",
+        400
+    );
 
-    public static readonly Refusal GistTooLong = new("agenda.gist", "每项要点最多 2000 个字。", "The notes on an item can have up to 2,000 characters.", 400);
+    public static readonly Refusal GistTooLong = new(
+        "agenda.gist",
+        "每项要点最多 2000 个字。",
+        "The notes on an item can have up to 2,000 characters.",
+        400
+    );
 
-    public static readonly Refusal GistSigned = new("agenda.gist-final", "纪要已经定稿，不能再改要点。", "The minutes are final, so the notes can't be changed.");
+    public static readonly Refusal GistSigned = new(
+        "agenda.gist-final",
+        "纪要已经定稿，不能再改要点。",
+        "The minutes are final, so the notes can't be changed."
+    );
 }

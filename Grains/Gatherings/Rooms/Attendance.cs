@@ -6,25 +6,35 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>A device came in. <paramref name="Device"/> is unique for a connection.</summary>
-/// <param name="Watching">An officer looks in from the console: who does not lead this gathering takes no seat by that.</param>
+/// <param name="Watching">
+/// An officer looks in from the console: who does not lead this gathering takes no seat by that.
+/// </param>
 [GenerateSerializer, Immutable, Alias("enter")]
-public sealed record Enter(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false) : RoomCommand(By)
+public sealed record Enter(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false)
+    : RoomCommand(By)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideEnter(this, draft);
 }
 
-/// <summary>A device went. Where <paramref name="Lost"/>, the member has <see cref="RoomLimits.Linger"/> to come back before the interval ends.</summary>
+/// <summary>
+/// A device went. Where <paramref name="Lost"/>, the member has <see cref="RoomLimits.Linger"/> to come back before the
+/// interval ends.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("exit")]
 public sealed record Exit(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(By)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideExit(this, draft);
 }
 
-/// <summary>请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.</summary>
+/// <summary>
+/// 请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("excuse-member")]
-public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [property: Id(1)] string Reason) : RoomCommand(By)
+public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [property: Id(1)] string Reason)
+    : RoomCommand(By)
 {
     internal override Phase During => Phase.Planned | Phase.Open;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideExcuse(this, draft);
 }
 
@@ -33,10 +43,13 @@ public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [pr
 public sealed record WithdrawExcuse(Actor By, [property: Id(0)] string Member) : RoomCommand(By)
 {
     internal override Phase During => Phase.Planned | Phase.Open;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideWithdraw(this, draft);
 }
 
-/// <summary>One line of the roster, frozen when the gathering opens: later moves of the member do not change it.</summary>
+/// <summary>
+/// One line of the roster, frozen when the gathering opens: later moves of the member do not change it.
+/// </summary>
 /// <param name="Expected">Counts in 应到; false for invited activists, applicants and guests.</param>
 /// <param name="Eligible">May vote here: counts for the quorum shown to officers.</param>
 [GenerateSerializer, Immutable, Alias("roster-line")]
@@ -48,9 +61,12 @@ public sealed record RosterLine(
     [property: Id(3)] Category Category,
     [property: Id(4)] Relation Relation,
     [property: Id(5)] bool Expected,
-    [property: Id(6)] bool Eligible)
+    [property: Id(6)] bool Eligible
+)
 {
-    /// <summary>Votes by a policy of the organisation above although the formal relation is elsewhere (S0-35).</summary>
+    /// <summary>
+    /// Votes by a policy of the organisation above although the formal relation is elsewhere (S0-35).
+    /// </summary>
     [Id(7)]
     public bool Granted { get; init; }
 
@@ -64,44 +80,63 @@ public sealed record RosterLine(
 
 internal sealed record Newcomer(RosterLine Line) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
-        values ({gathering}, {Line.Member}, {Line.Name}, {Line.Unit}, {Line.Category}, {Line.Relation}, 0, 0)
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
+            values ({gathering}, {Line.Member}, {Line.Name}, {Line.Unit}, {Line.Category}, {Line.Relation}, 0, 0)
+            """
+        );
 }
 
-/// <summary>A member came in or went out (union over devices): append-only, intervals are read from the pairs.</summary>
+/// <summary>
+/// A member came in or went out (union over devices): append-only, intervals are read from the pairs.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("attendance-mark")]
 [method: ExplicitConstructor]
 public sealed record AttendanceMark(
     [property: Id(0)] string Member,
     [property: Id(1)] bool Inside,
-    [property: Id(2)] DateTimeOffset At);
+    [property: Id(2)] DateTimeOffset At
+);
 
-/// <summary>请假: excused with a reason, by the member before entering or by an officer. An empty reason withdraws it.</summary>
+/// <summary>
+/// 请假: excused with a reason, by the member before entering or by an officer. An empty reason withdraws it.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("excuse")]
 [method: ExplicitConstructor]
 public sealed record Excuse(
     [property: Id(0)] string Member,
     [property: Id(1)] string Reason,
     [property: Id(2)] string By,
-    [property: Id(3)] DateTimeOffset At) : IRoomFact
+    [property: Id(3)] DateTimeOffset At
+) : IRoomFact
 {
     /// <summary>请假 takes one tap. The reason can follow.</summary>
     public const string NoReason = "—";
 
     public bool IsWithdrawn => Reason.Length == 0;
 
-    RowWrite IRoomFact.Row(string gathering) => IsWithdrawn
-        ? Sql.May($"delete from excuse where gathering = {gathering} and member = {Member}")
-        : Sql.May($"""
-            insert into excuse (gathering, member, reason, excused_by, at) values ({gathering}, {Member}, {Reason}, {By}, {At})
-            on conflict (gathering, member) do update set reason = excluded.reason, excused_by = excluded.excused_by, at = excluded.at
-            """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        IsWithdrawn
+            ? Sql.May($"delete from excuse where gathering = {gathering} and member = {Member}")
+            : Sql.May(
+                $"""
+                insert into excuse (gathering, member, reason, excused_by, at)
+                    values ({gathering}, {Member}, {Reason}, {By}, {At})
+                on conflict (gathering, member) do update set reason = excluded.reason,
+                    excused_by = excluded.excused_by, at = excluded.at
+                """
+            );
 }
 
 /// <summary>Where an expected member stands. 应到 = 实到 + 请假 + 缺席 at every moment.</summary>
-public enum Presence { Absent, Present, Excused }
+public enum Presence
+{
+    Absent,
+    Present,
+    Excused,
+}
 
 /// <summary>One roster line as it stands now, for officers only.</summary>
 [GenerateSerializer, Immutable, Alias("roster-status")]
@@ -112,7 +147,8 @@ public sealed record RosterStatus(
     [property: Id(3)] DateTimeOffset? FirstIn,
     [property: Id(4)] int Seconds,
     [property: Id(5)] int Messages,
-    [property: Id(6)] string? Reason)
+    [property: Id(6)] string? Reason
+)
 {
     /// <summary>When the member was last called once more.</summary>
     [Id(7)]
@@ -126,7 +162,9 @@ public sealed record RosterStatus(
     [Id(9)]
     public MeetingMark? CorrectedFrom { get; init; }
 
-    /// <summary>还没加入, of somebody who is absent. The room does not know it: see <see cref="NotJoinedQueries"/>.</summary>
+    /// <summary>
+    /// 还没加入, of somebody who is absent. The room does not know it: see <see cref="NotJoinedQueries"/>.
+    /// </summary>
     [Id(10)]
     public bool NotJoined { get; init; }
 }
@@ -143,7 +181,8 @@ public sealed record Counts(
     [property: Id(2)] int Excused,
     [property: Id(3), JsonPropertyOrder(1)] int Inside,
     [property: Id(4), JsonPropertyOrder(1)] int Eligible,
-    [property: Id(5), JsonPropertyOrder(1)] int EligibleInside)
+    [property: Id(5), JsonPropertyOrder(1)] int EligibleInside
+)
 {
     /// <summary>Only while a meeting that votes is open.</summary>
     [Id(30), JsonPropertyOrder(2)]
@@ -183,7 +222,10 @@ internal sealed partial class Room
             SitIn(enter.By, draft);
         }
 
-        if ((leads || !enter.Watching || Charter.Type.IsLife()) && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark)
+        if (
+            (leads || !enter.Watching || Charter.Type.IsLife())
+            && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark
+        )
         {
             draft.Add(mark);
         }
@@ -200,7 +242,9 @@ internal sealed partial class Room
         return Done with { At = draft.At, Entrance = entrance };
     }
 
-    /// <summary>Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.</summary>
+    /// <summary>
+    /// Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.
+    /// </summary>
     public void Admit(RosterLine line, Draft draft)
     {
         if (Attendance.Find(line.Member) is null)
@@ -213,8 +257,10 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideExit(Exit exit, Draft draft)
     {
-        if (Attendance.Find(exit.By.Member) is { } who
-            && Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark)
+        if (
+            Attendance.Find(exit.By.Member) is { } who
+            && Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark
+        )
         {
             draft.Add(mark);
             LowerHandOf(mark, draft);
@@ -264,10 +310,17 @@ internal sealed partial class Room
             Attendance.Apply(fact);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
-    internal RoomAnswer DecideWithdraw(WithdrawExcuse withdraw, Draft draft, string action = AttendanceActions.WithdrawExcuse)
+    internal RoomAnswer DecideWithdraw(
+        WithdrawExcuse withdraw,
+        Draft draft,
+        string action = AttendanceActions.WithdrawExcuse
+    )
     {
         if (withdraw.Member != withdraw.By.Member && !IsOfficer(withdraw.By))
         {
@@ -283,7 +336,10 @@ internal sealed partial class Room
             Attendance.Apply(fact);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 }
 

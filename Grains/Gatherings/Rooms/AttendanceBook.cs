@@ -9,15 +9,26 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 {
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
-    /// <summary>Everybody who is <see cref="Attendee.Lost"/>, and those who have come back since the last beat.</summary>
+
+    /// <summary>
+    /// Everybody who is <see cref="Attendee.Lost"/>, and those who have come back since the last beat.
+    /// </summary>
     private readonly HashSet<Attendee> _lingering = [];
-    private int _expected, _present, _excused, _inside, _eligible, _eligibleInside;
+    private int _expected,
+        _present,
+        _excused,
+        _inside,
+        _eligible,
+        _eligibleInside;
     public Counts Counts => new(_expected, _present, _excused, _inside, _eligible, _eligibleInside);
     public IReadOnlyCollection<Attendee> People => _people.Values;
+
     /// <summary>How many Party members of the roster are inside.</summary>
     public int MembersInside { get; private set; }
+
     /// <summary>Somebody is new on the roster, or their devices, 现场 or marks have changed.</summary>
     public event Action<Attendee>? Moved;
+
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
 
     /// <summary>Adds roster lines of people the room has not seen yet.</summary>
@@ -42,7 +53,8 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 
     public void SitIn(NamedPerson observer)
     {
-        var who = Find(observer.Member) ?? (_people[observer.Member] = new Attendee(observer.Member, observer.Name, line: null));
+        var who = Find(observer.Member)
+            ?? (_people[observer.Member] = new Attendee(observer.Member, observer.Name, line: null));
         _inside -= who is { Inside: true, SitsIn: false } ? 1 : 0;
         who.SitsIn = true;
     }
@@ -128,7 +140,10 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>After a restart nobody's device is known: whoever was inside has a while to come back, else left at <paramref name="alive"/>.</summary>
+    /// <summary>
+    /// After a restart nobody's device is known: whoever was inside has a while to come back, else left at
+    /// <paramref name="alive"/>.
+    /// </summary>
     public void LoseAll(DateTimeOffset alive, DateTimeOffset until)
     {
         foreach (var who in _people.Values.Where(w => w.Inside))
@@ -142,7 +157,13 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
     {
         _lingering.RemoveWhere(static w => w.Lost is null);
-        return [.. _lingering.Where(w => w.Lost!.Value.Until <= now).OrderBy(static w => w.Member, StringComparer.Ordinal).Select(w => Mark(w, inside: false, w.Lost!.Value.At)!)];
+        return
+        [
+            .. _lingering
+                .Where(w => w.Lost!.Value.Until <= now)
+                .OrderBy(static w => w.Member, StringComparer.Ordinal)
+                .Select(w => Mark(w, inside: false, w.Lost!.Value.At)!),
+        ];
     }
 
     /// <summary>Marks that end every open interval: the gathering closes.</summary>
@@ -154,7 +175,11 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     /// <summary>Notes that somebody was called once more, or with null all who are absent.</summary>
     public void Remind(string? member, DateTimeOffset at)
     {
-        foreach (var who in member is null ? _people.Values.Where(static w => w.Presence == Presence.Absent) : [_people[member]])
+        foreach (
+            var who in member is null
+                ? _people.Values.Where(static w => w.Presence == Presence.Absent)
+                : [_people[member]]
+        )
         {
             who.RemindedAt = who.RemindedAt > at ? who.RemindedAt : at;
         }
@@ -168,7 +193,12 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
             return [];
         }
 
-        var changes = _changed.Select(Find).OfType<Attendee>().Where(w => w.Line is not null).Select(w => w.ToStatus(now)).ToArray();
+        var changes = _changed
+            .Select(Find)
+            .OfType<Attendee>()
+            .Where(w => w.Line is not null)
+            .Select(w => w.ToStatus(now))
+            .ToArray();
         _changed.Clear();
         return changes;
     }
@@ -193,7 +223,10 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 
     private void Recount(Attendee who, bool wasInside, Presence was)
     {
-        var step = who.Inside == wasInside ? 0 : who.Inside ? 1 : -1;
+        var step =
+            who.Inside == wasInside ? 0
+            : who.Inside ? 1
+            : -1;
         _inside += who.SitsIn ? 0 : step;
         _eligibleInside += who.Eligible ? step : 0;
         MembersInside += who.IsPartyMember ? step : 0;

@@ -5,11 +5,24 @@ using Storage.Queries;
 namespace Grains.Gatherings;
 
 /// <summary>A member's own attendance at one gathering; <paramref name="Share"/> is 0–1 of its length.</summary>
-public sealed record OwnAttendance(string Gathering, string Topic, DateTimeOffset OpenedAt, int Seconds, double Share, Presence Presence, bool Disputed);
+public sealed record OwnAttendance(
+    string Gathering,
+    string Topic,
+    DateTimeOffset OpenedAt,
+    int Seconds,
+    double Share,
+    Presence Presence,
+    bool Disputed
+);
 
 /// <summary>How a gathering went, a row a minute.</summary>
 public sealed record Timeline(
-    DateTimeOffset From, DateTimeOffset To, TimelineMinute[] Minutes, Speakers Speakers, IReadOnlyList<CategoryAttendance> ByCategory);
+    DateTimeOffset From,
+    DateTimeOffset To,
+    TimelineMinute[] Minutes,
+    Speakers Speakers,
+    IReadOnlyList<CategoryAttendance> ByCategory
+);
 
 /// <summary>One minute: what was said, who was inside at its end, who came and went.</summary>
 public sealed record TimelineMinute(DateTimeOffset At, int Messages, int Inside, int Joined, int Left);
@@ -26,18 +39,29 @@ public sealed record CategoryAttendance(Category Category, Relation Relation, in
 public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes disputes) : IFeature
 {
     private const long Minute = 60_000;
+
     /// <summary>A gathering lasts four hours at most; a day is a bound nobody meets.</summary>
     private const int MostMinutes = 24 * 60;
 
-    /// <summary>Lines of a frozen roster after the first <paramref name="after"/>, and where the next page starts.</summary>
+    /// <summary>
+    /// Lines of a frozen roster after the first <paramref name="after"/>, and where the next page starts.
+    /// </summary>
     public async Task<(RosterStatus[] Lines, int? Next)> Roster(
-        GatheringSummary gathering, int after, int count, Presence? only, CancellationToken cancellation = default)
+        GatheringSummary gathering,
+        int after,
+        int count,
+        Presence? only,
+        CancellationToken cancellation = default
+    )
     {
         var (id, wanted) = (gathering.Charter.Id, only?.ToString() ?? "");
-        var lines = await database.Query<LineRow>($"""
-            select r.place, r.member, r.name, r.unit, r.category, r.relation, r.expected, r.eligible, r.granted, e.reason,
+        var lines = await database.Query<LineRow>(
+            $"""
+            select r.place, r.member, r.name, r.unit, r.category, r.relation, r.expected, r.eligible, r.granted,
+                e.reason,
                 (select count(*) from message m
-                    where m.gathering = r.gathering and m.author = r.member and m.client_id is not null and m.kind = 'Message') as messages
+                    where m.gathering = r.gathering and m.author = r.member and m.client_id is not null
+                        and m.kind = 'Message') as messages
             from (select *, row_number() over (order by member) as place from roster_line where gathering = {id}) r
             left join excuse e on e.gathering = r.gathering and e.member = r.member
             where r.place > {after}
@@ -47,87 +71,162 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                         when e.member is not null then 'Excused'
                         else 'Absent' end))
             order by r.place limit {Paging.Clamp(count)}
-            """, cancellation);
+            """,
+            cancellation
+        );
         if (lines.Count == 0)
         {
             return ([], null);
         }
 
-        var marks = (await database.Query<AttendanceMark>($"""
-            select member, inside, at from attendance_mark where gathering = {id} and member in {lines.Select(static line => line.Member).ToArray()} order by id
-            """, cancellation)).ToLookup(static mark => mark.Member);
+        var marks = (
+            await database.Query<AttendanceMark>(
+                $"""
+                select member, inside, at from attendance_mark where gathering = {id} and member in {lines.Select(
+                    static line => line.Member
+                ).ToArray()} order by id
+                """,
+                cancellation
+            )
+        ).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
         var (disputed, corrected) = (await disputes.OfMeeting(id), await disputes.FirstMarks(id));
-        var (opened, ended) = (gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt, gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt);
+        var (opened, ended) = (
+            gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt,
+            gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt
+        );
         return (
             [
                 .. lines.Select(line =>
                 {
                     var stay = Stay.Of(marks[line.Member], opened, ended);
                     return new RosterStatus(
-                        new RosterLine(line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible) { Granted = line.Granted },
-                        stay.ToPresence(line.Reason is not null), stay.Inside, isFolded ? null : stay.FirstIn, stay.Seconds, line.Messages, line.Reason)
+                        new RosterLine(
+                            line.Member,
+                            line.Name,
+                            line.Unit,
+                            line.Category,
+                            line.Relation,
+                            line.Expected,
+                            line.Eligible
+                        )
+                        {
+                            Granted = line.Granted,
+                        },
+                        stay.ToPresence(line.Reason is not null),
+                        stay.Inside,
+                        isFolded ? null : stay.FirstIn,
+                        stay.Seconds,
+                        line.Messages,
+                        line.Reason
+                    )
                     {
                         Disputed = disputed.Contains(line.Member),
                         CorrectedFrom = corrected.TryGetValue(line.Member, out var first) ? first : null,
                     };
                 }),
             ],
-            lines.Count == Paging.Clamp(count) ? lines[^1].Place : null);
+            lines.Count == Paging.Clamp(count) ? lines[^1].Place : null
+        );
     }
 
-    /// <summary>A condition: only totals are left of the gathering's attendance, so the moments of its marks mean nothing.</summary>
-    internal static Sql IsFolded(string gathering) => $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
+    /// <summary>
+    /// A condition: only totals are left of the gathering's attendance, so the moments of its marks mean nothing.
+    /// </summary>
+    internal static Sql IsFolded(string gathering) =>
+        $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
 
     /// <summary>The member's last gatherings, the latest first.</summary>
     public async Task<OwnAttendance[]> Own(string member, CancellationToken cancellation = default)
     {
-        var gatherings = await database.Query<OwnRow>($"""
-            select g.id, g.topic, g.opens_at, coalesce(g.opened_at, g.opens_at) as opened, coalesce(g.closed_at, g.alive_at) as ended,
+        var gatherings = await database.Query<OwnRow>(
+            $"""
+            select g.id, g.topic, g.opens_at, coalesce(g.opened_at, g.opens_at) as opened,
+                coalesce(g.closed_at, g.alive_at) as ended,
                 case when e.member is null then 0 else 1 end as excused
             from roster_line r
             join gathering g on g.id = r.gathering
             left join excuse e on e.gathering = g.id and e.member = r.member
             where r.member = {member} and g.trial = 0
             order by g.opens_at desc, g.id limit {Paging.Most}
-            """, cancellation);
-        var marks = (gatherings.Count == 0 ? [] : await database.Query<OwnMark>($"""
-            select gathering, member, inside, at from attendance_mark
-            where member = {member} and gathering in {gatherings.Select(static row => row.Id).ToArray()} order by id
-            """, cancellation)).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
+            """,
+            cancellation
+        );
+        var marks = (
+            gatherings.Count == 0
+                ? []
+                : await database.Query<OwnMark>(
+                    $"""
+                    select gathering, member, inside, at from attendance_mark
+                    where member = {member} and gathering in {gatherings.Select(static row =>
+                        row.Id
+                    ).ToArray()} order by id
+                    """,
+                    cancellation
+                )
+        ).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
         var disputed = await disputes.MeetingsOf(member);
         return
         [
             .. gatherings.Select(row =>
             {
-                var (stay, length) = (Stay.Of(marks[row.Id], row.Opened, row.Ended), (int)(row.Ended - row.Opened).TotalSeconds);
+                var (stay, length) = (
+                    Stay.Of(marks[row.Id], row.Opened, row.Ended),
+                    (int)(row.Ended - row.Opened).TotalSeconds
+                );
                 var share = length <= 0 ? 0 : Math.Round(Math.Clamp((double)stay.Seconds / length, 0, 1), 3);
-                return new OwnAttendance(row.Id, row.Topic, row.OpensAt, stay.Seconds, share, stay.ToPresence(row.Excused), disputed.Contains(row.Id));
+                return new OwnAttendance(
+                    row.Id,
+                    row.Topic,
+                    row.OpensAt,
+                    stay.Seconds,
+                    share,
+                    stay.ToPresence(row.Excused),
+                    disputed.Contains(row.Id)
+                );
             }),
         ];
     }
 
-    /// <summary>Every minute from opening to closing (or to the last sign of life), empty ones too; figures only, no names.</summary>
+    /// <summary>
+    /// Every minute from opening to closing (or to the last sign of life), empty ones too; figures only, no names.
+    /// </summary>
     public async Task<Timeline?> Timeline(string gathering, CancellationToken cancellation = default)
     {
-        if (await database.First<SpanRow>($"""
-            select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings from gathering where id = {gathering}
-            """, cancellation) is not { } span)
+        if (
+            await database.First<SpanRow>(
+                $"""
+                select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings
+                    from gathering where id = {gathering}
+                """,
+                cancellation
+            )
+            is not { } span
+        )
         {
             return null;
         }
 
         string[] observers = [.. Proceedings.Parse(span.Proceedings).Observers.Select(static it => it.Member)];
         // Marks are the union over devices, so ins and outs of a member alternate and their difference is who is inside.
-        var moves = (await database.Query<MinuteRow>($"""
-            select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages, cast(sum(e.came) as bigint) as joined, cast(sum(e.went) as bigint) as gone
-            from (
-                select at, 1 as said, 0 as came, 0 as went from message where gathering = {gathering} and kind = 'Message'
-                union all
-                select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end
-                from attendance_mark where gathering = {gathering} and not (member in {observers}) and not {IsFolded(gathering)}) e
-            group by e.at / 60000
-            """, cancellation)).ToDictionary(static row => row.Minute);
+        var moves = (
+            await database.Query<MinuteRow>(
+                $"""
+                select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages,
+                    cast(sum(e.came) as bigint) as joined, cast(sum(e.went) as bigint) as gone
+                from (
+                    select at, 1 as said, 0 as came, 0 as went from message where gathering = {gathering}
+                        and kind = 'Message'
+                    union all
+                    select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end
+                    from attendance_mark where gathering = {gathering} and not (member in {observers}) and not {IsFolded(
+                    gathering
+                )}) e
+                group by e.at / 60000
+                """,
+                cancellation
+            )
+        ).ToDictionary(static row => row.Minute);
         var first = span.Opened / Minute;
         var last = Math.Min(Math.Max((span.Closed ?? span.Alive) / Minute, first), first + MostMinutes - 1);
         var inside = moves.Values.Where(row => row.Minute < first).Sum(static row => row.Joined - row.Gone);
@@ -136,39 +235,77 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         {
             var move = moves.GetValueOrDefault(first + i) ?? new MinuteRow(0, 0, 0, 0);
             inside += move.Joined - move.Gone;
-            minutes[i] = new TimelineMinute(((first + i) * Minute).Moment(), move.Messages, inside, move.Joined, move.Gone);
+            minutes[i] = new TimelineMinute(
+                ((first + i) * Minute).Moment(),
+                move.Messages,
+                inside,
+                move.Joined,
+                move.Gone
+            );
         }
 
         Sql people = $"""
             select r.category, r.relation, r.expected,
-                case when exists (select 1 from attendance_mark a where a.gathering = r.gathering and a.member = r.member and a.inside = 1) then 1 else 0 end as present,
+                case when exists (select 1 from attendance_mark a where a.gathering = r.gathering
+                    and a.member = r.member and a.inside = 1) then 1 else 0 end as present,
                 (select count(*) from message m
-                    where m.gathering = r.gathering and m.author = r.member and m.client_id is not null and m.kind = 'Message'
+                    where m.gathering = r.gathering and m.author = r.member and m.client_id is not null
+                        and m.kind = 'Message'
                         and not exists (
-                            select 1 from message h where h.gathering = m.gathering and h.target = m.seq and h.kind = 'Hidden')) as messages
+                            select 1 from message h where h.gathering = m.gathering and h.target = m.seq
+                                and h.kind = 'Hidden')) as messages
             from roster_line r where r.gathering = {gathering}
             """;
-        var speakers = await database.First<Speakers>($"""
-            select count(case when p.messages = 0 then 1 end) as none, count(case when p.messages = 1 then 1 end) as one,
+        var speakers = await database.First<Speakers>(
+            $"""
+            select count(case when p.messages = 0 then 1 end) as none, count(case when p.messages = 1
+                then 1 end) as one,
                 count(case when p.messages > 1 then 1 end) as more
             from ({people}) p
-            """, cancellation);
-        var categories = await database.Query<CategoryAttendance>($"""
-            select p.category, p.relation, count(case when p.expected = 1 then 1 end) as expected, count(case when p.present = 1 then 1 end) as present
+            """,
+            cancellation
+        );
+        var categories = await database.Query<CategoryAttendance>(
+            $"""
+            select p.category, p.relation, count(case when p.expected = 1 then 1 end) as expected,
+                count(case when p.present = 1 then 1 end) as present
             from ({people}) p group by p.category, p.relation
-            """, cancellation);
+            """,
+            cancellation
+        );
         return new Timeline(
-            span.Opened.Moment(), (span.Closed ?? ((last + 1) * Minute)).Moment(), minutes, speakers!,
-            [.. categories.OrderBy(static row => row.Category).ThenBy(static row => row.Relation)]);
+            span.Opened.Moment(),
+            (span.Closed ?? ((last + 1) * Minute)).Moment(),
+            minutes,
+            speakers!,
+            [.. categories.OrderBy(static row => row.Category).ThenBy(static row => row.Relation)]
+        );
     }
 
     [method: ExplicitConstructor]
     private sealed record LineRow(
-        int Place, string Member, string Name, string Unit, Category Category, Relation Relation, bool Expected, bool Eligible, bool Granted, string? Reason,
-        int Messages);
+        int Place,
+        string Member,
+        string Name,
+        string Unit,
+        Category Category,
+        Relation Relation,
+        bool Expected,
+        bool Eligible,
+        bool Granted,
+        string? Reason,
+        int Messages
+    );
 
     [method: ExplicitConstructor]
-    private sealed record OwnRow(string Id, string Topic, DateTimeOffset OpensAt, DateTimeOffset Opened, DateTimeOffset Ended, bool Excused);
+    private sealed record OwnRow(
+        string Id,
+        string Topic,
+        DateTimeOffset OpensAt,
+        DateTimeOffset Opened,
+        DateTimeOffset Ended,
+        bool Excused
+    );
 
     [method: ExplicitConstructor]
     private sealed record OwnMark(string Gathering, string Member, bool Inside, DateTimeOffset At);
@@ -218,7 +355,10 @@ internal readonly record struct Stay(DateTimeOffset? FirstIn, bool Inside, int S
         }
     }
 
-    public Presence ToPresence(bool excused) => FirstIn is not null ? Presence.Present : excused ? Presence.Excused : Presence.Absent;
+    public Presence ToPresence(bool excused) =>
+        FirstIn is not null ? Presence.Present
+        : excused ? Presence.Excused
+        : Presence.Absent;
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

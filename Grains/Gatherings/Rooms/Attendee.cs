@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>One person as the room knows them: a roster line, or an officer from above who looks in (no line).</summary>
+/// <summary>
+/// One person as the room knows them: a roster line, or an officer from above who looks in (no line).
+/// </summary>
 internal sealed class Attendee(string member, string name, RosterLine? line, bool inLifeGroup = false)
 {
     private readonly HashSet<(string Node, string Device)> _devices = [];
@@ -12,29 +14,44 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
     public bool Expected => line is { Expected: true };
     public bool Eligible => line is { Eligible: true };
     public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);
+
     /// <summary>Of those who get points at all: guests, observers and seat holders do not.</summary>
-    public bool Earns { get; } = line is not null && Rights.Ask(line.Belonging, Right.EarnPoints) is null && (!inLifeGroup || Rights.IsPartyMember(line.Category));
+    public bool Earns { get; } =
+        line is not null
+        && Rights.Ask(line.Belonging, Right.EarnPoints) is null
+        && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
     /// <summary>An interval is open: a device is here, or was lost a moment ago.</summary>
     public bool Inside { get; private set; }
     public bool Connected => _devices.Count > 0;
+
     /// <summary>现场: in the hall. This keeps the interval open without a device.</summary>
     public bool OnSite { get; set; } = line is { OnSite: true };
+
     /// <summary>列席: no count includes them.</summary>
     public bool SitsIn { get; set; }
+
     /// <summary>When a device of theirs last went away.</summary>
     public DateTimeOffset? LastSeen { get; set; }
     public DateTimeOffset? FirstIn { get; private set; }
     public DateTimeOffset LastMarkAt { get; private set; }
     public Excuse? Excuse { get; set; }
     public int Messages { get; set; }
+
     /// <summary>When this person was last called once more.</summary>
     public DateTimeOffset? RemindedAt { get; set; }
+
     /// <summary>When the last device was lost, and until when it may come back as if it never left.</summary>
     public (DateTimeOffset At, DateTimeOffset Until)? Lost { get; set; }
-    public Presence Presence => FirstIn is not null ? Presence.Present : Excuse is not null ? Presence.Excused : Presence.Absent;
+    public Presence Presence =>
+        FirstIn is not null ? Presence.Present
+        : Excuse is not null ? Presence.Excused
+        : Presence.Absent;
+
     public void AddDevice(string node, string device) => _devices.Add((node, device));
+
     public bool RemoveDevice(string node, string device) => _devices.Remove((node, device));
+
     public bool RemoveNode(string node) => _devices.RemoveWhere(d => d.Node == node) > 0;
 
     /// <summary>Replays or applies a mark; the union of devices is what the marks already are.</summary>
@@ -58,10 +75,25 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
         }
     }
 
-    /// <summary>Time inside up to <paramref name="now"/>; a lost device's linger does not count until it is back.</summary>
-    public TimeSpan TimeInside(DateTimeOffset now) =>
-        Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
+    /// <summary>
+    /// Time inside up to <paramref name="now"/>; a lost device's linger does not count until it is back.
+    /// </summary>
+    public TimeSpan TimeInside(DateTimeOffset now) => Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
 
-    public RosterStatus ToStatus(DateTimeOffset now) => new(
-        line! with { OnSite = OnSite }, Presence, Inside, FirstIn, (int)TimeInside(now).TotalSeconds, Messages, Excuse?.Reason) { RemindedAt = RemindedAt };
+    public RosterStatus ToStatus(DateTimeOffset now) =>
+        new(
+            line! with
+            {
+                OnSite = OnSite,
+            },
+            Presence,
+            Inside,
+            FirstIn,
+            (int)TimeInside(now).TotalSeconds,
+            Messages,
+            Excuse?.Reason
+        )
+        {
+            RemindedAt = RemindedAt,
+        };
 }

@@ -14,11 +14,14 @@ internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomFact
     {
         // A reminder in the same millisecond as the summons is a line of its own.
         var call = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
-        Sql whom = Only is null ? (Sql)$"(l.reminded_at is null or l.reminded_at <= {At - RoomLimits.SummonAgainEvery})" : (Sql)$"l.member = {Only}";
+        Sql whom = Only is null
+            ? (Sql)$"(l.reminded_at is null or l.reminded_at <= {At - RoomLimits.SummonAgainEvery})"
+            : (Sql)$"l.member = {Only}";
         Sql members = $"""
             select l.member from roster_line l where l.gathering = {gathering} and {whom}
                 and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)
-                and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member and e.reason <> '')
+                and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member
+                    and e.reason <> '')
             """;
         return Sql.May(InboxLines.Add(members, call, Urgency.Now, gathering, At));
     }

@@ -31,7 +31,10 @@ internal sealed partial class Room
     /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
     public bool IsChair(Actor actor) => MayChair(actor) && (!Charter.Type.Votes() || actor.Member == Chair.Member);
 
-    public Refusal? AskChair(Actor actor) => IsChair(actor) ? null : Knows(actor) ? AgendaRefusals.ChairOnly : Rulebook.NotFound;
+    public Refusal? AskChair(Actor actor) =>
+        IsChair(actor) ? null
+        : Knows(actor) ? AgendaRefusals.ChairOnly
+        : Rulebook.NotFound;
 
     internal RoomAnswer DecideChair(PassChair pass, Draft draft)
     {
@@ -50,8 +53,17 @@ internal sealed partial class Room
             return Refuse(AgendaRefusals.ChairHere);
         }
 
-        var former = Attendance.Find(Chair.Member)?.FirstIn is null ? Proceedings.FormerChairs : Proceedings.FormerChairs.Append(Chair);
-        Proceed(draft, Proceedings with { Chair = NamedPerson.Of(pass.To), FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)] });
+        var former = Attendance.Find(Chair.Member)?.FirstIn is null
+            ? Proceedings.FormerChairs
+            : Proceedings.FormerChairs.Append(Chair);
+        Proceed(
+            draft,
+            Proceedings with
+            {
+                Chair = NamedPerson.Of(pass.To),
+                FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)],
+            }
+        );
         draft.Audit(pass.By.Member, RoomActions.Chair, Id, pass.To.Member);
         return Done with { At = draft.At };
     }
@@ -69,20 +81,31 @@ internal sealed partial class Room
             draft.Audit(name.By.Member, RoomActions.Recorder, Id, name.Recorder?.Member ?? "");
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     // A 现场 mark doesn't hold the chair: without a device nobody can run a vote.
     private bool ChairIsGone(DateTimeOffset now)
     {
         var chair = Attendance.Find(Chair.Member);
-        return IsOpen && chair is not { Connected: true } && now - (chair?.LastSeen ?? Terms.OpenedAt) >= RoomLimits.ChairAway;
+        return IsOpen
+            && chair is not { Connected: true }
+            && now - (chair?.LastSeen ?? Terms.OpenedAt) >= RoomLimits.ChairAway;
     }
 
     private void NoteChaired(RoomCommand command, Draft draft)
     {
-        if (IsOpen && !Terms.Chaired && command is Enter or IOrder && !Chat.Is(Id) && MayChair(command.By)
-            && (command is IOrder || Attendance.Find(command.By.Member) is { SitsIn: false }))
+        if (
+            IsOpen
+            && !Terms.Chaired
+            && command is Enter or IOrder
+            && !Chat.Is(Id)
+            && MayChair(command.By)
+            && (command is IOrder || Attendance.Find(command.By.Member) is { SitsIn: false })
+        )
         {
             Change(draft, Terms with { Chaired = true });
         }

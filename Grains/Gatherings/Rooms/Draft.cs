@@ -9,7 +9,9 @@ public interface IRoomFact
     internal RowWrite Row(string gathering);
 }
 
-/// <summary>What a turn is about to commit. Filled while commands are decided, handed to the journal once, then dropped.</summary>
+/// <summary>
+/// What a turn is about to commit. Filled while commands are decided, handed to the journal once, then dropped.
+/// </summary>
 /// <param name="node">The web node whose commands are decided.</param>
 internal sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
 {
@@ -25,36 +27,60 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
 
     public DateTimeOffset At => at;
     public string Node => node;
+
     /// <summary>
     /// In a trial nobody earns points, gets a notice that outlasts it, or stands in the audit for what was done in the room.
     /// </summary>
     public bool IsTrial { get; init; }
     public IReadOnlyList<Entry> Entries => _entries;
     public IReadOnlyList<Award> Awards => _awards;
+
     /// <summary>The changed row (state, closing time, slow mode).</summary>
     public GatheringTerms? Terms { get; set; }
+
     /// <summary>To be announced once committed.</summary>
     public List<(string Kind, string[]? Only)> News { get; } = [];
+
     /// <summary>Members whose own messages were judged.</summary>
     public HashSet<string> Told { get; } = [];
 
     public bool IsEmpty =>
-        _entries.Count + _marks.Count + _reactions.Count + _audit.Count + _ballots.Count + _counts.Count + _changes.Count + _facts.Count == 0 && Terms is null;
+        _entries.Count
+            + _marks.Count
+            + _reactions.Count
+            + _audit.Count
+            + _ballots.Count
+            + _counts.Count
+            + _changes.Count
+            + _facts.Count
+            == 0
+        && Terms is null;
 
     /// <summary>The state has changed, or a flag or an appeal is new or decided.</summary>
-    public bool ChangesDesk => News.Count > 0 || _facts.Exists(static it => it is FlagFact or FlagsSettled or AppealFact or MinutesVersion);
+    public bool ChangesDesk =>
+        News.Count > 0 || _facts.Exists(static it => it is FlagFact or FlagsSettled or AppealFact or MinutesVersion);
 
     public long NextSeq => head + _entries.Count + 1;
 
     public void Add(Entry entry) => _entries.Add(entry);
+
     public void Add(AttendanceMark mark) => _marks.Add(mark);
+
     public void Add(ReactionFact reaction) => _reactions.Add(reaction);
+
     public void Add(Award award) => _awards.AddRange(IsTrial ? [] : [award]);
+
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
+
     public void Add(IRoomFact fact) => _facts.Add(fact);
-    /// <summary>Changes outside the room that must be committed with it, such as the standing that a vote decides.</summary>
+
+    /// <summary>
+    /// Changes outside the room that must be committed with it, such as the standing that a vote decides.
+    /// </summary>
     public void Add(Changes changes, string by) => _changes.Add((changes, by));
+
     public void Set(BallotCount count) => _counts[count.Poll] = () => count;
+
     /// <summary>It is sealed as it stands at the end of the turn, once for all its ballots.</summary>
     public void Set(SecretTally tally) => _counts[tally.Poll] = tally.Seal;
 
@@ -68,7 +94,9 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         }
     }
 
-    /// <summary>Call this after the commit. It notifies the open pages of members who were moderated, answered or mentioned.</summary>
+    /// <summary>
+    /// Call this after the commit. It notifies the open pages of members who were moderated, answered or mentioned.
+    /// </summary>
     public void TellMembers(IGrainFactory grains)
     {
         foreach (var (changes, _) in _changes)
@@ -109,23 +137,25 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId);
     }
 
-    public GatheringFacts ToFacts() => new(gathering, fence, head, at)
-    {
-        Entries = _entries,
-        Marks = _marks,
-        Reactions = _reactions,
-        Awards = _awards,
-        Audit = _audit,
-        Relations = _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
-        // By member, so that rows do not lie in the order in which people voted.
-        Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
-        BallotCounts = [.. _counts.Values.Select(static seal => seal())],
-        Facts =
-        [
-            .. _facts,
-            .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
-                .Select(member => PlanFact.May(new Word(member, Urgency.Soon, at).Line)),
-            .. Terms is null ? [] : new IRoomFact[] { Terms },
-        ],
-    };
+    public GatheringFacts ToFacts() =>
+        new(gathering, fence, head, at)
+        {
+            Entries = _entries,
+            Marks = _marks,
+            Reactions = _reactions,
+            Awards = _awards,
+            Audit = _audit,
+            Relations =
+                _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
+            // By member, so that rows do not lie in the order in which people voted.
+            Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
+            BallotCounts = [.. _counts.Values.Select(static seal => seal())],
+            Facts =
+            [
+                .. _facts,
+                .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
+                    .Select(member => PlanFact.May(new Word(member, Urgency.Soon, at).Line)),
+                .. Terms is null ? [] : new IRoomFact[] { Terms },
+            ],
+        };
 }

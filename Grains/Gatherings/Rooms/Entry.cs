@@ -8,18 +8,30 @@ namespace Grains.Gatherings;
 /// </summary>
 /// <param name="Seq">Position in the gathering, dense from 1.</param>
 /// <param name="Author">Member id of the one who caused it; null where the hub itself did.</param>
-/// <param name="ClientId">The sender's own id of the message (≤64 ASCII characters), unique per author and gathering.</param>
+/// <param name="ClientId">
+/// The sender's own id of the message (≤64 ASCII characters), unique per author and gathering.
+/// </param>
 /// <param name="Target">The entry it refers to: replied to, hidden, reacted to.</param>
 /// <param name="Subject">The member it concerns: muted, unmuted.</param>
-/// <param name="Value">Until when a message of a chat stays on top, in Unix milliseconds; slow mode in seconds; closing time in Unix milliseconds for <see cref="EntryKind.Extended"/>.</param>
-/// <param name="Counters">For <see cref="EntryKind.Reactions"/>: absolute counts, so that applying twice changes nothing.</param>
+/// <param name="Value">
+/// Until when a message of a chat stays on top, in Unix milliseconds; slow mode in seconds; closing time in Unix
+/// milliseconds for <see cref="EntryKind.Extended"/>.
+/// </param>
+/// <param name="Counters">
+/// For <see cref="EntryKind.Reactions"/>: absolute counts, so that applying twice changes nothing.
+/// </param>
 /// <param name="Quote">What a reply answers, as it stood then: shown also where the answered message is far up.</param>
 /// <param name="Clip">A recording.</param>
 /// <param name="EditedAt">When the text was last changed; folded in, never stored with the message.</param>
-/// <param name="Poll">For <see cref="EntryKind.PollOpened"/>: what is asked. <paramref name="Value"/> is then how many may answer.</param>
+/// <param name="Poll">
+/// For <see cref="EntryKind.PollOpened"/>: what is asked. <paramref name="Value"/> is then how many may answer.
+/// </param>
 /// <param name="GoodDeed">A message of a chat that tells of one (好人好事).</param>
 /// <param name="Why">Why the subject was muted: told to nobody else.</param>
-/// <param name="Tally">Ballots for each option of the poll <paramref name="Target"/>, absolute; null while they are sealed. <paramref name="Value"/> is the turnout.</param>
+/// <param name="Tally">
+/// Ballots for each option of the poll <paramref name="Target"/>, absolute; null while they are sealed.
+/// <paramref name="Value"/> is the turnout.
+/// </param>
 [GenerateSerializer, Immutable, Alias("entry")]
 public sealed record Entry(
     [property: Id(0)] long Seq,
@@ -41,7 +53,8 @@ public sealed record Entry(
     [property: Id(21)] int[]? Tally = null,
     [property: Id(22)] string? Why = null,
     [property: Id(23)] FileRef? File = null,
-    [property: Id(24)] bool GoodDeed = false)
+    [property: Id(24)] bool GoodDeed = false
+)
 {
     [Id(25)]
     public Proceedings? Proceedings { get; init; }
@@ -65,14 +78,16 @@ public sealed record Entry(
     public bool IsNotice => Kind == EntryKind.Message && Value is not null;
 
     /// <summary>The earlier entry whose words come with this one; 0: none do.</summary>
-    public long Repeats => Target is { } target && (Quote is not null || Kind is EntryKind.Edited or EntryKind.Restored) ? target : 0;
+    public long Repeats =>
+        Target is { } target && (Quote is not null || Kind is EntryKind.Edited or EntryKind.Restored) ? target : 0;
 
     /// <summary>
     /// The entry as one reader may know it, who of <paramref name="from"/> and before knows the notices alone. For whom it is not,
     /// nothing happened in it, not even that somebody was muted.
     /// </summary>
     public Entry For(string? reader, bool officer, long from = 0) =>
-        (IsDiscreet && !officer && reader != Subject) || (Seq <= from && !IsNotice) ? new Entry(Seq, EntryKind.Reactions, At)
+        (IsDiscreet && !officer && reader != Subject) || (Seq <= from && !IsNotice)
+            ? new Entry(Seq, EntryKind.Reactions, At)
         : Repeats == 0 || Repeats > from ? this
         : Kind == EntryKind.Message ? this with { Quote = null }
         : new Entry(Seq, EntryKind.Reactions, At);
@@ -85,6 +100,7 @@ public sealed record Entry(
 public enum EntryKind
 {
     Opened,
+
     /// <summary>A message: text, a picture or a recording; a reply where it has a target.</summary>
     Message,
     Hidden,
@@ -92,47 +108,69 @@ public enum EntryKind
     Unmuted,
     SlowMode,
     Reactions,
+
     /// <summary>Noted without a vote (未经表决), under the agenda item in the value.</summary>
     Decision,
     Extended,
+
     /// <summary>Five minutes are left.</summary>
     Closing,
+
     /// <summary>An officer calls the absent once more.</summary>
     SummonedAgain,
     Closed,
+
     /// <summary>A poll is put to the room.</summary>
     PollOpened,
-    /// <summary>How a poll stands, at most once a second: the turnout, and the tally unless the poll is anonymous.</summary>
+
+    /// <summary>
+    /// How a poll stands, at most once a second: the turnout, and the tally unless the poll is anonymous.
+    /// </summary>
     PollTally,
+
     /// <summary>A poll is closed: its turnout and tally are final.</summary>
     PollClosed,
+
     /// <summary>A vote was opened, counted, confirmed or ended. The entry carries its whole state.</summary>
     Vote,
+
     /// <summary>A member asks for the floor; the value is how many seconds the member has had it before.</summary>
     HandRaised,
+
     /// <summary>A member asks for the floor on a point of order.</summary>
     OrderRaised,
     HandLowered,
+
     /// <summary>The subject has the floor, until the value where there is a limit.</summary>
     FloorGiven,
     FloorEnded,
+
     /// <summary>The speaker's time stands still; the value is what is left of it in milliseconds.</summary>
     FloorPaused,
     FloorResumed,
+
     /// <summary>Time per person in seconds, and whether those who spoke least come first.</summary>
     FloorRules,
     Question,
+
     /// <summary>The question in the target is one with the question in the value.</summary>
     QuestionMerged,
     QuestionAnswered,
-    /// <summary>A hidden message stands again, on appeal: what it showed comes with it. It is never hidden again.</summary>
+
+    /// <summary>
+    /// A hidden message stands again, on appeal: what it showed comes with it. It is never hidden again.
+    /// </summary>
     Restored,
+
     /// <summary>A hidden message stays hidden after its author's appeal; the text says why.</summary>
     AppealDenied,
+
     /// <summary>The posting rules of the subject (a node) hold here, in the version of the value.</summary>
     PostingRules,
+
     /// <summary>The author changed the text of the message in the target.</summary>
     Edited,
+
     /// <summary>The agenda, the current item, the chair, the 记录人 or the 列席 changed.</summary>
     Proceedings,
 }
@@ -147,7 +185,8 @@ public sealed record Quote([property: Id(0)] string Name, [property: Id(1)] stri
 public sealed record ReactionCount(
     [property: Id(0)] long Seq,
     [property: Id(1)] string Emoji,
-    [property: Id(2)] int Count);
+    [property: Id(2)] int Count
+);
 
 /// <summary>A member put (<paramref name="On"/>) or withdrew a reaction: one row per (entry, member, emoji).</summary>
 [GenerateSerializer, Immutable, Alias("reaction-fact")]
@@ -157,4 +196,5 @@ public sealed record ReactionFact(
     [property: Id(1)] string Member,
     [property: Id(2)] string Emoji,
     [property: Id(3)] bool On,
-    [property: Id(4)] DateTimeOffset At);
+    [property: Id(4)] DateTimeOffset At
+);

@@ -5,17 +5,48 @@ using System.Text.Unicode;
 
 namespace Grains.Gatherings;
 
-/// <summary>The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.</summary>
+/// <summary>
+/// The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.
+/// </summary>
 internal sealed record EntryBody(
-    string? AuthorName, string? Subject, string? Text, PictureRef? Picture, long? Value, ReactionCount[]? Counters,
-    PollForm? Poll = null, int[]? Tally = null, Quote? Quote = null, ClipRef? Clip = null, string? Why = null,
-    FileRef? File = null, bool? GoodDeed = null, Proceedings? Proceedings = null, VoteRecord? Vote = null)
+    string? AuthorName,
+    string? Subject,
+    string? Text,
+    PictureRef? Picture,
+    long? Value,
+    ReactionCount[]? Counters,
+    PollForm? Poll = null,
+    int[]? Tally = null,
+    Quote? Quote = null,
+    ClipRef? Clip = null,
+    string? Why = null,
+    FileRef? File = null,
+    bool? GoodDeed = null,
+    Proceedings? Proceedings = null,
+    VoteRecord? Vote = null
+)
 {
-    public static string Write(Entry entry) => JsonSerializer.Serialize(
-        new EntryBody(
-            entry.AuthorName, entry.Subject, entry.Text, entry.Picture, entry.Value, entry.Counters, entry.Poll, entry.Tally, entry.Quote,
-            entry.Clip, entry.Why, entry.File, entry.GoodDeed ? true : null, entry.Proceedings, entry.Vote),
-        StoredJson.Compact.EntryBody);
+    public static string Write(Entry entry) =>
+        JsonSerializer.Serialize(
+            new EntryBody(
+                entry.AuthorName,
+                entry.Subject,
+                entry.Text,
+                entry.Picture,
+                entry.Value,
+                entry.Counters,
+                entry.Poll,
+                entry.Tally,
+                entry.Quote,
+                entry.Clip,
+                entry.Why,
+                entry.File,
+                entry.GoodDeed ? true : null,
+                entry.Proceedings,
+                entry.Vote
+            ),
+            StoredJson.Compact.EntryBody
+        );
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
 }
@@ -28,18 +59,26 @@ internal sealed record EntryBody(
 [JsonSerializable(typeof(int[]))]
 internal sealed partial class StoredJson : JsonSerializerContext
 {
-    public static StoredJson Compact { get; } = new(new JsonSerializerOptions
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-        Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
-        Converters =
-        {
-            new JsonStringEnumConverter<Electorate>(), new JsonStringEnumConverter<ClipKind>(),
-            new JsonStringEnumConverter<VoteRule>(), new JsonStringEnumConverter<VoteMethod>(), new JsonStringEnumConverter<VoteState>(),
-            new JsonStringEnumConverter<Presence>(), new JsonStringEnumConverter<Capacity>(), new JsonStringEnumConverter<GatheringType>(),
-        },
-    });
+    public static StoredJson Compact { get; } =
+        new(
+            new JsonSerializerOptions
+            {
+                PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+                DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+                Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
+                Converters =
+                {
+                    new JsonStringEnumConverter<Electorate>(),
+                    new JsonStringEnumConverter<ClipKind>(),
+                    new JsonStringEnumConverter<VoteRule>(),
+                    new JsonStringEnumConverter<VoteMethod>(),
+                    new JsonStringEnumConverter<VoteState>(),
+                    new JsonStringEnumConverter<Presence>(),
+                    new JsonStringEnumConverter<Capacity>(),
+                    new JsonStringEnumConverter<GatheringType>(),
+                },
+            }
+        );
 }
 
 /// <summary>Poll forms and lists of numbers as stored.</summary>

@@ -1,19 +1,27 @@
-using Storage.Journal;
 using Storage;
+using Storage.Journal;
 
 namespace Grains.Gatherings;
 
 /// <summary>Notes when a flag came and for which organisation, without who raised it.</summary>
 internal sealed record FlagRaised(long Seq, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"""
-        insert into flag_time (gathering, seq, nth, at, node)
-        values ({gathering}, {Seq}, (select count(*) from flag_time where gathering = {gathering} and seq = {Seq}), {At}, coalesce(
-            (select node from gathering where id = {gathering}), (select node from chat where id = {gathering}), (select node from study_item where id = {gathering}), ''))
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.May(
+            $"""
+            insert into flag_time (gathering, seq, nth, at, node)
+            values ({gathering}, {Seq}, (select count(*) from flag_time where gathering = {gathering} and seq = {Seq}),
+                {At}, coalesce(
+                (select node from gathering where id = {gathering}), (select node from chat where id = {gathering}),
+                    (select node from study_item where id = {gathering}), ''))
+            """
+        );
 }
 
 internal sealed record FlagsDecided(long Seq, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"update flag_time set decided_at = {At} where gathering = {gathering} and seq = {Seq} and decided_at is null");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.May(
+            $"update flag_time set decided_at = {At} where gathering = {gathering} and seq = {Seq} and decided_at is null"
+        );
 }

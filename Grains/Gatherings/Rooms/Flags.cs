@@ -5,7 +5,9 @@ using Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Tells the officers that a message or question is out of place (reason ≤<see cref="RoomLimits.ReasonCodePoints"/>).</summary>
+/// <summary>
+/// Tells the officers that a message or question is out of place (reason ≤<see cref="RoomLimits.ReasonCodePoints"/>).
+/// </summary>
 [GenerateSerializer, Immutable, Alias("flag")]
 public sealed record Flag(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Reason) : RoomCommand(By)
 {
@@ -15,11 +17,14 @@ public sealed record Flag(Actor By, [property: Id(0)] long Seq, [property: Id(1)
     public override string ToString() => $"{nameof(Flag)} {Seq}";
 }
 
-/// <summary>An officer finds nothing wrong with a flagged message of somebody else; hiding it settles its flags as well.</summary>
+/// <summary>
+/// An officer finds nothing wrong with a flagged message of somebody else; hiding it settles its flags as well.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("dismiss-flags")]
 public sealed record DismissFlags(Actor By, [property: Id(0)] long Seq) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Moderation.Dismiss(this, draft);
 }
 
@@ -28,6 +33,7 @@ public sealed record DismissFlags(Actor By, [property: Id(0)] long Seq) : RoomCo
 public sealed record Appeal(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(By)
 {
     internal override Phase During => Phase.Open | Phase.Over;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideAppealed(this, draft);
 }
 
@@ -37,9 +43,11 @@ public sealed record DecideAppeal(
     Actor By,
     [property: Id(0)] long Seq,
     [property: Id(1)] bool Restore,
-    [property: Id(2)] string Note) : RoomCommand(By), IOrder
+    [property: Id(2)] string Note
+) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.JudgeAppeal(this, draft);
 }
 
@@ -52,63 +60,94 @@ public sealed record EscalateAppeal(Actor By, [property: Id(0)] long Seq) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Moderation.Escalate(this, draft);
 }
 
-/// <summary>A member flagged a message: one row per (message, member). No entry of the log: only officers learn of it, without the name.</summary>
+/// <summary>
+/// A member flagged a message: one row per (message, member). No entry of the log: only officers learn of it, without
+/// the name.
+/// </summary>
 public sealed record FlagFact(long Seq, string Member, string Reason, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"""
-        insert into flag (gathering, seq, member, reason, at) values ({gathering}, {Seq}, {Member}, {Reason}, {At})
-        on conflict do nothing
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.May(
+            $"""
+            insert into flag (gathering, seq, member, reason, at) values ({gathering}, {Seq}, {Member}, {Reason}, {At})
+            on conflict do nothing
+            """
+        );
 }
 
 /// <summary>All open flags of a message are settled.</summary>
-/// <param name="Outcome"><see cref="Hidden"/> or <see cref="Dismissed"/>; stored. With what its author took back, its flags go as well.</param>
+/// <param name="Outcome">
+/// <see cref="Hidden"/> or <see cref="Dismissed"/>; stored. With what its author took back, its flags go as well.
+/// </param>
 public sealed record FlagsSettled(long Seq, string Outcome) : IRoomFact
 {
     public const string Hidden = "hidden";
     public const string Dismissed = "dismissed";
     public const string TakenBack = "taken-back";
 
-    RowWrite IRoomFact.Row(string gathering) => Outcome == TakenBack
-        ? Sql.May($"delete from flag where gathering = {gathering} and seq = {Seq}")
-        : Sql.May($"update flag set settled = {Outcome} where gathering = {gathering} and seq = {Seq} and settled is null");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Outcome == TakenBack
+            ? Sql.May($"delete from flag where gathering = {gathering} and seq = {Seq}")
+            : Sql.May(
+                $"update flag set settled = {Outcome} where gathering = {gathering} and seq = {Seq} and settled is null"
+            );
 }
 
 /// <summary>The author of a hidden message appeals; once decided it stays decided.</summary>
 /// <param name="Restored">Null: not decided.</param>
 [method: ExplicitConstructor]
 public sealed record AppealFact(
-    long Seq, string Member, string Text, DateTimeOffset At, bool? Restored = null, string? DecidedBy = null, DateTimeOffset? DecidedAt = null,
-    bool Escalated = false) : IRoomFact
+    long Seq,
+    string Member,
+    string Text,
+    DateTimeOffset At,
+    bool? Restored = null,
+    string? DecidedBy = null,
+    DateTimeOffset? DecidedAt = null,
+    bool Escalated = false
+) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into appeal (gathering, seq, member, text, at, restored, decided_by, decided_at)
-        values ({gathering}, {Seq}, {Member}, {Text}, {At}, {Restored}, {DecidedBy}, {DecidedAt})
-        on conflict (gathering, seq) do update set text = excluded.text, escalated = {Escalated},
-            restored = excluded.restored, decided_by = excluded.decided_by, decided_at = excluded.decided_at
-        where appeal.restored is null
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into appeal (gathering, seq, member, text, at, restored, decided_by, decided_at)
+            values ({gathering}, {Seq}, {Member}, {Text}, {At}, {Restored}, {DecidedBy}, {DecidedAt})
+            on conflict (gathering, seq) do update set text = excluded.text, escalated = {Escalated},
+                restored = excluded.restored, decided_by = excluded.decided_by, decided_at = excluded.decided_at
+            where appeal.restored is null
+            """
+        );
 }
 
 /// <summary>What is stored of flags and appeals of a gathering.</summary>
-public sealed record FlagRows(IReadOnlyList<(long Seq, string Member, bool Settled)> Flags, IReadOnlyList<AppealFact> Appeals);
+public sealed record FlagRows(
+    IReadOnlyList<(long Seq, string Member, bool Settled)> Flags,
+    IReadOnlyList<AppealFact> Appeals
+);
 
-/// <summary>Who may flag and appeal in a gathering: flags come from those inside, appeals from those who know of it.</summary>
+/// <summary>
+/// Who may flag and appeal in a gathering: flags come from those inside, appeals from those who know of it.
+/// </summary>
 internal sealed partial class Room
 {
     public Moderation Moderation { get; }
 
     internal RoomAnswer DecideFlag(Flag flag, Draft draft) =>
-        Attendance.Find(flag.By.Member) is { Inside: true } ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
+        Attendance.Find(flag.By.Member) is { Inside: true }
+            ? Moderation.Flag(flag, draft)
+            : Refuse(GatheringRefusals.NotInside);
 
-    internal RoomAnswer DecideAppealed(Appeal appeal, Draft draft) => Knows(appeal.By) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
+    internal RoomAnswer DecideAppealed(Appeal appeal, Draft draft) =>
+        Knows(appeal.By) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
 
     internal RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
-        Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, Charter.NodePath) is not null
+        Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
+        && Rights.AskSuperior(decide.By, Charter.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
             : Moderation.Decide(decide, draft);
 
-    (string Rule, string Source)? ITalk.EarnedBy(long seq) => _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
+    (string Rule, string Source)? ITalk.EarnedBy(long seq) =>
+        _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
 }
 
 /// <summary>Flags that wait for an officer, and appeals.</summary>
@@ -117,13 +156,18 @@ internal sealed class FlagBook
     private readonly HashSet<(long Seq, string Member)> _flagged = [];
     private readonly HashSet<long> _open = [];
     private readonly Dictionary<long, AppealFact> _appeals = [];
+
     public bool IsOpen(long seq) => _open.Contains(seq);
+
     public bool HasFlagged(long seq, string member) => _flagged.Contains((seq, member));
+
     public int FlagsBy(string member) => _flagged.Count(f => f.Member == member && IsOpen(f.Seq));
+
     public AppealFact? AppealOf(long seq) => _appeals.GetValueOrDefault(seq);
 
     /// <summary>Seqs of the hidden messages for which the member has appealed.</summary>
-    public long[] AppealedBy(string member) => [.. _appeals.Values.Where(a => a.Member == member).Select(static a => a.Seq).Order()];
+    public long[] AppealedBy(string member) =>
+        [.. _appeals.Values.Where(a => a.Member == member).Select(static a => a.Seq).Order()];
 
     public void Load(FlagRows rows)
     {
@@ -149,5 +193,6 @@ internal sealed class FlagBook
     }
 
     public void Apply(FlagsSettled settled) => _open.Remove(settled.Seq);
+
     public void Apply(AppealFact appeal) => _appeals[appeal.Seq] = appeal;
 }

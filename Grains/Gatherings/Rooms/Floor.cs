@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>Asks for the floor; <paramref name="Order"/>: for a point of order. Again with the other kind changes it.</summary>
+/// <summary>
+/// Asks for the floor; <paramref name="Order"/>: for a point of order. Again with the other kind changes it.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("raise-hand")]
 public sealed record RaiseHand(Actor By, [property: Id(0)] bool Order) : RoomCommand(By)
 {
@@ -14,7 +16,10 @@ public sealed record LowerHand(Actor By, [property: Id(0)] string Member) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideLower(this, draft);
 }
 
-/// <summary>Gives the floor to a raised hand, or where <paramref name="Member"/> is empty to the next in the queue who is inside.</summary>
+/// <summary>
+/// Gives the floor to a raised hand, or where <paramref name="Member"/> is empty to the next in the queue who is
+/// inside.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("give-floor")]
 public sealed record GiveFloor(Actor By, [property: Id(0)] string Member) : RoomCommand(By), IOrder
 {
@@ -42,14 +47,20 @@ public sealed record PauseFloor(Actor By, [property: Id(0)] bool On) : RoomComma
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecidePause(this, draft);
 }
 
-/// <summary>Fair mode, and the time per person in seconds (0: no limit). Who is speaking keeps the time given.</summary>
+/// <summary>
+/// Fair mode, and the time per person in seconds (0: no limit). Who is speaking keeps the time given.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("set-floor-rules")]
-public sealed record SetFloorRules(Actor By, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds) : RoomCommand(By), IOrder
+public sealed record SetFloorRules(Actor By, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
+    : RoomCommand(By),
+        IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideFloorRules(this, draft);
 }
 
-/// <summary>Who has the floor and who waits for it: folded from the log, so that everyone sees the same queue.</summary>
+/// <summary>
+/// Who has the floor and who waits for it: folded from the log, so that everyone sees the same queue.
+/// </summary>
 /// <param name="Hands">In the order in which they were raised (≤<see cref="RoomLimits.HandsMost"/>).</param>
 /// <param name="Fair">Those who spoke least come first; points of order come before them all the same.</param>
 /// <param name="Seconds">Time per person; 0: no limit.</param>
@@ -58,42 +69,62 @@ public sealed record FloorState(
     [property: Id(0)] Hand[] Hands,
     [property: Id(1)] Speaker? Speaker,
     [property: Id(2)] bool Fair,
-    [property: Id(3)] int Seconds)
+    [property: Id(3)] int Seconds
+)
 {
     public static readonly FloorState Empty = new([], null, Fair: false, Seconds: 0);
 
     /// <summary>The hands in the order in which they get the floor.</summary>
-    public IEnumerable<Hand> Queue => Hands
-        .OrderByDescending(static h => h.Order)
-        .ThenBy(h => Fair && !h.Order ? h.Spoke : 0)
-        .ThenBy(static h => h.Seq);
+    public IEnumerable<Hand> Queue =>
+        Hands
+            .OrderByDescending(static h => h.Order)
+            .ThenBy(h => Fair && !h.Order ? h.Spoke : 0)
+            .ThenBy(static h => h.Seq);
 
     public Hand? HandOf(string member) => Array.Find(Hands, h => h.Member == member);
 
     /// <summary>The floor after one more entry; entries of other kinds change nothing.</summary>
-    public FloorState Apply(Entry entry) => entry.Kind switch
-    {
-        EntryKind.HandRaised or EntryKind.OrderRaised => Raise(entry),
-        EntryKind.HandLowered => Without(entry.Subject),
-        EntryKind.FloorGiven => Without(entry.Subject) with { Speaker = Speaker.Of(entry) },
-        EntryKind.FloorEnded or EntryKind.Closed => this with { Speaker = null },
-        EntryKind.FloorPaused => this with { Speaker = Speaker is null ? null : Speaker with { EndsAt = null, Left = entry.Value, Paused = true } },
-        EntryKind.FloorResumed => this with { Speaker = Speaker is null ? null : Speaker with { EndsAt = entry.Value, Left = null, Paused = false } },
-        EntryKind.FloorRules => this with { Seconds = (int)(entry.Value ?? 0), Fair = entry.Text == FairMode },
-        _ => this,
-    };
+    public FloorState Apply(Entry entry) =>
+        entry.Kind switch
+        {
+            EntryKind.HandRaised or EntryKind.OrderRaised => Raise(entry),
+            EntryKind.HandLowered => Without(entry.Subject),
+            EntryKind.FloorGiven => Without(entry.Subject) with { Speaker = Speaker.Of(entry) },
+            EntryKind.FloorEnded or EntryKind.Closed => this with { Speaker = null },
+            EntryKind.FloorPaused => this with
+            {
+                Speaker = Speaker is null ? null : Speaker with { EndsAt = null, Left = entry.Value, Paused = true },
+            },
+            EntryKind.FloorResumed => this with
+            {
+                Speaker = Speaker is null ? null : Speaker with { EndsAt = entry.Value, Left = null, Paused = false },
+            },
+            EntryKind.FloorRules => this with { Seconds = (int)(entry.Value ?? 0), Fair = entry.Text == FairMode },
+            _ => this,
+        };
 
     /// <summary>The text of an entry that turns fair mode on.</summary>
     public const string FairMode = "fair";
 
     private FloorState Raise(Entry entry)
     {
-        var hand = new Hand(entry.Seq, entry.Author ?? "", entry.AuthorName ?? "", entry.Kind == EntryKind.OrderRaised, entry.Value ?? 0);
+        var hand = new Hand(
+            entry.Seq,
+            entry.Author ?? "",
+            entry.AuthorName ?? "",
+            entry.Kind == EntryKind.OrderRaised,
+            entry.Value ?? 0
+        );
         return this with { Hands = [.. Without(entry.Author).Hands, hand] };
     }
 
     private FloorState Without(string? member) =>
-        Array.Exists(Hands, h => h.Member == member) ? this with { Hands = [.. Hands.Where(h => h.Member != member)] } : this;
+        Array.Exists(Hands, h => h.Member == member)
+            ? this with
+            {
+                Hands = [.. Hands.Where(h => h.Member != member)],
+            }
+            : this;
 }
 
 /// <summary>A raised hand.</summary>
@@ -106,7 +137,8 @@ public sealed record Hand(
     [property: Id(1)] string Member,
     [property: Id(2)] string Name,
     [property: Id(3)] bool Order,
-    [property: Id(4)] long Spoke);
+    [property: Id(4)] long Spoke
+);
 
 /// <summary>Who has the floor.</summary>
 /// <param name="EndsAt">When the time is over, in Unix milliseconds; null: no limit, or paused.</param>
@@ -118,7 +150,8 @@ public sealed record Speaker(
     [property: Id(2)] DateTimeOffset Since,
     [property: Id(3)] long? EndsAt,
     [property: Id(4)] long? Left = null,
-    [property: Id(5)] bool Paused = false)
+    [property: Id(5)] bool Paused = false
+)
 {
     internal static Speaker Of(Entry entry) => new(entry.Subject ?? "", entry.Text ?? "", entry.At, entry.Value);
 }
@@ -131,7 +164,8 @@ internal sealed partial class Room
     internal RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
     {
         var member = raise.By.Member;
-        var refusal = Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
+        var refusal =
+            Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
             : _fold.IsMuted(member) ? PostRefusals.Muted
             : _fold.Floor.Speaker?.Member == member ? FloorRefusals.HandSpeaking
             : null;
@@ -183,29 +217,49 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideGive(GiveFloor give, Draft draft)
     {
-        var hand = give.Member.Length > 0
-            ? _fold.Floor.HandOf(give.Member)
-            : _fold.Floor.Queue.FirstOrDefault(h => Attendance.Find(h.Member) is { Inside: true });
+        var hand =
+            give.Member.Length > 0
+                ? _fold.Floor.HandOf(give.Member)
+                : _fold.Floor.Queue.FirstOrDefault(h => Attendance.Find(h.Member) is { Inside: true });
         if (hand is null)
         {
             return Refuse(FloorRefusals.Nobody);
         }
 
-        long? until = _fold.Floor.Seconds > 0 ? (draft.At + Terms.ClockSet).AddSeconds(_fold.Floor.Seconds).ToUnixTimeMilliseconds() : null;
+        long? until =
+            _fold.Floor.Seconds > 0
+                ? (draft.At + Terms.ClockSet).AddSeconds(_fold.Floor.Seconds).ToUnixTimeMilliseconds()
+                : null;
         return Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.FloorGiven, draft.At, give.By.Member, Subject: hand.Member, Text: hand.Name, Value: until),
-            FloorActions.Give);
+            new Entry(
+                draft.NextSeq,
+                EntryKind.FloorGiven,
+                draft.At,
+                give.By.Member,
+                Subject: hand.Member,
+                Text: hand.Name,
+                Value: until
+            ),
+            FloorActions.Give
+        );
     }
 
     internal RoomAnswer DecideLowerAllHands(LowerAllHands clear, Draft draft)
     {
         foreach (var hand in _fold.Floor.Hands)
         {
-            Order(draft, new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.By.Member, Subject: hand.Member), FloorActions.Skip);
+            Order(
+                draft,
+                new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.By.Member, Subject: hand.Member),
+                FloorActions.Skip
+            );
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     internal RoomAnswer DecideEndFloor(EndFloor end, Draft draft)
@@ -258,8 +312,16 @@ internal sealed partial class Room
 
         return Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.FloorRules, draft.At, rules.By.Member, Text: rules.Fair ? FloorState.FairMode : null, Value: rules.Seconds),
-            FloorActions.Rules);
+            new Entry(
+                draft.NextSeq,
+                EntryKind.FloorRules,
+                draft.At,
+                rules.By.Member,
+                Text: rules.Fair ? FloorState.FairMode : null,
+                Value: rules.Seconds
+            ),
+            FloorActions.Rules
+        );
     }
 
     /// <summary>Who is gone waits no longer.</summary>

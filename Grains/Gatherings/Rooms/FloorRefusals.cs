@@ -4,17 +4,49 @@ public static class FloorRefusals
 {
     public static readonly Refusal HandSpeaking = new("hand.speaking", "你正在发言。", "You already have the floor.");
 
-    public static readonly Refusal HandsFull = new("hand.full", "排队发言的人已满 200，请稍后再举手。", "There are already 200 people in the queue. Please raise your hand a little later.");
+    public static readonly Refusal HandsFull = new(
+        "hand.full",
+        "排队发言的人已满 200，请稍后再举手。",
+        "There are already 200 people in the queue. Please raise your hand a little later."
+    );
 
-    public static readonly Refusal Nobody = new("floor.nobody", "现在没有可以这样做的人。", "There is nobody to give the floor to.");
+    public static readonly Refusal Nobody = new(
+        "floor.nobody",
+        "现在没有可以这样做的人。",
+        "There is nobody to give the floor to."
+    );
 
-    public static readonly Refusal Seconds = new("floor.seconds", "每人发言时间为 0 到 900 秒。", "Time per person is 0 to 900 seconds.", 400);
+    public static readonly Refusal Seconds = new(
+        "floor.seconds",
+        "每人发言时间为 0 到 900 秒。",
+        "Time per person is 0 to 900 seconds.",
+        400
+    );
 
-    public static readonly Refusal QuestionText = new("question.text", "请填写问题，最多 200 个字。", "A question needs text, at most 200 characters.", 400);
+    public static readonly Refusal QuestionText = new(
+        "question.text",
+        "请填写问题，最多 200 个字。",
+        "A question needs text, at most 200 characters.",
+        400
+    );
 
-    public static readonly Refusal QuestionTooMany = new("question.too-many", "本次闪聚的提问已满 100 条。", "This gathering has 100 questions already.");
+    public static readonly Refusal QuestionTooMany = new(
+        "question.too-many",
+        "本次闪聚的提问已满 100 条。",
+        "This gathering has 100 questions already."
+    );
 
-    public static readonly Refusal QuestionTarget = new("question.target", "这个问题不存在，或者不能再这样做。", "The question does not exist, or this can no longer be done with it.", 400);
+    public static readonly Refusal QuestionTarget = new(
+        "question.target",
+        "这个问题不存在，或者不能再这样做。",
+        "The question does not exist, or this can no longer be done with it.",
+        400
+    );
 
-    public static readonly Refusal QuestionAnswer = new("question.answer", "答复最多 500 个字。", "An answer has at most 500 characters.", 400);
+    public static readonly Refusal QuestionAnswer = new(
+        "question.answer",
+        "答复最多 500 个字。",
+        "An answer has at most 500 characters.",
+        400
+    );
 }

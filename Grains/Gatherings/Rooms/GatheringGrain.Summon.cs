@@ -4,10 +4,16 @@ namespace Grains.Gatherings;
 internal sealed partial class GatheringGrain
 {
     private static readonly TimeSpan ShortestLength = TimeSpan.FromMinutes(5);
+
     // A device's clock may be behind while its owner means "now".
     private static readonly TimeSpan OpensAtSlack = TimeSpan.FromMinutes(5);
 
-    public async Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null)
+    public async Task<SummonAnswer> Summon(
+        Actor by,
+        GatheringCharter charter,
+        TimeSpan length,
+        Proceedings? plan = null
+    )
     {
         if (_dropped)
         {
@@ -28,14 +34,21 @@ internal sealed partial class GatheringGrain
 
         if (_room is null)
         {
-            var terms = new GatheringTerms(GatheringState.Planned, null, asked.OpensAt + length, null, 0) { Proceedings = plan ?? Proceedings.None };
+            var terms = new GatheringTerms(GatheringState.Planned, null, asked.OpensAt + length, null, 0)
+            {
+                Proceedings = plan ?? Proceedings.None,
+            };
             await store.Create(asked, terms, Guid.NewGuid().ToString("N")[..8], CancellationToken.None);
             await Load((await store.Take(Id, CancellationToken.None))!, CancellationToken.None);
         }
 
         var room = _room!;
-        if (room.Charter.Summoner != by.Member || room.Charter.Node != asked.Node || room.Charter.Topic != asked.Topic
-            || room.Charter.Trial != asked.Trial)
+        if (
+            room.Charter.Summoner != by.Member
+            || room.Charter.Node != asked.Node
+            || room.Charter.Topic != asked.Topic
+            || room.Charter.Trial != asked.Trial
+        )
         {
             return new SummonAnswer(Rulebook.Conflict, null);
         }
@@ -55,7 +68,13 @@ internal sealed partial class GatheringGrain
         return new SummonAnswer(refusal, refusal is null ? room.ToBrief() : null);
     }
 
-    public async Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null)
+    public async Task<SignAnswer> Sign(
+        Actor by,
+        int version,
+        string remarks,
+        string? reason,
+        MinutesRecord? record = null
+    )
     {
         if (_room is not { } room || _dropped || !room.IsOfficer(by))
         {
@@ -90,26 +109,37 @@ internal sealed partial class GatheringGrain
         var now = clock.Now();
         return RosterScope.AskCall(asked, by)
             ?? Trials.Ask(asked)
-            ?? (asked.Id != Id || !IsGatheringId(Id) ? GatheringRefusals.Id
-            : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? GatheringRefusals.TopicMissing
-            : length < ShortestLength || length > asked.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
-            : asked.OpensAt < now - OpensAtSlack && _room is null || asked.OpensAt > now + RoomLimits.PlanAhead ? GatheringRefusals.OpensAtPast
-            : null);
+            ?? (
+                asked.Id != Id || !IsGatheringId(Id) ? GatheringRefusals.Id
+                : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints
+                    ? GatheringRefusals.TopicMissing
+                : length < ShortestLength || length > asked.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
+                : asked.OpensAt < now - OpensAtSlack && _room is null || asked.OpensAt > now + RoomLimits.PlanAhead
+                    ? GatheringRefusals.OpensAtPast
+                : null
+            );
     }
 
     private static Refusal? AskSign(MinutesVersion latest, int version, string note, string why) =>
         version != latest.Version ? MinutesRefusals.Version
         : PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints ? MinutesRefusals.Remarks
-        : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints ? MinutesRefusals.Reason
+        : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints
+            ? MinutesRefusals.Reason
         : null;
 
     // The answer to a signature was lost and the officer's device asks again.
     private static bool IsRepeat(MinutesVersion latest, Actor by, int version, string note, string why) =>
-        latest.SignedBy == by.Member && latest.Version == version + 1 && latest.Body.Remarks == note && (latest.Reason ?? "") == why;
+        latest.SignedBy == by.Member
+        && latest.Version == version + 1
+        && latest.Body.Remarks == note
+        && (latest.Reason ?? "") == why;
 
-    private static bool IsGatheringId(string id) => id.Length == 24 && id.StartsWith("g-", StringComparison.Ordinal) && RequestId.IsValid(id);
+    private static bool IsGatheringId(string id) =>
+        id.Length == 24 && id.StartsWith("g-", StringComparison.Ordinal) && RequestId.IsValid(id);
 
     private void Announce(string kind, Room room) =>
-        GrainFactory.GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
-            .Announce(new GatheringNews(kind, room.ToBrief(), null)).Ignore();
+        GrainFactory
+            .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+            .Announce(new GatheringNews(kind, room.ToBrief(), null))
+            .Ignore();
 }

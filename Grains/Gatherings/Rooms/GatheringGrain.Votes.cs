@@ -33,7 +33,8 @@ internal sealed partial class GatheringGrain
 
     public Task<VoteNames?> VoteNames(Actor by, string vote) => Task.FromResult(KnownTo(by)?.NamesFor(by, vote));
 
-    public async Task<ChairDesk?> ChairDesk(Actor by) => KnownTo(by) is { } room && room.RunsVotes(by) ? await Clerk.Desk(room, Now) : null;
+    public async Task<ChairDesk?> ChairDesk(Actor by) =>
+        KnownTo(by) is { } room && room.RunsVotes(by) ? await Clerk.Desk(room, Now) : null;
 
     // A dropped room may hold a result that was never stored.
     private Room? KnownTo(Actor by) => !_dropped && _room?.Knows(by) == true ? _room : null;

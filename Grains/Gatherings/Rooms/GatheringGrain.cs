@@ -15,7 +15,8 @@ internal sealed partial class GatheringGrain(
     IJournal journal,
     TimeProvider clock,
     IOptions<RoomOptions> options,
-    ILogger<GatheringGrain> log) : Grain, IGatheringGrain
+    ILogger<GatheringGrain> log
+) : Grain, IGatheringGrain
 {
     private readonly RelaySet _relays = new();
     private Room? _room;
@@ -92,15 +93,20 @@ internal sealed partial class GatheringGrain(
 
         var take = Math.Clamp(count, 1, RoomLimits.RosterPage);
         var now = room.Terms.ClosedAt ?? Now;
-        var lines = room.Attendance.People
-            .Where(static p => p.Line is not null)
+        var lines = room
+            .Attendance.People.Where(static p => p.Line is not null)
             .Select(static (p, before) => (Person: p, Place: before + 1))
             .Skip(after)
             .Where(at => only is null || (at.Person.Expected && at.Person.Presence == only))
             .Take(take + 1)
             .ToArray();
-        return Task.FromResult(new RosterPage(
-            [.. lines.Take(take).Select(at => at.Person.ToStatus(now))], lines.Length > take ? lines[take - 1].Place : null, room.Counts));
+        return Task.FromResult(
+            new RosterPage(
+                [.. lines.Take(take).Select(at => at.Person.ToStatus(now))],
+                lines.Length > take ? lines[take - 1].Place : null,
+                room.Counts
+            )
+        );
     }
 
     public async Task Tick()
@@ -191,7 +197,11 @@ internal sealed partial class GatheringGrain(
     private async Task ReadWithheld(Room room, RoomCommand[] commands)
     {
         room.Moderation.Withheld.Clear();
-        foreach (var decide in commands.OfType<DecideAppeal>().Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Head && room.IsOfficer(d.By)))
+        foreach (
+            var decide in commands
+                .OfType<DecideAppeal>()
+                .Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Head && room.IsOfficer(d.By))
+        )
         {
             if (await One(decide.Seq) is { } message)
             {
@@ -200,7 +210,8 @@ internal sealed partial class GatheringGrain(
             }
         }
 
-        async Task<Entry?> One(long seq) => (await store.Entries(Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
+        async Task<Entry?> One(long seq) =>
+            (await store.Entries(Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
     }
 
     // A 联合活动 lists members as they come, and the live part of an activity those who got a place after it opened.
@@ -211,7 +222,12 @@ internal sealed partial class GatheringGrain(
             return [];
         }
 
-        string[] unknown = [.. commands.Where(it => it is Enter or CheckIn && room.Attendance.Find(it.By.Member) is null).Select(static it => it.By.Member)];
+        string[] unknown =
+        [
+            .. commands
+                .Where(it => it is Enter or CheckIn && room.Attendance.Find(it.By.Member) is null)
+                .Select(static it => it.By.Member),
+        ];
         return unknown.Length == 0 ? [] : await store.Newcomers(Id, unknown, CancellationToken.None);
     }
 
@@ -242,10 +258,12 @@ internal sealed partial class GatheringGrain(
         return null;
     }
 
-    private void StartBeat() => _beat ??= this.RegisterGrainTimer(
-        static (grain, _) => grain.Beat(),
-        this,
-        new GrainTimerCreationOptions(RoomLimits.Beat, RoomLimits.Beat) { KeepAlive = true });
+    private void StartBeat() =>
+        _beat ??= this.RegisterGrainTimer(
+            static (grain, _) => grain.Beat(),
+            this,
+            new GrainTimerCreationOptions(RoomLimits.Beat, RoomLimits.Beat) { KeepAlive = true }
+        );
 
     private async Task Beat()
     {
@@ -293,8 +311,10 @@ internal sealed partial class GatheringGrain(
         Pay(draft.Awards);
         foreach (var (kind, only) in draft.News)
         {
-            GrainFactory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
-                .Announce(new GatheringNews(kind, room.ToBrief(), only)).Ignore();
+            GrainFactory
+                .Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+                .Announce(new GatheringNews(kind, room.ToBrief(), only))
+                .Ignore();
         }
 
         draft.TellMembers(GrainFactory);
@@ -322,7 +342,9 @@ internal sealed partial class GatheringGrain(
         }
 
         var roster = withRoster || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
-        _relays.Publish(new RoomFrame(Id, room.Epoch, room.Head, [.. draft.Entries], room.Counts, roster, draft.At, room.Fence));
+        _relays.Publish(
+            new RoomFrame(Id, room.Epoch, room.Head, [.. draft.Entries], room.Counts, roster, draft.At, room.Fence)
+        );
     }
 
     private void Drop(Commit outcome)
@@ -343,7 +365,9 @@ internal sealed partial class GatheringGrain(
         }
     }
 
-    private static RoomAnswer[] Answer(RoomCommand[] commands, Refusal refusal) => [.. commands.Select(_ => new RoomAnswer(refusal))];
+    private static RoomAnswer[] Answer(RoomCommand[] commands, Refusal refusal) =>
+        [.. commands.Select(_ => new RoomAnswer(refusal))];
+
     private const int ReplayPage = 1_000;
     private const int MemberBatch = 500;
 

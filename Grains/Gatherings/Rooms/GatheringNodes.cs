@@ -7,13 +7,21 @@ namespace Grains.Gatherings;
 internal sealed class GatheringNodes : IFeature, INodeEnds
 {
     // Whoever runs such a gathering is fenced out and loads the new path: its officers' rights follow it.
-    public void Moves(Changes changes, string from, string to) => changes.May($"""
-        update gathering
-        set node_path = {to} || substr(node_path, length({from}) + 1), fence = fence + case when state in ('Planned', 'Open') then 1 else 0 end
-        where node_path >= {from} and node_path < {Paths.End(from)}
-        """);
+    public void Moves(Changes changes, string from, string to) =>
+        changes.May(
+            $"""
+            update gathering
+            set node_path = {to} || substr(node_path, length({from}) + 1), fence = fence + case
+                when state in ('Planned', 'Open') then 1 else 0 end
+            where node_path >= {from} and node_path < {Paths.End(from)}
+            """
+        );
 
-    public void Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"""
-        update gathering set node = {into}, node_name = (select n.name from node n where n.id = {into}) where node = {node} and state = 'Planned'
-        """);
+    public void Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May(
+            $"""
+            update gathering set node = {into}, node_name = (select n.name from node n where n.id = {into})
+                where node = {node} and state = 'Planned'
+            """
+        );
 }

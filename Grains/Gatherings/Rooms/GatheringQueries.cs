@@ -10,7 +10,14 @@ namespace Grains.Gatherings;
 /// <param name="Present">实到: expected members who came in at least once.</param>
 /// <param name="Excused">请假: expected members excused who did not come.</param>
 public sealed record GatheringSummary(
-    GatheringCharter Charter, GatheringTerms Terms, string Epoch, long Head, int Expected, int Present, int Excused)
+    GatheringCharter Charter,
+    GatheringTerms Terms,
+    string Epoch,
+    long Head,
+    int Expected,
+    int Present,
+    int Excused
+)
 {
     /// <summary>The figures of a gathering in which nobody is now.</summary>
     public Counts Counts(int eligible = 0) => new(Expected, Present, Excused, 0, eligible, 0);
@@ -21,8 +28,10 @@ public enum GatheringScope
 {
     /// <summary>Open now.</summary>
     Live,
+
     /// <summary>Planned, the next first.</summary>
     Planned,
+
     /// <summary>Closed or signed, the latest first.</summary>
     Recent,
 }
@@ -34,109 +43,183 @@ public enum GatheringScope
 [method: ExplicitConstructor]
 public sealed record RosterPlace(string Gathering, bool? Expected, Presence Presence, bool Inside);
 
-/// <summary>Gatherings of a member (by the frozen roster, before that by the node's path) and of an officer's subtree.</summary>
+/// <summary>
+/// Gatherings of a member (by the frozen roster, before that by the node's path) and of an officer's subtree.
+/// </summary>
 public sealed class GatheringQueries(HubDatabase database) : IFeature
 {
     public async Task<GatheringSummary?> One(string id, CancellationToken cancellation = default) =>
         await Read($"g.id = {id}", cancellation) is [var one] ? one : null;
 
     public Task<IReadOnlyList<GatheringSummary>> OfMember(
-        string member, GatheringScope scope, int? count = null, CancellationToken cancellation = default)
+        string member,
+        GatheringScope scope,
+        int? count = null,
+        CancellationToken cancellation = default
+    )
     {
         // What is over is frozen: the member's own lines lead straight to it.
-        Sql own = $"g.id in (select r.gathering from roster_line r where r.member = {member} union select id from gathering where recorder = {member})";
+        Sql own =
+            $"g.id in (select r.gathering from roster_line r where r.member = {member} union select id from gathering where recorder = {member})";
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), count, cancellation);
     }
 
     /// <summary>Gatherings of the node at <paramref name="path"/> and of everything below it.</summary>
     public Task<IReadOnlyList<GatheringSummary>> OfSubtree(
-        string path, GatheringScope scope, int? count = null, CancellationToken cancellation = default) =>
-        List(scope, $"g.node_path >= {path} and g.node_path < {Paths.End(path)}", count, cancellation);
+        string path,
+        GatheringScope scope,
+        int? count = null,
+        CancellationToken cancellation = default
+    ) => List(scope, $"g.node_path >= {path} and g.node_path < {Paths.End(path)}", count, cancellation);
 
     /// <summary>The member's place in each of the gatherings.</summary>
-    public async Task<IReadOnlyList<RosterPlace>> Places(string member, string[] gatherings, CancellationToken cancellation = default) =>
-        gatherings.Length == 0 ? [] : await database.Query<RosterPlace>($"""
-            select g.id as gathering, r.expected,
-                case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member} and a.inside = 1) then 'Present'
-                    when exists (select 1 from excuse e where e.gathering = g.id and e.member = {member}) then 'Excused'
-                    else 'Absent' end as presence,
-                coalesce((select a.inside from attendance_mark a where a.gathering = g.id and a.member = {member} order by a.id desc limit 1), 0) as inside
-            from gathering g left join roster_line r on r.gathering = g.id and r.member = {member}
-            where g.id in {gatherings}
-            """, cancellation);
+    public async Task<IReadOnlyList<RosterPlace>> Places(
+        string member,
+        string[] gatherings,
+        CancellationToken cancellation = default
+    ) =>
+        gatherings.Length == 0
+            ? []
+            : await database.Query<RosterPlace>(
+                $"""
+                select g.id as gathering, r.expected,
+                    case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
+                        and a.inside = 1) then 'Present'
+                        when exists (select 1 from excuse e where e.gathering = g.id and e.member = {member})
+                            then 'Excused'
+                        else 'Absent' end as presence,
+                    coalesce((select a.inside from attendance_mark a where a.gathering = g.id and a.member = {member}
+                        order by a.id desc limit 1), 0) as inside
+                from gathering g left join roster_line r on r.gathering = g.id and r.member = {member}
+                where g.id in {gatherings}
+                """,
+                cancellation
+            );
 
-    /// <summary>Which of the members are invited to a gathering that spans units, and whether they are expected.</summary>
-    public async Task<Dictionary<string, bool>> Invited(string gathering, string[] members, CancellationToken cancellation = default) =>
-        (await database.Query<(string Member, long Expected)>($"""
-            select member, expected from (
-                select m.id as member, coalesce(r.expected, {Rosters.Invitation}) as expected
-                from gathering g join member m on m.id in {members} left join roster_line r on r.gathering = g.id and r.member = m.id
-                where g.id = {gathering}) asked
-            where expected is not null
-            """, cancellation)).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
+    /// <summary>
+    /// Which of the members are invited to a gathering that spans units, and whether they are expected.
+    /// </summary>
+    public async Task<Dictionary<string, bool>> Invited(
+        string gathering,
+        string[] members,
+        CancellationToken cancellation = default
+    ) =>
+        (
+            await database.Query<(string Member, long Expected)>(
+                $"""
+                select member, expected from (
+                    select m.id as member, coalesce(r.expected, {Rosters.Invitation}) as expected
+                    from gathering g join member m on m.id in {members} left join roster_line r on r.gathering = g.id
+                        and r.member = m.id
+                    where g.id = {gathering}) asked
+                where expected is not null
+                """,
+                cancellation
+            )
+        ).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
 
     /// <summary>How many of each frozen roster may vote.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> Eligible(string[] gatherings, CancellationToken cancellation = default) =>
-        (gatherings.Length == 0 ? [] : await database.Query<(string Gathering, int Count)>($"""
-            select gathering, count(*) from roster_line where gathering in {gatherings} and eligible = 1 group by gathering
-            """, cancellation)).ToDictionary(static row => row.Gathering, static row => row.Count, StringComparer.Ordinal);
+    public async Task<IReadOnlyDictionary<string, int>> Eligible(
+        string[] gatherings,
+        CancellationToken cancellation = default
+    ) =>
+        (
+            gatherings.Length == 0
+                ? []
+                : await database.Query<(string Gathering, int Count)>(
+                    $"""
+                    select gathering, count(*) from roster_line where gathering in {gatherings} and eligible = 1
+                        group by gathering
+                    """,
+                    cancellation
+                )
+        ).ToDictionary(static row => row.Gathering, static row => row.Count, StringComparer.Ordinal);
 
-    private Task<IReadOnlyList<GatheringSummary>> List(GatheringScope scope, Sql which, int? count, CancellationToken cancellation)
+    private Task<IReadOnlyList<GatheringSummary>> List(
+        GatheringScope scope,
+        Sql which,
+        int? count,
+        CancellationToken cancellation
+    )
     {
         Sql list = scope switch
         {
             GatheringScope.Live => $"g.state = 'Open' and {which} order by g.opens_at desc, g.id",
             GatheringScope.Planned => $"g.state = 'Planned' and {which} order by g.opens_at, g.id",
-            _ => $"g.state in ('Closed', 'Signed', 'NotHeld') and g.trial = 0 and {which} order by g.opens_at desc, g.id",
+            _ =>
+                $"g.state in ('Closed', 'Signed', 'NotHeld') and g.trial = 0 and {which} order by g.opens_at desc, g.id",
         };
         return Read($"{list} limit {Paging.Clamp(count)}", cancellation);
     }
 
     private async Task<IReadOnlyList<GatheringSummary>> Read(Sql which, CancellationToken cancellation) =>
-    [
-        .. (await database.Query<SummaryRow>($"""
-            select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
-                g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
-                g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial,
-                (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
-                (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
-                    select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1)) as present,
-                (select count(*) from roster_line r
-                    join excuse e on e.gathering = r.gathering and e.member = r.member
-                    where r.gathering = g.id and r.expected = 1 and not exists (
-                        select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1)) as excused
-            from gathering g where {which}
-            """, cancellation)).Select(static row => new GatheringSummary(row.Charter, row.Terms, row.Epoch, row.Head, row.Expected, row.Present, row.Excused)),
-    ];
+        [
+            .. (
+                await database.Query<SummaryRow>(
+                    $"""
+                    select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner,
+                        g.summoner_name,
+                        g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds,
+                            g.epoch, g.head,
+                        g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial,
+                        (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
+                        (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
+                            select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
+                                and a.inside = 1)) as present,
+                        (select count(*) from roster_line r
+                            join excuse e on e.gathering = r.gathering and e.member = r.member
+                            where r.gathering = g.id and r.expected = 1 and not exists (
+                                select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
+                                    and a.inside = 1)) as excused
+                    from gathering g where {which}
+                    """,
+                    cancellation
+                )
+            ).Select(static row => new GatheringSummary(
+                row.Charter,
+                row.Terms,
+                row.Epoch,
+                row.Head,
+                row.Expected,
+                row.Present,
+                row.Excused
+            )),
+        ];
 
     // Once frozen the roster decides; before, the member's place in the tree and the categories that attend (rules §1).
-    internal static Sql Covers(string member) => $"""
-        (
-            (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id and r.member = {member}))
-            or g.recorder = {member}
-            or ({ByList} and exists (select 1 from member m where m.id = {member} and {Rosters.Invitation} is not null))
-            or (g.frozen = 0 and {OfCommittee} and exists (
-                select 1 from office o where o.member = {member} and o.node = g.node and {Rosters.CommitteePost} and {Rosters.Held($"g.opens_at")}))
-            or (g.frozen = 0 and not ({ByList}) and exists (
-                select 1 from office o join member m on m.id = o.member join node h on h.id = m.node
-                where o.member = {member} and o.node = g.node and {Rosters.SentIn($"g.node_path")} and {Rosters.Held($"g.opens_at")}))
-            or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
-                select 1 from member m join node n on n.id = m.node
-                where m.id = {member} and n.dissolved_at is null
-                    and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
-                        and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
-                    and (m.category in ('Full', 'Probationary', 'Disciplined')
-                        or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
-            or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
-                select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
-                where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
-                    and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
-                        and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
-                    and (s.kind <> 'Seat' or g.type in ('Flash', 'Lesson', 'ThemeDay'))
-                    and (s.kind in ('Seat', 'Life') or m.category in ('Full', 'Probationary', 'Disciplined')
-                        or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
-        )
-        """;
+    internal static Sql Covers(string member) =>
+        $"""
+            (
+                (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id and r.member = {member}))
+                or g.recorder = {member}
+                or ({ByList} and exists (select 1 from member m where m.id = {member}
+                    and {Rosters.Invitation} is not null))
+                or (g.frozen = 0 and {OfCommittee} and exists (
+                    select 1 from office o where o.member = {member} and o.node = g.node and {Rosters.CommitteePost} and {Rosters.Held(
+                $"g.opens_at"
+            )}))
+                or (g.frozen = 0 and not ({ByList}) and exists (
+                    select 1 from office o join member m on m.id = o.member join node h on h.id = m.node
+                    where o.member = {member} and o.node = g.node and {Rosters.SentIn(
+                $"g.node_path"
+            )} and {Rosters.Held($"g.opens_at")}))
+                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                    select 1 from member m join node n on n.id = m.node
+                    where m.id = {member} and n.dissolved_at is null
+                        and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
+                            and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
+                        and (m.category in ('Full', 'Probationary', 'Disciplined')
+                            or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
+                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                    select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
+                    where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
+                        and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
+                            and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
+                        and (s.kind <> 'Seat' or g.type in ('Flash', 'Lesson', 'ThemeDay'))
+                        and (s.kind in ('Seat', 'Life') or m.category in ('Full', 'Probationary', 'Disciplined')
+                            or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
+            )
+            """;
 
     private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
 

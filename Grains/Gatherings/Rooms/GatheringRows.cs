@@ -44,21 +44,36 @@ internal class GatheringData
     public string? Activity { get; set; }
     public bool Trial { get; set; }
 
-    public GatheringCharter Charter => new(
-        Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)
-    {
-        Sms = Sms, Emergency = Emergency.Length > 0 ? Enum.Parse<Emergency>(Emergency) : null, Place = Place, Guests = Guests, Activity = Activity,
-        Trial = Trial,
-    };
+    public GatheringCharter Charter =>
+        new(Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)
+        {
+            Sms = Sms,
+            Emergency = Emergency.Length > 0 ? Enum.Parse<Emergency>(Emergency) : null,
+            Place = Place,
+            Guests = Guests,
+            Activity = Activity,
+            Trial = Trial,
+        };
 
-    public GatheringTerms Terms => new(State, OpenedAt, ClosesAt, ClosedAt, SlowSeconds)
-    {
-        ClockSet = TimeSpan.FromMilliseconds(ClockSet), Proceedings = Gatherings.Proceedings.Parse(Proceedings), Chaired = Chaired,
-    };
+    public GatheringTerms Terms =>
+        new(State, OpenedAt, ClosesAt, ClosedAt, SlowSeconds)
+        {
+            ClockSet = TimeSpan.FromMilliseconds(ClockSet),
+            Proceedings = Gatherings.Proceedings.Parse(Proceedings),
+            Chaired = Chaired,
+        };
 }
 
 [method: ExplicitConstructor]
-internal sealed record EntryRow(long Seq, EntryKind Kind, DateTimeOffset At, string? Author, string? ClientId, long? Target, string Body)
+internal sealed record EntryRow(
+    long Seq,
+    EntryKind Kind,
+    DateTimeOffset At,
+    string? Author,
+    string? ClientId,
+    long? Target,
+    string Body
+)
 {
     public static Sql Select => $"select seq, kind, at, author, client_id, target, body from message";
 
@@ -68,8 +83,26 @@ internal sealed record EntryRow(long Seq, EntryKind Kind, DateTimeOffset At, str
         {
             var body = EntryBody.Read(Body);
             return new Entry(
-                Seq, Kind, At, Author, body.AuthorName, ClientId, Target, body.Subject, body.Text, body.Picture, body.Value, body.Counters,
-                body.Quote, body.Clip, Poll: body.Poll, Tally: body.Tally, Why: body.Why, File: body.File, GoodDeed: body.GoodDeed ?? false)
+                Seq,
+                Kind,
+                At,
+                Author,
+                body.AuthorName,
+                ClientId,
+                Target,
+                body.Subject,
+                body.Text,
+                body.Picture,
+                body.Value,
+                body.Counters,
+                body.Quote,
+                body.Clip,
+                Poll: body.Poll,
+                Tally: body.Tally,
+                Why: body.Why,
+                File: body.File,
+                GoodDeed: body.GoodDeed ?? false
+            )
             {
                 Proceedings = body.Proceedings,
                 Vote = body.Vote,
@@ -80,10 +113,25 @@ internal sealed record EntryRow(long Seq, EntryKind Kind, DateTimeOffset At, str
 
 [method: ExplicitConstructor]
 internal sealed record MinutesRow(
-    int Version, DateTimeOffset At, string Body, string? SignedBy, string? SignedByName, DateTimeOffset? SignedAt, string? Reason)
+    int Version,
+    DateTimeOffset At,
+    string Body,
+    string? SignedBy,
+    string? SignedByName,
+    DateTimeOffset? SignedAt,
+    string? Reason
+)
 {
     public static Sql Select => $"select version, at, body, signed_by, signed_by_name, signed_at, reason from minutes";
 
     public MinutesVersion Minutes =>
-        new(Version, At, JsonSerializer.Deserialize(Body, StoredJson.Compact.MinutesBody)!, SignedBy, SignedByName, SignedAt, Reason);
+        new(
+            Version,
+            At,
+            JsonSerializer.Deserialize(Body, StoredJson.Compact.MinutesBody)!,
+            SignedBy,
+            SignedByName,
+            SignedAt,
+            Reason
+        );
 }

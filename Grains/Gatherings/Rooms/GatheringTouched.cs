@@ -1,5 +1,5 @@
-using Storage.Journal;
 using Storage;
+using Storage.Journal;
 
 namespace Grains.Gatherings;
 

@@ -29,36 +29,48 @@ public sealed class Guests(HubDatabase database) : IFeature
 
     public static bool IsGuest(string member) => member.StartsWith(Prefix, StringComparison.Ordinal);
 
-    /// <summary>Null if the name is empty or too long. It gets a suffix, so that nobody can pass for a member.</summary>
+    /// <summary>
+    /// Null if the name is empty or too long. It gets a suffix, so that nobody can pass for a member.
+    /// </summary>
     public static Actor? New(string token, string? name) =>
-        PlainText.Clean(name) is var clean && PlainText.CodePoints(clean) is > 0 and <= NameCodePoints ? ActorOf(token, $"{clean}（来宾）") : null;
+        PlainText.Clean(name) is var clean && PlainText.CodePoints(clean) is > 0 and <= NameCodePoints
+            ? ActorOf(token, $"{clean}（来宾）")
+            : null;
 
     public async Task<Actor?> Find(string gathering, string? token) =>
-        token is not null && await database.First<string>($"select name from roster_line where gathering = {gathering} and member = {IdOf(token)}") is { } name
+        token is not null
+        && await database.First<string>(
+            $"select name from roster_line where gathering = {gathering} and member = {IdOf(token)}"
+        )
+            is { } name
             ? ActorOf(token, name)
             : null;
 
     /// <summary>The code in the meeting's link. Renewing it voids the old link; guests who are inside stay.</summary>
     public async Task<string> Link(string gathering, bool renew)
     {
-        await database.Execute($"""
+        await database.Execute(
+            $"""
             insert into guest_link (gathering, code) values ({gathering}, {SessionToken.Create()})
             on conflict (gathering) do update set code = excluded.code where {renew} = 1
-            """);
+            """
+        );
         return (await Code(gathering))!;
     }
 
     // Hashes are compared, so the time it takes says nothing about the code.
-    public async Task<bool> IsLink(string gathering, string code) => await Code(gathering) is { } link && SessionToken.IdOf(link) == SessionToken.IdOf(code);
-
+    public async Task<bool> IsLink(string gathering, string code) =>
+        await Code(gathering) is { } link && SessionToken.IdOf(link) == SessionToken.IdOf(code);
 
     public static Sql ForgetLinks => $"delete from guest_link";
 
-    private Task<string?> Code(string gathering) => database.First<string>($"select code from guest_link where gathering = {gathering}");
+    private Task<string?> Code(string gathering) =>
+        database.First<string>($"select code from guest_link where gathering = {gathering}");
 
     private static string IdOf(string token) => Prefix + SessionToken.IdOf(token)[..32];
 
-    private static Actor ActorOf(string token, string name) => new(IdOf(token), name, Category.Guest, Relation.Unknown, "", "", []);
+    private static Actor ActorOf(string token, string name) =>
+        new(IdOf(token), name, Category.Guest, Relation.Unknown, "", "", []);
 }
 
 internal sealed partial class Room
@@ -78,7 +90,18 @@ internal sealed partial class Room
             return Refuse(GatheringRefusals.GuestsFull);
         }
 
-        Admit(new RosterLine(guest.Member, guest.Name, "", guest.Category, guest.Relation, Expected: false, Eligible: false), draft);
+        Admit(
+            new RosterLine(
+                guest.Member,
+                guest.Name,
+                "",
+                guest.Category,
+                guest.Relation,
+                Expected: false,
+                Eligible: false
+            ),
+            draft
+        );
         return KeepSeated(guest, draft);
     }
 

@@ -1,14 +1,23 @@
 namespace Grains.Gatherings;
 
-/// <summary>A room as web nodes know it: a gathering, or the chat of a branch or group. They bring it commands and relay its frames.</summary>
+/// <summary>
+/// A room as web nodes know it: a gathering, or the chat of a branch or group. They bring it commands and relay its
+/// frames.
+/// </summary>
 [Alias("room")]
 public interface IRoomGrain : IGrainWithStringKey
 {
-    /// <summary>Decides commands in order and answers each. Sent by one web node, one batch in flight (≤<see cref="RoomLimits.BatchCommands"/>).</summary>
+    /// <summary>
+    /// Decides commands in order and answers each. Sent by one web node, one batch in flight
+    /// (≤<see cref="RoomLimits.BatchCommands"/>).
+    /// </summary>
     [Alias("submit")]
     Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands);
 
-    /// <summary>Takes or renews a node's lease on the frames (<see cref="RoomLimits.RelayLease"/>); null where no such room is live.</summary>
+    /// <summary>
+    /// Takes or renews a node's lease on the frames (<see cref="RoomLimits.RelayLease"/>); null where no such room is
+    /// live.
+    /// </summary>
     [Alias("subscribe")]
     Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay);
 
@@ -29,11 +38,15 @@ public interface IGatheringGrain : IRoomGrain
     [Alias("summon")]
     Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
 
-    /// <summary>A page of the roster as it stands, after its first <paramref name="after"/> lines; officers only.</summary>
+    /// <summary>
+    /// A page of the roster as it stands, after its first <paramref name="after"/> lines; officers only.
+    /// </summary>
     [Alias("roster"), ReadOnly]
     Task<RosterPage> Roster(int after, int count, Presence? only);
 
-    /// <summary>Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.</summary>
+    /// <summary>
+    /// Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.
+    /// </summary>
     [Alias("sign")]
     Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null);
 
@@ -53,7 +66,10 @@ public interface IGatheringGrain : IRoomGrain
     [Alias("chair-desk")]
     Task<ChairDesk?> ChairDesk(Actor by);
 
-    /// <summary>Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets nothing.</summary>
+    /// <summary>
+    /// Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets
+    /// nothing.
+    /// </summary>
     [Alias("tick")]
     Task Tick();
 }
@@ -71,11 +87,13 @@ public sealed record SignAnswer([property: Id(0)] Refusal? Refusal, [property: I
 public sealed record GatheringBrief(
     [property: Id(0)] GatheringCharter Charter,
     [property: Id(1)] GatheringTerms Terms,
-    [property: Id(2)] Counts Counts);
+    [property: Id(2)] Counts Counts
+);
 
 /// <summary>A page of the roster; <paramref name="Next"/> continues, null at the end. It is a place in the list, for a member id would tell who is withheld.</summary>
 [GenerateSerializer, Immutable, Alias("roster-page")]
 public sealed record RosterPage(
     [property: Id(0)] RosterStatus[] Lines,
     [property: Id(1)] int? Next,
-    [property: Id(2)] Counts Counts);
+    [property: Id(2)] Counts Counts
+);

@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>Decides in the thread below an item or in a topic of the forum, one batch after the other. Key: its id.</summary>
+/// <summary>
+/// Decides in the thread below an item or in a topic of the forum, one batch after the other. Key: its id.
+/// </summary>
 [Alias("reflections")]
 public interface IReflectionsGrain : IGrainWithStringKey
 {
@@ -20,14 +22,19 @@ public sealed record TakeBack(Actor By, [property: Id(0)] long Seq) : RoomComman
 public enum Worth
 {
     Point,
+
     /// <summary>It has too few different characters.</summary>
     Short,
+
     /// <summary>Most of it stands in the article.</summary>
     Copied,
+
     /// <summary>It resembles another one: whose is told to nobody.</summary>
     Alike,
+
     /// <summary>There is too little speech.</summary>
     Silent,
+
     /// <summary>Its author earns no points.</summary>
     Nothing,
 }

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>A web node's observer of one gathering. A lost frame is found by the next one (or the beat each second) and read again.</summary>
+/// <summary>
+/// A web node's observer of one gathering. A lost frame is found by the next one (or the beat each second) and read
+/// again.
+/// </summary>
 [Alias("relay-observer")]
 public interface IRelayObserver : IGrainObserver
 {
@@ -9,8 +12,13 @@ public interface IRelayObserver : IGrainObserver
 }
 
 /// <summary>What changed since the last frame. Without entries it is a beat that tells the head.</summary>
-/// <param name="Head">Seq of the last committed entry; <paramref name="Entries"/> end with it where there are any.</param>
-/// <param name="Incarnation">Raised by every new activation. A relay that sees another one than it subscribed to subscribes again and sends <see cref="Enter"/> for all its devices.</param>
+/// <param name="Head">
+/// Seq of the last committed entry; <paramref name="Entries"/> end with it where there are any.
+/// </param>
+/// <param name="Incarnation">
+/// Raised by every new activation. A relay that sees another one than it subscribed to subscribes again and sends
+/// <see cref="Enter"/> for all its devices.
+/// </param>
 /// <param name="Roster">Lines that changed, for officers only; never relayed to the room.</param>
 [GenerateSerializer, Immutable, Alias("room-frame")]
 public sealed record RoomFrame(
@@ -21,7 +29,8 @@ public sealed record RoomFrame(
     [property: Id(4)] Counts Counts,
     [property: Id(5)] RosterStatus[] Roster,
     [property: Id(6)] DateTimeOffset At,
-    [property: Id(7)] long Incarnation)
+    [property: Id(7)] long Incarnation
+)
 {
     /// <summary>Members who do not belong to the chat any more: from this frame on nothing is told to them.</summary>
     [Id(8)]
@@ -35,4 +44,5 @@ public sealed record RoomSnapshot(
     [property: Id(1)] string Epoch,
     [property: Id(2)] RoomState State,
     [property: Id(3)] Counts Counts,
-    [property: Id(4)] long Incarnation);
+    [property: Id(4)] long Incarnation
+);

@@ -5,9 +5,13 @@ using Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Keeps a member from speaking, who reads the <paramref name="Reason"/>; without one the member may speak again.</summary>
+/// <summary>
+/// Keeps a member from speaking, who reads the <paramref name="Reason"/>; without one the member may speak again.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("mute")]
-public sealed record Mute(Actor By, [property: Id(0)] string Member, [property: Id(2)] string? Reason) : RoomCommand(By), IOrder
+public sealed record Mute(Actor By, [property: Id(0)] string Member, [property: Id(2)] string? Reason)
+    : RoomCommand(By),
+        IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideMute(this, draft);
 }
@@ -19,7 +23,9 @@ public sealed record SetSlowMode(Actor By, [property: Id(0)] int Seconds) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideSlow(this, draft);
 }
 
-/// <summary>Moves the end by <paramref name="Minutes"/> (1–60); only an election takes it past the longest length of its kind.</summary>
+/// <summary>
+/// Moves the end by <paramref name="Minutes"/> (1–60); only an election takes it past the longest length of its kind.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("extend")]
 public sealed record Extend(Actor By, [property: Id(0)] int Minutes) : RoomCommand(By), IOrder
 {
@@ -28,7 +34,9 @@ public sealed record Extend(Actor By, [property: Id(0)] int Minutes) : RoomComma
 
 /// <summary>Puts a decision on record (≤500 characters).</summary>
 [GenerateSerializer, Immutable, Alias("decide")]
-public sealed record Decide(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text) : RoomCommand(By), IOrder
+public sealed record Decide(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+    : RoomCommand(By),
+        IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideDecision(this, draft);
 }
@@ -40,7 +48,9 @@ public sealed record SummonAgain(Actor By) : RoomCommand(By), IOrder
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideAgain(this, draft);
 }
 
-/// <summary>Calls one absent member once more; at most once a minute. Only that member and the audit learn of it.</summary>
+/// <summary>
+/// Calls one absent member once more; at most once a minute. Only that member and the audit learn of it.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("remind")]
 public sealed record Remind(Actor By, [property: Id(0)] string Member) : RoomCommand(By), IOrder
 {
@@ -88,7 +98,15 @@ internal sealed partial class Room
             LowerHandOf(mute.Member, draft);
         }
 
-        var entry = new Entry(draft.NextSeq, on ? EntryKind.Muted : EntryKind.Unmuted, draft.At, mute.By.Member, Subject: mute.Member, Text: who.Name, Why: on ? why : null);
+        var entry = new Entry(
+            draft.NextSeq,
+            on ? EntryKind.Muted : EntryKind.Unmuted,
+            draft.At,
+            mute.By.Member,
+            Subject: mute.Member,
+            Text: who.Name,
+            Why: on ? why : null
+        );
         return Order(draft, entry, on ? MemberActions.Mute : MemberActions.Unmute);
     }
 
@@ -105,7 +123,11 @@ internal sealed partial class Room
         }
 
         Change(draft, Terms with { SlowSeconds = slow.Seconds });
-        return Order(draft, new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.By.Member, Value: slow.Seconds), RoomActions.SlowMode);
+        return Order(
+            draft,
+            new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.By.Member, Value: slow.Seconds),
+            RoomActions.SlowMode
+        );
     }
 
     internal RoomAnswer DecideExtend(Extend extend, Draft draft)
@@ -120,7 +142,17 @@ internal sealed partial class Room
         }
 
         Change(draft, Terms with { ClosesAt = until });
-        return Order(draft, new Entry(draft.NextSeq, EntryKind.Extended, draft.At, extend.By.Member, Value: until.ToUnixTimeMilliseconds()), RoomActions.Extend);
+        return Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.Extended,
+                draft.At,
+                extend.By.Member,
+                Value: until.ToUnixTimeMilliseconds()
+            ),
+            RoomActions.Extend
+        );
     }
 
     internal RoomAnswer DecideDecision(Decide decide, Draft draft)
@@ -142,13 +174,28 @@ internal sealed partial class Room
         }
 
         long? item = Proceedings.Current > 0 ? Proceedings.Current : null;
-        return Order(draft, new Entry(draft.NextSeq, EntryKind.Decision, draft.At, decide.By.Member, decide.By.Name, decide.ClientId, Text: text, Value: item), RoomActions.Decide);
+        return Order(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.Decision,
+                draft.At,
+                decide.By.Member,
+                decide.By.Name,
+                decide.ClientId,
+                Text: text,
+                Value: item
+            ),
+            RoomActions.Decide
+        );
     }
 
     internal RoomAnswer DecideAgain(SummonAgain again, Draft draft)
     {
         // Who was reminded alone a moment ago is not called twice.
-        var absent = Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent }).ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
+        var absent = Attendance
+            .People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
+            .ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
         if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || (absent[true].Any() && !absent[false].Any()))
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
@@ -156,7 +203,11 @@ internal sealed partial class Room
 
         draft.Add(new Call(draft.At));
         draft.News.Add(("again", [.. absent[false]]));
-        return Order(draft, new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.By.Member), RoomActions.SummonAgain);
+        return Order(
+            draft,
+            new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.By.Member),
+            RoomActions.SummonAgain
+        );
     }
 
     internal RoomAnswer DecideRemind(Remind remind, Draft draft)
@@ -186,7 +237,8 @@ internal sealed partial class Room
         return Done with { At = draft.At };
     }
 
-    private static bool IsReminded(Attendee who, DateTimeOffset now) => now - who.RemindedAt < RoomLimits.SummonAgainEvery;
+    private static bool IsReminded(Attendee who, DateTimeOffset now) =>
+        now - who.RemindedAt < RoomLimits.SummonAgainEvery;
 
     internal RoomAnswer DecideClose(Close close, Draft draft)
     {
@@ -212,7 +264,8 @@ internal sealed partial class Room
 [method: ExplicitConstructor]
 public sealed record Reminder(string Member, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

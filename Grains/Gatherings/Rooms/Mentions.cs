@@ -2,7 +2,9 @@ using System.Buffers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who takes part, by name: finds whom a text mentions as <c>@姓名</c>. Two of one name are both meant.</summary>
+/// <summary>
+/// Who takes part, by name: finds whom a text mentions as <c>@姓名</c>. Two of one name are both meant.
+/// </summary>
 internal sealed class NameBook
 {
     /// <summary>Members whom one message can mention: nobody calls everybody.</summary>
@@ -13,7 +15,9 @@ internal sealed class NameBook
 
     public NameBook(IEnumerable<(string Member, string Name)> people)
     {
-        var members = people.Where(static who => who.Name.Length > 0).GroupBy(static who => who.Name, static who => who.Member, StringComparer.Ordinal)
+        var members = people
+            .Where(static who => who.Name.Length > 0)
+            .GroupBy(static who => who.Name, static who => who.Member, StringComparer.Ordinal)
             .ToDictionary(static alike => alike.Key, static alike => alike.ToArray(), StringComparer.Ordinal);
         _members = members.GetAlternateLookup<ReadOnlySpan<char>>();
         _longest = members.Keys.Select(static name => name.Length).DefaultIfEmpty().Max();
@@ -25,7 +29,7 @@ internal sealed class NameBook
     public List<string> Find(string text)
     {
         var found = new List<string>();
-        for (var rest = text.AsSpan(); found.Count < Most && rest.IndexOfAny(Signs) is >= 0 and var sign;)
+        for (var rest = text.AsSpan(); found.Count < Most && rest.IndexOfAny(Signs) is >= 0 and var sign; )
         {
             rest = rest[(sign + 1)..];
             for (var length = Math.Min(_longest, rest.Length); length > 0; length--)
@@ -58,9 +62,21 @@ internal sealed partial class Room
             return;
         }
 
-        var members = mentions ? (Names ??= new NameBook(Attendance.People.Where(static who => who.Line is not null).Select(static who => (who.Member, who.Name)))).Find(message.Text!) : [];
+        var members = mentions
+            ? (
+                Names ??= new NameBook(
+                    Attendance
+                        .People.Where(static who => who.Line is not null)
+                        .Select(static who => (who.Member, who.Name))
+                )
+            ).Find(message.Text!)
+            : [];
         // Who only looked in from above and has left takes part no more. Of a chat's people the line itself finds out.
-        if (message.Target is { } target && Posting.AuthorOf(target) is { } answered && (Chat.Is(Id) || Attendance.Find(answered) is { Line: not null } or { Inside: true }))
+        if (
+            message.Target is { } target
+            && Posting.AuthorOf(target) is { } answered
+            && (Chat.Is(Id) || Attendance.Find(answered) is { Line: not null } or { Inside: true })
+        )
         {
             members.Add(answered);
         }

@@ -2,7 +2,9 @@ using Grains.Organisation;
 
 namespace Grains.Gatherings;
 
-/// <summary>Where people say something that others may find out of place: a gathering, or the thread below a study item.</summary>
+/// <summary>
+/// Where people say something that others may find out of place: a gathering, or the thread below a study item.
+/// </summary>
 internal interface ITalk
 {
     string Id { get; }
@@ -21,7 +23,9 @@ internal sealed class Moderation(ITalk talk)
 
     public FlagBook Flags { get; } = new();
 
-    /// <summary>Hidden messages as they stood, with their latest text: read before a turn that may restore them.</summary>
+    /// <summary>
+    /// Hidden messages as they stood, with their latest text: read before a turn that may restore them.
+    /// </summary>
     public Dictionary<long, Entry> Withheld { get; } = [];
 
     public RoomAnswer Flag(Flag flag, Draft draft)
@@ -32,8 +36,12 @@ internal sealed class Moderation(ITalk talk)
         }
 
         var reason = PlainText.Clean(flag.Reason);
-        var refusal = PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
-            : talk.Posting.AuthorOf(flag.Seq) is not { } author || talk.Posting.IsHidden(flag.Seq) || author == flag.By.Member ? ModerationRefusals.FlagTarget
+        var refusal =
+            PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
+            : talk.Posting.AuthorOf(flag.Seq) is not { } author
+            || talk.Posting.IsHidden(flag.Seq)
+            || author == flag.By.Member
+                ? ModerationRefusals.FlagTarget
             : Flags.FlagsBy(flag.By.Member) >= RoomLimits.FlagsMost ? ModerationRefusals.FlagTooMany
             : null;
         if (refusal is not null)
@@ -63,13 +71,18 @@ internal sealed class Moderation(ITalk talk)
             draft.Audit(dismiss.By.Member, MessageActions.DismissFlags, talk.Id);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     public RoomAnswer Hide(Hide hide, Draft draft)
     {
         var reason = PlainText.Clean(hide.Reason);
-        var refusal = reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints ? ModerationRefusals.HideReason
+        var refusal =
+            reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints
+                ? ModerationRefusals.HideReason
             : talk.Posting.AuthorOf(hide.Seq) is null || talk.Posting.IsHidden(hide.Seq) ? ModerationRefusals.HideTarget
             : talk.Posting.IsRestored(hide.Seq) ? ModerationRefusals.HideRestored
             : null;
@@ -79,7 +92,11 @@ internal sealed class Moderation(ITalk talk)
         }
 
         draft.Told.Add(talk.Posting.AuthorOf(hide.Seq)!);
-        return Order(draft, TakeAway(draft, hide.Seq, hide.By.Member, reason, FlagsSettled.Hidden), MessageActions.Hide);
+        return Order(
+            draft,
+            TakeAway(draft, hide.Seq, hide.By.Member, reason, FlagsSettled.Hidden),
+            MessageActions.Hide
+        );
     }
 
     /// <summary>The author takes it back: then nobody is shown it any more, officers neither.</summary>
@@ -95,21 +112,35 @@ internal sealed class Moderation(ITalk talk)
             talk.Write(draft, TakeAway(draft, back.Seq, back.By.Member, "", FlagsSettled.TakenBack));
         }
 
-        return talk.Posting.HiddenBy(back.Seq) == back.By.Member ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.HideTarget);
+        return talk.Posting.HiddenBy(back.Seq) == back.By.Member
+            ? Done with
+            {
+                At = draft.At,
+            }
+            : new RoomAnswer(ModerationRefusals.HideTarget);
     }
 
     public RoomAnswer Appeal(Appeal appeal, Draft draft)
     {
         var text = PlainText.Clean(appeal.Text, lines: true);
         // What its author took back is hidden by nobody else.
-        if (talk.Posting.AuthorOf(appeal.Seq) != appeal.By.Member || !talk.Posting.IsHidden(appeal.Seq) || talk.Posting.HiddenBy(appeal.Seq) == appeal.By.Member)
+        if (
+            talk.Posting.AuthorOf(appeal.Seq) != appeal.By.Member
+            || !talk.Posting.IsHidden(appeal.Seq)
+            || talk.Posting.HiddenBy(appeal.Seq) == appeal.By.Member
+        )
         {
             return new RoomAnswer(ModerationRefusals.AppealTarget);
         }
 
         if (Flags.AppealOf(appeal.Seq) is { } standing && (standing.Restored is not null || standing.Text == text))
         {
-            return standing.Text == text ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.AppealDecided);
+            return standing.Text == text
+                ? Done with
+                {
+                    At = draft.At,
+                }
+                : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
         if (talk.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
@@ -122,7 +153,16 @@ internal sealed class Moderation(ITalk talk)
             return new RoomAnswer(ModerationRefusals.AppealText);
         }
 
-        Put(draft, new AppealFact(appeal.Seq, appeal.By.Member, text, draft.At, Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }));
+        Put(
+            draft,
+            new AppealFact(
+                appeal.Seq,
+                appeal.By.Member,
+                text,
+                draft.At,
+                Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }
+            )
+        );
         draft.Audit(appeal.By.Member, MessageActions.Appeal, talk.Id, $"{appeal.Seq}");
         return Done with { At = draft.At };
     }
@@ -135,7 +175,10 @@ internal sealed class Moderation(ITalk talk)
             draft.Audit(escalate.By.Member, MessageActions.Escalate, talk.Id, $"{appeal.Seq}");
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     public RoomAnswer Decide(DecideAppeal decide, Draft draft)
@@ -148,12 +191,20 @@ internal sealed class Moderation(ITalk talk)
 
         if (appeal.Restored is { } decided)
         {
-            return decided == decide.Restore ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.AppealDecided);
+            return decided == decide.Restore
+                ? Done with
+                {
+                    At = draft.At,
+                }
+                : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
         // Who decided may not review (rules §8).
-        var refusal = talk.Posting.HiddenBy(decide.Seq) == decide.By.Member || appeal.Member == decide.By.Member ? ModerationRefusals.AppealSameOfficer
-            : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0) ? ModerationRefusals.AppealNote
+        var refusal =
+            talk.Posting.HiddenBy(decide.Seq) == decide.By.Member || appeal.Member == decide.By.Member
+                ? ModerationRefusals.AppealSameOfficer
+            : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
+                ? ModerationRefusals.AppealNote
             : decide.Restore && !Withheld.ContainsKey(decide.Seq) ? Rulebook.Busy
             : null;
         if (refusal is not null)
@@ -174,10 +225,23 @@ internal sealed class Moderation(ITalk talk)
         var entry = decide.Restore
             ? Withheld[decide.Seq] with
             {
-                Seq = draft.NextSeq, Kind = EntryKind.Restored, At = draft.At, Author = decide.By.Member, AuthorName = null, ClientId = null,
-                Target = decide.Seq, Quote = null,
+                Seq = draft.NextSeq,
+                Kind = EntryKind.Restored,
+                At = draft.At,
+                Author = decide.By.Member,
+                AuthorName = null,
+                ClientId = null,
+                Target = decide.Seq,
+                Quote = null,
             }
-            : new Entry(draft.NextSeq, EntryKind.AppealDenied, draft.At, decide.By.Member, Target: decide.Seq, Text: note);
+            : new Entry(
+                draft.NextSeq,
+                EntryKind.AppealDenied,
+                draft.At,
+                decide.By.Member,
+                Target: decide.Seq,
+                Text: note
+            );
         return Order(draft, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
     }
 

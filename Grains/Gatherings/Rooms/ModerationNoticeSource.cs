@@ -14,9 +14,14 @@ public sealed class ModerationNoticeSource(HubDatabase database) : IFeature, INo
     }
 
     /// <summary>Messages of the member that were hidden or judged on appeal since.</summary>
-    public Task<IReadOnlyList<HiddenMessage>> Hidden(string member, DateTimeOffset since, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<HiddenMessage>> Hidden(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation
+    ) =>
         // Whoever said something was inside, or wrote it below an item.
-        database.Query<HiddenMessage>($"""
+        database.Query<HiddenMessage>(
+            $"""
             select w.gathering, w.topic, w.node, w.node_name, h.target as seq, h.body, h.at as hidden_at,
                 case when a.seq is null then 0 else 1 end as appealed, a.restored, a.decided_at
             from (
@@ -27,22 +32,27 @@ public sealed class ModerationNoticeSource(HubDatabase database) : IFeature, INo
                 join message m on m.gathering = h.gathering and m.seq = h.target and m.author = {member}
                 union all
                 select distinct c.id, n.name, n.id, n.name, h.seq
-                from membership s join node b on b.id = s.node join chat c on c.node in (b.id, b.parent) join node n on n.id = c.node
+                from membership s join node b on b.id = s.node join chat c on c.node in (b.id, b.parent)
+                    join node n on n.id = c.node
                 join message h on h.gathering = c.id and h.kind = 'Hidden'
                 join message m on m.gathering = h.gathering and m.seq = h.target and m.author = {member}
                 where s.member = {member} and s.until is null
                 union all
                 select i.id, t.title, i.node, n.name, r.hidden
-                from reflection r join study_item i on i.id = r.item join study_text t on t.item = i.id and t.version = i.version join node n on n.id = i.node
+                from reflection r join study_item i on i.id = r.item join study_text t on t.item = i.id
+                    and t.version = i.version join node n on n.id = i.node
                 where r.member = {member} and r.hidden is not null and i.withdrawn_at is null
                 union all
-                select t.id, t.title, t.node, n.name, r.hidden from reflection r join forum_topic t on t.id = r.item join node n on n.id = t.node
+                select t.id, t.title, t.node, n.name, r.hidden from reflection r join forum_topic t on t.id = r.item
+                    join node n on n.id = t.node
                 where r.member = {member} and r.hidden is not null) w
             join message h on h.gathering = w.gathering and h.seq = w.seq and h.author <> {member}
             left join appeal a on a.gathering = h.gathering and a.seq = h.target
             where h.at > {since} or a.decided_at > {since}
             order by h.at desc, w.gathering, h.target limit {Paging.Default}
-            """, cancellation);
+            """,
+            cancellation
+        );
 
     private static NoticeView Of(HiddenMessage it) =>
         new(NoticeKind.Hidden, $"{it.Gathering}/{it.Seq}", it.Node, it.NodeName, it.DecidedAt ?? it.HiddenAt)
@@ -58,11 +68,23 @@ public sealed class ModerationNoticeSource(HubDatabase database) : IFeature, INo
         };
 }
 
-/// <summary>A message of the reader's own that was hidden, and what became of the appeal. <paramref name="Restored"/> is null while nobody has decided.</summary>
+/// <summary>
+/// A message of the reader's own that was hidden, and what became of the appeal. <paramref name="Restored"/> is null
+/// while nobody has decided.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record HiddenMessage(
-    string Gathering, string Topic, string Node, string NodeName, long Seq, string Body, DateTimeOffset HiddenAt, bool Appealed, bool? Restored,
-    DateTimeOffset? DecidedAt)
+    string Gathering,
+    string Topic,
+    string Node,
+    string NodeName,
+    long Seq,
+    string Body,
+    DateTimeOffset HiddenAt,
+    bool Appealed,
+    bool? Restored,
+    DateTimeOffset? DecidedAt
+)
 {
     public string Why => EntryBody.Read(Body).Text ?? "";
 }

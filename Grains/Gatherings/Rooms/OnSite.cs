@@ -19,7 +19,8 @@ public sealed record CheckIn(Actor By) : RoomCommand(By)
 
 internal sealed record OnSiteMark(string Member, bool On) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update roster_line set on_site = {On} where gathering = {gathering} and member = {Member}");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must($"update roster_line set on_site = {On} where gathering = {gathering} and member = {Member}");
 }
 
 /// <summary>People who are in the hall, with or without a device.</summary>
@@ -52,6 +53,9 @@ internal sealed partial class Room
             }
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 }

@@ -2,19 +2,48 @@ namespace Grains.Gatherings;
 
 public static class PollRefusals
 {
-    public static readonly Refusal Form = new("poll.form", "投票须有标题（最多 100 字）和 2 到 20 个不同的选项（每项最多 60 字），可选项数不能超过选项数。", "A poll needs a title (at most 100 characters) and 2 to 20 different options (at most 60 each), and no more choices than options.", 400);
+    public static readonly Refusal Form = new(
+        "poll.form",
+        "投票须有标题（最多 100 字）和 2 到 20 个不同的选项（每项最多 60 字），可选项数不能超过选项数。",
+        "A poll needs a title (at most 100 characters) and 2 to 20 different options (at most 60 each), and no more choices than options.",
+        400
+    );
 
-    public static readonly Refusal TooMany = new("poll.too-many", "一次会议最多 50 个投票。", "A gathering has at most 50 polls.");
+    public static readonly Refusal TooMany = new(
+        "poll.too-many",
+        "一次会议最多 50 个投票。",
+        "A gathering has at most 50 polls."
+    );
 
-    public static readonly Refusal Target = new("poll.target", "这个投票不存在，或者不能再这样做。", "The poll does not exist, or this can no longer be done with it.", 400);
+    public static readonly Refusal Target = new(
+        "poll.target",
+        "这个投票不存在，或者不能再这样做。",
+        "The poll does not exist, or this can no longer be done with it.",
+        400
+    );
 
-    public static readonly Refusal Voters = new("poll.voters", "征求意见不形成决议，不能只问有表决权的党员。要作决议，请在党员大会或委员会上表决。", "A poll decides nothing, so it can't be limited to voters. To decide, hold a vote in a members' or committee meeting.", 400);
+    public static readonly Refusal Voters = new(
+        "poll.voters",
+        "征求意见不形成决议，不能只问有表决权的党员。要作决议，请在党员大会或委员会上表决。",
+        "A poll decides nothing, so it can't be limited to voters. To decide, hold a vote in a members' or committee meeting.",
+        400
+    );
 
     public static readonly Refusal Closed = new("poll.closed", "投票已经结束。", "The poll is closed.");
 
     public static readonly Refusal Voted = new("poll.voted", "你已经投过票，不能重复投票。", "You have already voted.");
 
-    public static readonly Refusal Choice = new("poll.choice", "请按要求选择选项。", "Please choose as many options as the poll asks for.", 400);
+    public static readonly Refusal Choice = new(
+        "poll.choice",
+        "请按要求选择选项。",
+        "Please choose as many options as the poll asks for.",
+        400
+    );
 
-    public static readonly Refusal NotOnRoster = new("poll.not-on-roster", "你不在本次名单中，不能投票。", "You are not on this gathering's roster and cannot vote here.", 403);
+    public static readonly Refusal NotOnRoster = new(
+        "poll.not-on-roster",
+        "你不在本次名单中，不能投票。",
+        "You are not on this gathering's roster and cannot vote here.",
+        403
+    );
 }

@@ -10,6 +10,7 @@ namespace Grains.Gatherings;
 public sealed record PreparePoll(Actor By, [property: Id(0)] PollForm Form) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecidePrepare(this, draft);
 }
 
@@ -18,6 +19,7 @@ public sealed record PreparePoll(Actor By, [property: Id(0)] PollForm Form) : Ro
 public sealed record DropPoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideDrop(this, draft);
 }
 
@@ -40,7 +42,8 @@ public sealed record Vote(
     Actor By,
     [property: Id(0)] string Poll,
     [property: Id(1)] string ClientId,
-    [property: Id(2)] int[] Choices) : RoomCommand(By)
+    [property: Id(2)] int[] Choices
+) : RoomCommand(By)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideVote(this, draft);
 
@@ -59,7 +62,8 @@ public sealed record PollForm(
     [property: Id(2)] string[] Options,
     [property: Id(3)] int Most,
     [property: Id(4)] bool Anonymous,
-    [property: Id(5)] Electorate Electorate)
+    [property: Id(5)] Electorate Electorate
+)
 {
     /// <summary>Only in old polls for voters: how many of them had their vote by a policy.</summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -72,20 +76,28 @@ public sealed record PollForm(
     /// <summary>The form with its texts cleaned; null where it breaks <see cref="PollRefusals.Form"/>.</summary>
     public PollForm? Checked()
     {
-        var form = this with { Granted = 0, Title = PlainText.Clean(Title), Options = [.. Options.Select(o => PlainText.Clean(o))] };
-        var good = RequestId.IsValid(Id)
+        var form = this with
+        {
+            Granted = 0,
+            Title = PlainText.Clean(Title),
+            Options = [.. Options.Select(o => PlainText.Clean(o))],
+        };
+        var good =
+            RequestId.IsValid(Id)
             && PlainText.CodePoints(form.Title) is > 0 and <= RoomLimits.PollTitleCodePoints
             && form.Options.Length is >= 2 and <= RoomLimits.PollOptionsMost
             && form.Options.All(static o => PlainText.CodePoints(o) is > 0 and <= RoomLimits.PollOptionCodePoints)
             && form.Options.Distinct(StringComparer.Ordinal).Count() == form.Options.Length
-            && Most >= 1 && Most <= form.Options.Length
+            && Most >= 1
+            && Most <= form.Options.Length
             && Enum.IsDefined(Electorate);
         return good ? form : null;
     }
 
     /// <summary>Whether these are different options of the form, at least one and not too many.</summary>
     public bool Allows(int[] choices) =>
-        choices.Length >= 1 && choices.Length <= Most
+        choices.Length >= 1
+        && choices.Length <= Most
         && choices.All(c => c >= 0 && c < Options.Length)
         && choices.Distinct().Count() == choices.Length;
 }
@@ -98,29 +110,45 @@ public sealed record PollState(
     [property: Id(0)] Entry Opened,
     [property: Id(1)] int Ballots,
     [property: Id(2)] int[]? Counts,
-    [property: Id(3)] bool Closed)
+    [property: Id(3)] bool Closed
+)
 {
     /// <summary>The polls after one more entry; entries of other kinds change nothing.</summary>
-    public static IReadOnlyList<PollState> Apply(IReadOnlyList<PollState> polls, Entry entry) => entry.Kind switch
-    {
-        EntryKind.PollOpened => [.. polls, new PollState(entry, 0, null, Closed: false)],
-        EntryKind.PollTally or EntryKind.PollClosed => [.. polls.Select(poll => poll.Opened.Seq == entry.Target ? poll.Told(entry) : poll)],
-        _ => polls,
-    };
+    public static IReadOnlyList<PollState> Apply(IReadOnlyList<PollState> polls, Entry entry) =>
+        entry.Kind switch
+        {
+            EntryKind.PollOpened => [.. polls, new PollState(entry, 0, null, Closed: false)],
+            EntryKind.PollTally or EntryKind.PollClosed =>
+            [
+                .. polls.Select(poll => poll.Opened.Seq == entry.Target ? poll.Told(entry) : poll),
+            ],
+            _ => polls,
+        };
 
     private PollState Told(Entry entry) =>
-        this with { Ballots = (int)(entry.Value ?? 0), Counts = entry.Tally, Closed = Closed || entry.Kind == EntryKind.PollClosed };
+        this with
+        {
+            Ballots = (int)(entry.Value ?? 0),
+            Counts = entry.Tally,
+            Closed = Closed || entry.Kind == EntryKind.PollClosed,
+        };
 }
 
-/// <summary>A poll was prepared (again), or where <paramref name="Form"/> is null taken back or opened: prepared polls are no part of the log.</summary>
+/// <summary>
+/// A poll was prepared (again), or where <paramref name="Form"/> is null taken back or opened: prepared polls are no
+/// part of the log.
+/// </summary>
 public sealed record PollDraft(string Poll, PollForm? Form) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Form is null
-        ? Sql.May($"delete from prepared_poll where gathering = {gathering} and poll = {Poll}")
-        : Sql.Must($"""
-            insert into prepared_poll (gathering, poll, form) values ({gathering}, {Poll}, {PollJson.Write(Form)})
-            on conflict (gathering, poll) do update set form = excluded.form
-            """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Form is null
+            ? Sql.May($"delete from prepared_poll where gathering = {gathering} and poll = {Poll}")
+            : Sql.Must(
+                $"""
+                insert into prepared_poll (gathering, poll, form) values ({gathering}, {Poll}, {PollJson.Write(Form)})
+                on conflict (gathering, poll) do update set form = excluded.form
+                """
+            );
 }
 
 /// <summary>A member's own vote, told to nobody else; without choices where the poll is anonymous.</summary>
@@ -128,7 +156,11 @@ public sealed record PollDraft(string Poll, PollForm? Form) : IRoomFact
 public sealed record OwnVote([property: Id(0)] string Poll, [property: Id(1)] int[]? Choices);
 
 /// <summary>What is stored of a gathering's polls beside its log.</summary>
-public sealed record PollRows(IReadOnlyList<PollForm> Prepared, IReadOnlyList<Ballot> Ballots, IReadOnlyList<BallotCount> Counts);
+public sealed record PollRows(
+    IReadOnlyList<PollForm> Prepared,
+    IReadOnlyList<Ballot> Ballots,
+    IReadOnlyList<BallotCount> Counts
+);
 
 /// <summary>Polls: prepared by officers, put to the room, answered by each who may.</summary>
 internal sealed partial class Room
@@ -176,7 +208,10 @@ internal sealed partial class Room
             draft.Audit(drop.By.Member, PollActions.Drop, Charter.Id, drop.Poll);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     internal RoomAnswer DecideOpenPoll(OpenPoll open, Draft draft)
@@ -200,8 +235,17 @@ internal sealed partial class Room
         var eligible = Attendance.People.Count(w => AskBallot(w, form) is null);
         return Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.PollOpened, draft.At, open.By.Member, open.By.Name, Value: eligible, Poll: form),
-            PollActions.Open);
+            new Entry(
+                draft.NextSeq,
+                EntryKind.PollOpened,
+                draft.At,
+                open.By.Member,
+                open.By.Name,
+                Value: eligible,
+                Poll: form
+            ),
+            PollActions.Open
+        );
     }
 
     internal RoomAnswer DecideClosePoll(ClosePoll close, Draft draft)
@@ -245,7 +289,8 @@ internal sealed partial class Room
             return Done with { At = draft.At, ClientId = vote.ClientId };
         }
 
-        var refusal = poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
+        var refusal =
+            poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
             : poll.Closed || poll.Lost ? PollRefusals.Closed
             : AskBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
         if (refusal is not null)
@@ -270,13 +315,20 @@ internal sealed partial class Room
             draft.Add(ballot);
         }
 
-        return Done with { At = draft.At, ClientId = vote.ClientId };
+        return Done with
+        {
+            At = draft.At,
+            ClientId = vote.ClientId,
+        };
     }
 
     private static Refusal? AskBallot(Attendee who, PollForm form) =>
-        who.Line is not { } line || Guests.IsGuest(who.Member) ? PollRefusals.NotOnRoster : Rights.Ask(line.Belonging, form.Electorate);
+        who.Line is not { } line || Guests.IsGuest(who.Member)
+            ? PollRefusals.NotOnRoster
+            : Rights.Ask(line.Belonging, form.Electorate);
 
-    private static bool CouldAnswer(Attendee who, OpenedPoll poll) => (who.Inside || who.LastSeen >= poll.At) && AskBallot(who, poll.Form) is null;
+    private static bool CouldAnswer(Attendee who, OpenedPoll poll) =>
+        (who.Inside || who.LastSeen >= poll.At) && AskBallot(who, poll.Form) is null;
 
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
     private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
@@ -287,7 +339,10 @@ internal sealed partial class Room
         }
     }
 
-    /// <summary>Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it can be held again.</summary>
+    /// <summary>
+    /// Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it
+    /// can be held again.
+    /// </summary>
     private void TellPolls(Draft draft)
     {
         foreach (var poll in Polls.Running.Where(static p => p.Lost).ToList())
@@ -297,20 +352,45 @@ internal sealed partial class Room
 
         foreach (var poll in Polls.Running.Where(static p => !p.IsTold))
         {
-            Write(draft, new Entry(draft.NextSeq, EntryKind.PollTally, draft.At, Target: poll.Seq, Value: poll.Turnout, Tally: poll.Tally));
+            Write(
+                draft,
+                new Entry(
+                    draft.NextSeq,
+                    EntryKind.PollTally,
+                    draft.At,
+                    Target: poll.Seq,
+                    Value: poll.Turnout,
+                    Tally: poll.Tally
+                )
+            );
         }
     }
 
     private void EndPoll(Draft draft, OpenedPoll poll, string? by)
     {
         var tally = Polls.MayTell(poll) ? poll.Counts : null;
-        Write(draft, new Entry(draft.NextSeq, EntryKind.PollClosed, draft.At, by, Target: poll.Seq, Value: poll.Turnout, Tally: tally));
+        Write(
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.PollClosed,
+                draft.At,
+                by,
+                Target: poll.Seq,
+                Value: poll.Turnout,
+                Tally: tally
+            )
+        );
         if (poll.Form.Anonymous)
         {
             // Only now, because a ledger entry has a time and would show the order in which people answered.
             // If they all chose one option, their names would tell their choice, so everybody who could have answered earns the point.
             var unanimous = tally is not null && tally.Contains(poll.Turnout);
-            foreach (var who in Attendance.People.Where(who => poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll))))
+            foreach (
+                var who in Attendance.People.Where(who =>
+                    poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll))
+                )
+            )
             {
                 RewardAnswer(draft, poll, who.Member);
             }
@@ -335,16 +415,26 @@ internal sealed class PollBook
     private readonly Dictionary<string, PollForm> _prepared = [];
     private readonly Dictionary<string, OpenedPoll> _opened = [];
     public int Count => _prepared.Count + _opened.Count;
+
     public PollForm? Prepared(string poll) => _prepared.GetValueOrDefault(poll);
+
     public OpenedPoll? Opened(string poll) => _opened.GetValueOrDefault(poll);
+
     /// <summary>
     /// Whether the tally of a closing poll may be known: enough have voted, and no earlier poll under the same title has
     /// told a result that one or two voters more or less make this one.
     /// </summary>
-    public bool MayTell(OpenedPoll poll) => !poll.Form.Anonymous
-        || (!poll.Lost && poll.Turnout >= RoomLimits.BallotsLeast
-            && _opened.Values.Where(other => other != poll && other is { Form.Anonymous: true, HasResult: true } && other.AsksLike(poll))
-                .All(poll.GivesNobodyAwayBeside));
+    public bool MayTell(OpenedPoll poll) =>
+        !poll.Form.Anonymous
+        || (
+            !poll.Lost
+            && poll.Turnout >= RoomLimits.BallotsLeast
+            && _opened
+                .Values.Where(other =>
+                    other != poll && other is { Form.Anonymous: true, HasResult: true } && other.AsksLike(poll)
+                )
+                .All(poll.GivesNobodyAwayBeside)
+        );
 
     public IEnumerable<OpenedPoll> Running => _opened.Values.Where(static p => !p.Closed).OrderBy(static p => p.Seq);
 
@@ -371,8 +461,10 @@ internal sealed class PollBook
         {
             _opened[form.Id] = new OpenedPoll(entry.Seq, form) { AskedBy = entry.Author, At = entry.At };
         }
-        else if (entry.Kind is EntryKind.PollTally or EntryKind.PollClosed
-            && _opened.Values.FirstOrDefault(p => p.Seq == entry.Target) is { } poll)
+        else if (
+            entry.Kind is EntryKind.PollTally or EntryKind.PollClosed
+            && _opened.Values.FirstOrDefault(p => p.Seq == entry.Target) is { } poll
+        )
         {
             poll.Told = (entry.Value ?? 0, entry.Tally);
             poll.Closed |= entry.Kind == EntryKind.PollClosed;
@@ -408,32 +500,43 @@ internal sealed class OpenedPoll(long seq, PollForm form)
     private readonly int[] _counts = new int[form.Options.Length];
     public long Seq => seq;
     public PollForm Form => form;
+
     /// <summary>The ballots, if it is anonymous.</summary>
     public SecretTally Secret { get; } = new(form.Id, form.Options.Length);
     public string? AskedBy { get; init; }
     public DateTimeOffset At { get; init; }
     public bool Closed { get; set; }
+
     /// <summary>It is closed and its tally was told.</summary>
     public bool HasResult { get; set; }
+
     /// <summary>The counts could not be read any more: nobody can vote here, and there will be no result.</summary>
     public bool Lost { get; private set; }
+
     /// <summary>What the log tells of it.</summary>
     public (long Turnout, int[]? Tally) Told { get; set; } = (0, new int[form.Options.Length]);
-    public bool IsTold => Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
+    public bool IsTold =>
+        Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
+
     /// <summary>Once the seal of an anonymous poll is gone, only the log knows it.</summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Told.Turnout) : _ballots.Count;
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
+
     /// <summary>The counts as the room may know them now.</summary>
     public int[]? Tally => Closed || form.Revisable ? Counts : null;
 
-    public OwnVote? VoteOf(string member) => _ballots.TryGetValue(member, out var ballot) || (form.Anonymous && Secret.HasVoted(member))
-        ? new OwnVote(form.Id, ballot?.Choices)
-        : null;
+    public OwnVote? VoteOf(string member) =>
+        _ballots.TryGetValue(member, out var ballot) || (form.Anonymous && Secret.HasVoted(member))
+            ? new OwnVote(form.Id, ballot?.Choices)
+            : null;
 
     /// <summary>Whether this ballot was counted, be it that a newer one has taken its place.</summary>
-    public bool Has(string member, string id) => form.Anonymous ? Secret.HasTaken(member, id) : _taken.Contains((member, id));
+    public bool Has(string member, string id) =>
+        form.Anonymous ? Secret.HasTaken(member, id) : _taken.Contains((member, id));
 
-    /// <summary>Counts a named ballot in place of the member's last, or takes back the receipt of an anonymous one.</summary>
+    /// <summary>
+    /// Counts a named ballot in place of the member's last, or takes back the receipt of an anonymous one.
+    /// </summary>
     public void Add(Ballot ballot)
     {
         if (ballot.Choices is null)
@@ -466,12 +569,17 @@ internal sealed class OpenedPoll(long seq, PollForm form)
     }
 
     /// <summary>Whether both ask under one title, however it is spaced and punctuated.</summary>
-    public bool AsksLike(OpenedPoll other) => string.Equals(Words(form.Title), Words(other.Form.Title), StringComparison.OrdinalIgnoreCase);
+    public bool AsksLike(OpenedPoll other) =>
+        string.Equals(Words(form.Title), Words(other.Form.Title), StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Whether the same people answered both, or enough different ones. After a restart only the earlier one's turnout is known.</summary>
-    public bool GivesNobodyAwayBeside(OpenedPoll earlier) => earlier.Secret.Ballots > 0
-        ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.BallotsLeast
-        : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.BallotsLeast;
+    /// <summary>
+    /// Whether the same people answered both, or enough different ones. After a restart only the earlier one's turnout
+    /// is known.
+    /// </summary>
+    public bool GivesNobodyAwayBeside(OpenedPoll earlier) =>
+        earlier.Secret.Ballots > 0
+            ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.BallotsLeast
+            : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.BallotsLeast;
 
     private static string Words(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
 }

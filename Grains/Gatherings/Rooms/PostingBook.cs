@@ -12,16 +12,32 @@ internal sealed class PostingBook(RoomOptions options)
     private Pace _room = new(0, default, default);
 
     private sealed record Posted(
-        string Author, string Name, string Excerpt, DateTimeOffset At, bool Media, int Depth, bool Hidden = false,
-        bool Question = false, string? HiddenBy = null, bool Restored = false, long? Edit = null, DateTimeOffset? HiddenAt = null);
+        string Author,
+        string Name,
+        string Excerpt,
+        DateTimeOffset At,
+        bool Media,
+        int Depth,
+        bool Hidden = false,
+        bool Question = false,
+        string? HiddenBy = null,
+        bool Restored = false,
+        long? Edit = null,
+        DateTimeOffset? HiddenAt = null
+    );
 
     private readonly record struct Pace(double Spent, DateTimeOffset At, DateTimeOffset LastPost);
-    public bool TryGetTaken(string author, string clientId, out long seq) => _taken.TryGetValue((author, clientId), out seq);
+
+    public bool TryGetTaken(string author, string clientId, out long seq) =>
+        _taken.TryGetValue((author, clientId), out seq);
+
     public string? AuthorOf(long seq) => _posts.TryGetValue(seq, out var post) ? post.Author : null;
+
     public bool IsHidden(long seq) => _posts.TryGetValue(seq, out var post) && post.Hidden;
 
     /// <summary>Who hid it.</summary>
     public string? HiddenBy(long seq) => _posts.TryGetValue(seq, out var post) ? post.HiddenBy : null;
+
     public DateTimeOffset? HiddenAt(long seq) => _posts.GetValueOrDefault(seq)?.HiddenAt;
 
     public bool IsRestored(long seq) => _posts.TryGetValue(seq, out var post) && post.Restored;
@@ -39,13 +55,26 @@ internal sealed class PostingBook(RoomOptions options)
         if (entry.Kind == EntryKind.Question)
         {
             _posts[entry.Seq] = new Posted(
-                entry.Author!, entry.AuthorName ?? "", Excerpt(entry.Text), entry.At, Media: false, Depth: 0, Question: true);
+                entry.Author!,
+                entry.AuthorName ?? "",
+                Excerpt(entry.Text),
+                entry.At,
+                Media: false,
+                Depth: 0,
+                Question: true
+            );
         }
         else if (entry.Kind == EntryKind.Message)
         {
             var depth = entry.Target is { } to && _posts.TryGetValue(to, out var parent) ? parent.Depth + 1 : 0;
             _posts[entry.Seq] = new Posted(
-                entry.Author!, entry.AuthorName ?? "", Excerpt(entry.Text), entry.At, entry.Picture is not null || entry.Clip is not null || entry.File is not null, depth);
+                entry.Author!,
+                entry.AuthorName ?? "",
+                Excerpt(entry.Text),
+                entry.At,
+                entry.Picture is not null || entry.Clip is not null || entry.File is not null,
+                depth
+            );
         }
         else if (entry is { Kind: EntryKind.Hidden, Target: { } target } && _posts.TryGetValue(target, out var hidden))
         {
@@ -55,22 +84,31 @@ internal sealed class PostingBook(RoomOptions options)
         {
             _posts[back] = restored with { Hidden = false, Restored = true };
         }
-        else if (entry is { Kind: EntryKind.Edited, Target: { } edited, Text: { } text } && _posts.TryGetValue(edited, out var old))
+        else if (
+            entry is { Kind: EntryKind.Edited, Target: { } edited, Text: { } text }
+            && _posts.TryGetValue(edited, out var old)
+        )
         {
             _posts[edited] = old with { Excerpt = Excerpt(text), Edit = entry.Seq };
         }
     }
 
-    /// <summary>Whether a reply may hang there: the target is a message that stands, and the thread is not too deep.</summary>
-    public Refusal? AskTarget(long? target) => target is not { } seq ? null
+    /// <summary>
+    /// Whether a reply may hang there: the target is a message that stands, and the thread is not too deep.
+    /// </summary>
+    public Refusal? AskTarget(long? target) =>
+        target is not { } seq ? null
         : !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
-        : post.Depth + 1 > RoomLimits.ReplyDepth ? PostRefusals.Depth : null;
+        : post.Depth + 1 > RoomLimits.ReplyDepth ? PostRefusals.Depth
+        : null;
 
     /// <summary>The beginning of a message, for a reply to it; null where it is not there.</summary>
     public Quote? QuoteOf(long? target) =>
         target is { } seq && _posts.TryGetValue(seq, out var post) ? new Quote(post.Name, post.Excerpt) : null;
 
-    /// <summary>Null: the author may give the message this text. A message that shows nothing else keeps a text.</summary>
+    /// <summary>
+    /// Null: the author may give the message this text. A message that shows nothing else keeps a text.
+    /// </summary>
     public Refusal? AskEdit(long seq, string author, string text, DateTimeOffset now) =>
         !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
         : post.Author != author ? PostRefusals.EditOther
@@ -104,12 +142,19 @@ internal sealed class PostingBook(RoomOptions options)
         return null;
     }
 
-    private static string Excerpt(string? text) => text switch
-    {
-        null => "",
-        { Length: <= RoomLimits.QuoteLength } => text,
-        _ => text[..(char.IsHighSurrogate(text[RoomLimits.QuoteLength - 1]) ? RoomLimits.QuoteLength - 1 : RoomLimits.QuoteLength)] + "…",
-    };
+    private static string Excerpt(string? text) =>
+        text switch
+        {
+            null => "",
+            { Length: <= RoomLimits.QuoteLength } => text,
+            _ => text[
+                ..(
+                    char.IsHighSurrogate(text[RoomLimits.QuoteLength - 1])
+                        ? RoomLimits.QuoteLength - 1
+                        : RoomLimits.QuoteLength
+                )
+            ] + "…",
+        };
 
     // A leaky bucket: what was spent leaks away at the rate.
     private static double Drain(Pace pace, double rate, DateTimeOffset now) =>

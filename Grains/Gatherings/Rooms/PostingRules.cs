@@ -11,7 +11,8 @@ namespace Grains.Gatherings;
 public sealed record PostingRules(
     [property: Id(0)] string Node,
     [property: Id(1)] int Version,
-    [property: Id(2)] string Text)
+    [property: Id(2)] string Text
+)
 {
     public static PostingRules Of(Entry entry) => new(entry.Subject ?? "", (int)(entry.Value ?? 0), entry.Text ?? "");
 }
@@ -19,25 +20,38 @@ public sealed record PostingRules(
 /// <summary>A new version was published.</summary>
 public sealed record RulesFact(PostingRules Rules, string By, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into posting_rules (node, version, text, published_by, at) values ({Rules.Node}, {Rules.Version}, {Rules.Text}, {By}, {At})
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into posting_rules (node, version, text, published_by, at)
+                values ({Rules.Node}, {Rules.Version}, {Rules.Text}, {By}, {At})
+            """
+        );
 }
 
 /// <summary>A member has accepted a version: one row, wherever it was accepted.</summary>
 [method: ExplicitConstructor]
 public sealed record ConsentFact(string Node, int Version, string Member, DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"""
-        insert into posting_consent (node, version, member, at) values ({Node}, {Version}, {Member}, {At})
-        on conflict do nothing
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.May(
+            $"""
+            insert into posting_consent (node, version, member, at) values ({Node}, {Version}, {Member}, {At})
+            on conflict do nothing
+            """
+        );
 }
 
-/// <summary>What is stored: the rules that hold for a node now, the newest version of its own (0: none), and who has accepted which.</summary>
+/// <summary>
+/// What is stored: the rules that hold for a node now, the newest version of its own (0: none), and who has accepted
+/// which.
+/// </summary>
 public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyList<ConsentFact> Consents);
 
-/// <summary>Publishes a new version for the gathering's node (≤<see cref="RoomLimits.RulesCodePoints"/>); it holds in this room at once.</summary>
+/// <summary>
+/// Publishes a new version for the gathering's node (≤<see cref="RoomLimits.RulesCodePoints"/>); it holds in this room
+/// at once.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("set-posting-rules")]
 public sealed record SetPostingRules(Actor By, [property: Id(0)] string Text) : RoomCommand(By), IOrder
 {
@@ -73,7 +87,17 @@ internal sealed partial class Room
     {
         if (_standing is { } rules)
         {
-            Write(draft, new Entry(draft.NextSeq, EntryKind.PostingRules, draft.At, Subject: rules.Node, Text: rules.Text, Value: rules.Version));
+            Write(
+                draft,
+                new Entry(
+                    draft.NextSeq,
+                    EntryKind.PostingRules,
+                    draft.At,
+                    Subject: rules.Node,
+                    Text: rules.Text,
+                    Value: rules.Version
+                )
+            );
         }
     }
 
@@ -104,7 +128,18 @@ internal sealed partial class Room
         draft.Add(new RulesFact(rules, set.By.Member, draft.At));
         Consent(draft, rules, set.By.Member);
         return Order(
-            draft, new Entry(draft.NextSeq, EntryKind.PostingRules, draft.At, set.By.Member, Subject: rules.Node, Text: text, Value: rules.Version), RoomActions.PostingRules);
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.PostingRules,
+                draft.At,
+                set.By.Member,
+                Subject: rules.Node,
+                Text: text,
+                Value: rules.Version
+            ),
+            RoomActions.PostingRules
+        );
     }
 
     internal RoomAnswer DecideAccept(AcceptRules accept, Draft draft)
@@ -124,7 +159,10 @@ internal sealed partial class Room
             Consent(draft, rules, accept.By.Member);
         }
 
-        return Done with { At = draft.At };
+        return Done with
+        {
+            At = draft.At,
+        };
     }
 
     private void Consent(Draft draft, PostingRules rules, string member)

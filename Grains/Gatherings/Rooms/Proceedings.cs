@@ -16,15 +16,19 @@ public sealed record Proceedings(
     [property: Id(2)] NamedPerson? Chair,
     [property: Id(3)] NamedPerson? Recorder,
     [property: Id(4)] NamedPerson[] Observers,
-    [property: Id(5)] NamedPerson[] FormerChairs)
+    [property: Id(5)] NamedPerson[] FormerChairs
+)
 {
     public static readonly Proceedings None = new([], 0, null, null, [], []);
 
-    public static Proceedings Parse(string? json) => json is null ? None : JsonSerializer.Deserialize(json, StoredJson.Compact.Proceedings)!;
+    public static Proceedings Parse(string? json) =>
+        json is null ? None : JsonSerializer.Deserialize(json, StoredJson.Compact.Proceedings)!;
 
     /// <summary>Null if there is nothing to say, as in most 闪聚.</summary>
     public string? ToJson() =>
-        this is { Agenda: [], Chair: null, Recorder: null, Observers: [] } ? null : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
+        this is { Agenda: [], Chair: null, Recorder: null, Observers: [] }
+            ? null
+            : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }
 
 /// <param name="Study">The id of the study item that is read under this agenda item.</param>
@@ -38,8 +42,15 @@ public sealed record AgendaItem([property: Id(0)] string Title, [property: Id(1)
     /// <summary>The items with their titles cleaned; null if they break <see cref="AgendaRefusals.Agenda"/>.</summary>
     public static AgendaItem[]? Checked(IReadOnlyList<AgendaItem?> items)
     {
-        AgendaItem[] cleaned = [.. items.Take(Most + 1).Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study))];
-        return cleaned.Length <= Most && cleaned.All(static item => PlainText.CodePoints(item.Title) is > 0 and <= TitleCodePoints) ? cleaned : null;
+        AgendaItem[] cleaned =
+        [
+            .. items.Take(Most + 1).Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study)),
+        ];
+        return
+            cleaned.Length <= Most
+            && cleaned.All(static item => PlainText.CodePoints(item.Title) is > 0 and <= TitleCodePoints)
+            ? cleaned
+            : null;
     }
 }
 

@@ -6,5 +6,7 @@ namespace Grains.Gatherings;
 public sealed class ProceedingsQueries(HubDatabase database) : IFeature
 {
     public Task<IReadOnlyList<ItemGist>> Gists(string gathering) =>
-        database.Query<ItemGist>($"select item, text from agenda_gist where gathering = {gathering} and text <> '' order by item");
+        database.Query<ItemGist>(
+            $"select item, text from agenda_gist where gathering = {gathering} and text <> '' order by item"
+        );
 }

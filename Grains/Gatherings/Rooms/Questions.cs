@@ -1,22 +1,33 @@
 namespace Grains.Gatherings;
 
-/// <summary>Asks a question (≤<see cref="RoomLimits.QuestionCodePoints"/>). It is up-voted by <see cref="React"/>.</summary>
+/// <summary>
+/// Asks a question (≤<see cref="RoomLimits.QuestionCodePoints"/>). It is up-voted by <see cref="React"/>.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("ask-question")]
-public sealed record AskQuestion(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text) : RoomCommand(By)
+public sealed record AskQuestion(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+    : RoomCommand(By)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideAsk(this, draft);
 }
 
-/// <summary>Lets <paramref name="Into"/> stand for <paramref name="Seq"/>: those who up-voted either count there, each once.</summary>
+/// <summary>
+/// Lets <paramref name="Into"/> stand for <paramref name="Seq"/>: those who up-voted either count there, each once.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("merge-question")]
-public sealed record MergeQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] long Into) : RoomCommand(By), IOrder
+public sealed record MergeQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] long Into)
+    : RoomCommand(By),
+        IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideMerge(this, draft);
 }
 
-/// <summary>Marks a question answered; <paramref name="Text"/> may be empty where it was answered by word of mouth.</summary>
+/// <summary>
+/// Marks a question answered; <paramref name="Text"/> may be empty where it was answered by word of mouth.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("answer-question")]
-public sealed record AnswerQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(By), IOrder
+public sealed record AnswerQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Text)
+    : RoomCommand(By),
+        IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideAnswer(this, draft);
 }
@@ -32,26 +43,40 @@ public sealed record QuestionState(
     [property: Id(2)] int Votes = 0,
     [property: Id(3)] long? MergedInto = null,
     [property: Id(4)] bool Answered = false,
-    [property: Id(5)] string? Answer = null)
+    [property: Id(5)] string? Answer = null
+)
 {
     /// <summary>The reaction that up-votes a question; no other is offered there.</summary>
     public const string UpVote = "👍";
 
     /// <summary>The questions after one more entry; entries of other kinds change nothing.</summary>
-    public static IReadOnlyList<QuestionState> Apply(IReadOnlyList<QuestionState> questions, Entry entry) => entry.Kind switch
-    {
-        EntryKind.Question => [.. questions, new QuestionState(entry)],
-        EntryKind.Hidden => Change(questions, entry.Target, static q => q with { Hidden = true }),
-        EntryKind.Restored => Change(questions, entry.Target, static q => q with { Hidden = false }),
-        EntryKind.QuestionMerged => Change(questions, entry.Target, q => q with { MergedInto = entry.Value }),
-        EntryKind.QuestionAnswered => Change(questions, entry.Target, q => q with { Answered = true, Answer = entry.Text }),
-        EntryKind.Reactions => (entry.Counters ?? []).Where(static c => c.Emoji == UpVote)
-            .Aggregate(questions, static (all, counter) => Change(all, counter.Seq, q => q with { Votes = counter.Count })),
-        _ => questions,
-    };
+    public static IReadOnlyList<QuestionState> Apply(IReadOnlyList<QuestionState> questions, Entry entry) =>
+        entry.Kind switch
+        {
+            EntryKind.Question => [.. questions, new QuestionState(entry)],
+            EntryKind.Hidden => Change(questions, entry.Target, static q => q with { Hidden = true }),
+            EntryKind.Restored => Change(questions, entry.Target, static q => q with { Hidden = false }),
+            EntryKind.QuestionMerged => Change(questions, entry.Target, q => q with { MergedInto = entry.Value }),
+            EntryKind.QuestionAnswered => Change(questions, entry.Target, q =>
+                q with
+                {
+                    Answered = true,
+                    Answer = entry.Text,
+                }
+            ),
+            EntryKind.Reactions => (entry.Counters ?? [])
+                .Where(static c => c.Emoji == UpVote)
+                .Aggregate(questions, static (all, counter) =>
+                    Change(all, counter.Seq, q => q with { Votes = counter.Count })
+                ),
+            _ => questions,
+        };
 
     private static IReadOnlyList<QuestionState> Change(
-        IReadOnlyList<QuestionState> questions, long? seq, Func<QuestionState, QuestionState> change)
+        IReadOnlyList<QuestionState> questions,
+        long? seq,
+        Func<QuestionState, QuestionState> change
+    )
     {
         for (var i = 0; i < questions.Count; i++)
         {
@@ -65,7 +90,10 @@ public sealed record QuestionState(
     }
 }
 
-/// <summary>Questions: asked and up-voted by anyone inside, merged and answered by officers. One that is out of place is hidden like a message.</summary>
+/// <summary>
+/// Questions: asked and up-voted by anyone inside, merged and answered by officers. One that is out of place is hidden
+/// like a message.
+/// </summary>
 internal sealed partial class Room
 {
     internal RoomAnswer DecideAsk(AskQuestion ask, Draft draft)
@@ -81,7 +109,8 @@ internal sealed partial class Room
         }
 
         var text = PlainText.Clean(ask.Text);
-        var refusal = Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+        var refusal =
+            Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
             : _fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
             : !HasAccepted(ask.By.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
@@ -92,14 +121,26 @@ internal sealed partial class Room
             return Refuse(refusal) with { ClientId = ask.ClientId };
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.Question, draft.At, ask.By.Member, ask.By.Name, ask.ClientId, Text: text);
+        var entry = new Entry(
+            draft.NextSeq,
+            EntryKind.Question,
+            draft.At,
+            ask.By.Member,
+            ask.By.Name,
+            ask.ClientId,
+            Text: text
+        );
         Write(draft, entry);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = ask.ClientId };
     }
 
     internal RoomAnswer DecideMerge(MergeQuestion merge, Draft draft)
     {
-        if (Question(merge.Seq) is not { MergedInto: null, Answered: false } || Question(merge.Into) is not { MergedInto: null } || merge.Seq == merge.Into)
+        if (
+            Question(merge.Seq) is not { MergedInto: null, Answered: false }
+            || Question(merge.Into) is not { MergedInto: null }
+            || merge.Seq == merge.Into
+        )
         {
             return Refuse(FloorRefusals.QuestionTarget);
         }
@@ -113,7 +154,17 @@ internal sealed partial class Room
         }
 
         return Order(
-            draft, new Entry(draft.NextSeq, EntryKind.QuestionMerged, draft.At, merge.By.Member, Target: merge.Seq, Value: merge.Into), QuestionActions.Merge);
+            draft,
+            new Entry(
+                draft.NextSeq,
+                EntryKind.QuestionMerged,
+                draft.At,
+                merge.By.Member,
+                Target: merge.Seq,
+                Value: merge.Into
+            ),
+            QuestionActions.Merge
+        );
     }
 
     internal RoomAnswer DecideAnswer(AnswerQuestion answer, Draft draft)
@@ -131,8 +182,17 @@ internal sealed partial class Room
 
         return Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.QuestionAnswered, draft.At, answer.By.Member, answer.By.Name, Target: answer.Seq, Text: text.Length > 0 ? text : null),
-            QuestionActions.Answer);
+            new Entry(
+                draft.NextSeq,
+                EntryKind.QuestionAnswered,
+                draft.At,
+                answer.By.Member,
+                answer.By.Name,
+                Target: answer.Seq,
+                Text: text.Length > 0 ? text : null
+            ),
+            QuestionActions.Answer
+        );
     }
 
     /// <summary>A question that is not hidden.</summary>

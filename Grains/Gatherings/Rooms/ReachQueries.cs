@@ -5,45 +5,82 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>Tells officers how far a summons has got.</summary>
-public sealed class ReachQueries(HubDatabase database, IEnumerable<IChannel> channels, RestoreHold hold, TimeProvider clock) : IFeature
+public sealed class ReachQueries(
+    HubDatabase database,
+    IEnumerable<IChannel> channels,
+    RestoreHold hold,
+    TimeProvider clock
+) : IFeature
 {
     private const int NamesMost = 200;
 
     /// <param name="detail">With <see cref="Reached.Absent"/>.</param>
-    public async Task<Reached> Read(GatheringSummary gathering, Actor officer, bool detail, CancellationToken cancellation)
+    public async Task<Reached> Read(
+        GatheringSummary gathering,
+        Actor officer,
+        bool detail,
+        CancellationToken cancellation
+    )
     {
         var now = clock.Now();
-        var people = (await Calls(gathering.Charter, cancellation)).GroupBy(static call => call.Member)
+        var people = (await Calls(gathering.Charter, cancellation))
+            .GroupBy(static call => call.Member)
             .ToLookup(calls => calls.Max(call => call.Stands(now)));
-        AbsentLine[] lost = [.. people[Progress.Lost].Select(static calls => new AbsentLine(calls.Key, null, calls.Last().Why))];
+        AbsentLine[] lost =
+        [
+            .. people[Progress.Lost].Select(static calls => new AbsentLine(calls.Key, null, calls.Last().Why)),
+        ];
         var told = people[Progress.Told]
-            .Select(calls =>
-                new AbsentLine(calls.Key, calls.Where(call => call.Stands(now) == Progress.Told).Max(static call => call.At), null));
-        var (waiting, names) = (people[Progress.Waits].Count(), RosterScope.KeepsAttendance(gathering.Charter, officer) ? NamesMost : 0);
-        return new Reached(gathering.Expected - waiting - lost.Length, lost.Length, [.. lost.Take(names).Select(static it => it.Member)])
+            .Select(calls => new AbsentLine(
+                calls.Key,
+                calls.Where(call => call.Stands(now) == Progress.Told).Max(static call => call.At),
+                null
+            ));
+        var (waiting, names) = (
+            people[Progress.Waits].Count(),
+            RosterScope.KeepsAttendance(gathering.Charter, officer) ? NamesMost : 0
+        );
+        return new Reached(
+            gathering.Expected - waiting - lost.Length,
+            lost.Length,
+            [.. lost.Take(names).Select(static it => it.Member)]
+        )
         {
-            Absent = !detail ? null : new AbsentReach(
-                people[Progress.Told].Count(),
-                waiting,
-                [.. lost.CountBy(static it => it.Why!.Value).OrderBy(static it => it.Key)
-                    .Select(static it => new ReasonCount(it.Key, it.Value))],
-                [.. lost.Take(names), .. told.Take(names)]),
+            Absent = !detail
+                ? null
+                : new AbsentReach(
+                    people[Progress.Told].Count(),
+                    waiting,
+                    [
+                        .. lost.CountBy(static it => it.Why!.Value)
+                            .OrderBy(static it => it.Key)
+                            .Select(static it => new ReasonCount(it.Key, it.Value)),
+                    ],
+                    [.. lost.Take(names), .. told.Take(names)]
+                ),
         };
     }
 
-    /// <summary>The calls to everybody who has neither come nor excused themselves, each member's in their order.</summary>
+    /// <summary>
+    /// The calls to everybody who has neither come nor excused themselves, each member's in their order.
+    /// </summary>
     private async Task<IReadOnlyList<OpenCall>> Calls(GatheringCharter gathering, CancellationToken cancellation)
     {
-        string[] ways = await hold.IsOn() ? [] : [.. channels.Where(static it => it.IsOn).Select(static it => it.Way.ToString())];
-        return await database.Query<OpenCall>($"""
+        string[] ways = await hold.IsOn()
+            ? []
+            : [.. channels.Where(static it => it.IsOn).Select(static it => it.Way.ToString())];
+        return await database.Query<OpenCall>(
+            $"""
             select l.member, i.at, i.rang_at, i.next_at, i.read_at, i.turn_at, g.closed_at, g.closes_at,
                 (select min(r.at) from reach r where r.member = l.member and r.event = i.event) as tried_at,
                 (select max(r.at) from reach r
-                    where r.member = l.member and r.place = l.gathering and r.outcome = 'Sent' and r.at >= {gathering.OpensAt}) as sent_at,
+                    where r.member = l.member and r.place = l.gathering and r.outcome = 'Sent'
+                        and r.at >= {gathering.OpensAt}) as sent_at,
                 case when exists (
                     select 1 from contact c where c.member = l.member and c.channel in {ways}
                         and (c.chosen = 1 or not (c.channel in {Ways.Employers})
-                            or not exists (select 1 from privacy p where p.member = c.member and p.audience = 'Nobody')))
+                            or not exists (select 1 from privacy p where p.member = c.member
+                                and p.audience = 'Nobody')))
                     then 1 else 0 end as known,
                 case when i.read_at is not null and exists (
                     select 1 from reach r join reach o on o.channel = r.channel and o.outcome = 'Sent' and o.at > r.at
@@ -56,8 +93,11 @@ public sealed class ReachQueries(HubDatabase database, IEnumerable<IChannel> cha
             left join inbox i on i.member = l.member and i.place = l.gathering and i.urgency = {Urgency.Now}
             where l.gathering = {gathering.Id} and l.expected = 1
                 and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)
-                and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member and e.reason <> '')
+                and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member
+                    and e.reason <> '')
             order by l.member, i.at
-            """, cancellation);
+            """,
+            cancellation
+        );
     }
 }

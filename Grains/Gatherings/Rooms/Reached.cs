@@ -31,16 +31,24 @@ public enum Unreached
 {
     /// <summary>还没加入: they have never signed in.</summary>
     NotJoined,
+
     /// <summary>No channel may carry a message to them.</summary>
     NoChannel,
+
     /// <summary>Their quiet hours last beyond the end of the gathering.</summary>
     QuietHours,
+
     /// <summary>Their channels refused it, failed, or were not used.</summary>
     NotDelivered,
 }
 
 /// <summary>How far a call has got; the best of several counts.</summary>
-internal enum Progress { Lost, Waits, Told }
+internal enum Progress
+{
+    Lost,
+    Waits,
+    Told,
+}
 
 /// <summary>
 /// A call to somebody who has neither come nor excused themselves. Officers never learn who
@@ -55,8 +63,21 @@ internal enum Progress { Lost, Waits, Told }
 /// <param name="Texted">An SMS is to follow.</param>
 [method: ExplicitConstructor]
 internal sealed record OpenCall(
-    string Member, DateTimeOffset? At, DateTimeOffset? RangAt, DateTimeOffset? NextAt, DateTimeOffset? ReadAt, DateTimeOffset? TurnAt, DateTimeOffset? ClosedAt,
-    DateTimeOffset ClosesAt, DateTimeOffset? TriedAt, DateTimeOffset? SentAt, bool Known, bool Works, bool Texted, bool Joined)
+    string Member,
+    DateTimeOffset? At,
+    DateTimeOffset? RangAt,
+    DateTimeOffset? NextAt,
+    DateTimeOffset? ReadAt,
+    DateTimeOffset? TurnAt,
+    DateTimeOffset? ClosedAt,
+    DateTimeOffset ClosesAt,
+    DateTimeOffset? TriedAt,
+    DateTimeOffset? SentAt,
+    bool Known,
+    bool Works,
+    bool Texted,
+    bool Joined
+)
 {
     /// <summary>Providers pause for a minute. For whom they fail longer than that, somebody better calls.</summary>
     internal static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
@@ -93,7 +114,9 @@ internal sealed record OpenCall(
 
         if (TriedAt is { } tried)
         {
-            return Works ? Progress.Told : now < tried + Patience ? Progress.Waits : Progress.Lost;
+            return Works ? Progress.Told
+                : now < tried + Patience ? Progress.Waits
+                : Progress.Lost;
         }
 
         var due = turn > At + Escalation.ShownWithin ? turn : At + Escalation.ShownWithin;
@@ -101,6 +124,7 @@ internal sealed record OpenCall(
             : ClosedAt <= due ? Progress.Lost
             : Known ? Progress.Told
             : !Texted ? Progress.Lost
-            : now < At + Escalation.SmsAfter ? Progress.Waits : Progress.Told;
+            : now < At + Escalation.SmsAfter ? Progress.Waits
+            : Progress.Told;
     }
 }

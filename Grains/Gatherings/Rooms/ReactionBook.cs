@@ -31,7 +31,9 @@ internal sealed class ReactionBook
     /// <summary>Entries of whose reactions the log tells.</summary>
     public IEnumerable<long> Told => _told.Keys.Select(static key => key.Seq).Distinct();
 
-    /// <summary>What stands under an entry that lies before the part of the log that was read: it was told before.</summary>
+    /// <summary>
+    /// What stands under an entry that lies before the part of the log that was read: it was told before.
+    /// </summary>
     public void Recall(IReadOnlyList<ReactionFact> standing)
     {
         foreach (var fact in standing)
@@ -76,12 +78,12 @@ internal sealed class ReactionBook
 
     /// <summary>What the member has put under these entries.</summary>
     public Reacted[] By(string member, IEnumerable<long> seqs) =>
-    [
-        .. from seq in seqs
-           from emoji in Each
-           where _standing.TryGetValue((seq, emoji), out var members) && members.Contains(member)
-           select new Reacted(seq, emoji),
-    ];
+        [
+            .. from seq in seqs
+            from emoji in Each
+            where _standing.TryGetValue((seq, emoji), out var members) && members.Contains(member)
+            select new Reacted(seq, emoji),
+        ];
 
     private int Count((long Seq, string Emoji) key) => _standing.TryGetValue(key, out var members) ? members.Count : 0;
 

@@ -8,7 +8,10 @@ internal sealed class RelaySet
 {
     private readonly Dictionary<string, (IRelayObserver Relay, DateTimeOffset Until)> _relays = [];
     public bool IsEmpty => _relays.Count == 0;
-    public void Renew(string node, IRelayObserver relay, DateTimeOffset now) => _relays[node] = (relay, now + RoomLimits.RelayLease);
+
+    public void Renew(string node, IRelayObserver relay, DateTimeOffset now) =>
+        _relays[node] = (relay, now + RoomLimits.RelayLease);
+
     public bool Remove(string node) => _relays.Remove(node);
 
     /// <summary>Drops the nodes whose lease ran out and answers them.</summary>

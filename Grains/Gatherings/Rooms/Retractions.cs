@@ -39,15 +39,27 @@ public sealed class Retractions
     }
 
     /// <summary>The entry as it may be told now.</summary>
-    public Entry Told(Entry entry) => entry.Kind switch
-    {
-        EntryKind.Message when IsGone(entry.Seq) => Unquoted(entry) with { Text = null, Picture = null, Clip = null, File = null },
-        EntryKind.Question when IsGone(entry.Seq) => entry with { Text = null },
-        EntryKind.Message => Latest(Unquoted(entry), entry.Seq),
-        EntryKind.Restored when entry.Target is { } target => Latest(entry, target),
-        EntryKind.Edited when entry.Target is { } target && (IsGone(target) || _latest.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with { Text = null },
-        _ => entry,
-    };
+    public Entry Told(Entry entry) =>
+        entry.Kind switch
+        {
+            EntryKind.Message when IsGone(entry.Seq) => Unquoted(entry) with
+            {
+                Text = null,
+                Picture = null,
+                Clip = null,
+                File = null,
+            },
+            EntryKind.Question when IsGone(entry.Seq) => entry with { Text = null },
+            EntryKind.Message => Latest(Unquoted(entry), entry.Seq),
+            EntryKind.Restored when entry.Target is { } target => Latest(entry, target),
+            EntryKind.Edited
+                when entry.Target is { } target
+                    && (IsGone(target) || _latest.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with
+            {
+                Text = null,
+            },
+            _ => entry,
+        };
 
     public void Clear()
     {
@@ -66,7 +78,12 @@ public sealed class Retractions
         }
 
         _latest[target] = edit;
-        return [target, .. before is null ? [] : new[] { before.Seq }, .. _restoredBy.TryGetValue(target, out var restored) ? [restored] : Array.Empty<long>()];
+        return
+        [
+            target,
+            .. before is null ? [] : new[] { before.Seq },
+            .. _restoredBy.TryGetValue(target, out var restored) ? [restored] : Array.Empty<long>(),
+        ];
     }
 
     // What was restored is never hidden again.
@@ -74,8 +91,15 @@ public sealed class Retractions
 
     // A quote goes with the hiding and stays away; one written after the restoring is a new one.
     private Entry Unquoted(Entry reply) =>
-        reply.Target is { } target && _hiddenBy.TryGetValue(target, out var hidden) && reply.Seq < hidden ? reply with { Quote = null } : reply;
+        reply.Target is { } target && _hiddenBy.TryGetValue(target, out var hidden) && reply.Seq < hidden
+            ? reply with
+            {
+                Quote = null,
+            }
+            : reply;
 
-    private Entry Latest(Entry entry, long message) => _latest.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
+    private Entry Latest(Entry entry, long message) =>
+        _latest.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
+
     private List<long> About(long target) => _about.TryGetValue(target, out var known) ? known : _about[target] = [];
 }

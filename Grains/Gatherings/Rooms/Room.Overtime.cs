@@ -18,8 +18,13 @@ internal sealed partial class Room
             return now < Terms.OpenedAt + RoomLimits.WholeDay;
         }
 
-        var leadsOn = _lastVote.Vote is { State: VoteState.Closed }
-            and ({ Topic: Exclusions.Topic } or { Topic: VoteTopics.Conversion or VoteTopics.Extension, Passed: false });
+        var leadsOn =
+            _lastVote.Vote
+            is { State: VoteState.Closed }
+                and (
+                    { Topic: Exclusions.Topic }
+                    or { Topic: VoteTopics.Conversion or VoteTopics.Extension, Passed: false }
+                );
         return leadsOn && now < _lastVote.ChangedAt + RoomLimits.NextVoteWithin;
     }
 

@@ -26,7 +26,9 @@ internal sealed partial class Room : ITalk
         Posting = new PostingBook(options);
         Moderation = new Moderation(this);
         // The log tells how the room came to be what it is: the fold starts before the first entry.
-        _fold = new RoomFold(from ?? RoomState.Before(row.Terms with { State = GatheringState.Planned, SlowSeconds = 0 }));
+        _fold = new RoomFold(
+            from ?? RoomState.Before(row.Terms with { State = GatheringState.Planned, SlowSeconds = 0 })
+        );
     }
 
     public GatheringCharter Charter { get; private set; }
@@ -44,11 +46,17 @@ internal sealed partial class Room : ITalk
     public PostingBook Posting { get; }
     public ReactionBook Reactions { get; } = new();
     public MinutesVersion? Minutes { get; set; }
-    public Counts Counts => IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
+    public Counts Counts =>
+        IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
+
     public RoomSnapshot ToSnapshot() => new(Charter, Epoch, _fold.ToState(), Counts, Fence);
+
     public GatheringBrief ToBrief() => new(Charter, Terms, Counts);
+
     public IReadOnlyList<Entry> Decisions => _fold.ToState().Decisions;
-    public Draft Begin(DateTimeOffset now, string node = "") => new(Charter.Id, Fence, Head, now, node) { IsTrial = Charter.Trial };
+
+    public Draft Begin(DateTimeOffset now, string node = "") =>
+        new(Charter.Id, Fence, Head, now, node) { IsTrial = Charter.Trial };
 
     /// <summary>Applies an entry that is committed already: the log being loaded.</summary>
     public void Load(Entry entry)
@@ -121,7 +129,11 @@ internal sealed partial class Room : ITalk
         {
             CloseRoom(draft, by: null, ended);
         }
-        else if (!_warned && draft.At >= EndsAt - RoomLimits.WarnBefore && EndsAt - Terms.OpenedAt > RoomLimits.WarnBefore)
+        else if (
+            !_warned
+            && draft.At >= EndsAt - RoomLimits.WarnBefore
+            && EndsAt - Terms.OpenedAt > RoomLimits.WarnBefore
+        )
         {
             Write(draft, new Entry(draft.NextSeq, EntryKind.Closing, draft.At));
         }
@@ -167,15 +179,24 @@ internal sealed partial class Room : ITalk
     private void RewardAttendance(Draft draft)
     {
         var length = Terms.ClosedAt!.Value - Terms.OpenedAt!.Value;
-        var stayed = Attendance.People
-            .Where(w => w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * _options.AttendedShare).ToList();
-        if (Charter.Type.AttendanceRule() is { } rule && length >= PointRules.ShortestAttended && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company)
+        var stayed = Attendance
+            .People.Where(w =>
+                w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * _options.AttendedShare
+            )
+            .ToList();
+        if (
+            Charter.Type.AttendanceRule() is { } rule
+            && length >= PointRules.ShortestAttended
+            && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company
+        )
         {
             stayed.ForEach(who => draft.Add(new Award(who.Member, rule, Id, draft.At)));
         }
     }
 
-    /// <summary>Puts a new version of the minutes on record; a first signature also ends the gathering's life.</summary>
+    /// <summary>
+    /// Puts a new version of the minutes on record; a first signature also ends the gathering's life.
+    /// </summary>
     public void Sign(Draft draft, MinutesVersion signed)
     {
         draft.Add(Minutes = signed);
@@ -191,7 +212,12 @@ internal sealed partial class Room : ITalk
             Change(draft, Terms with { State = GatheringState.Signed });
         }
 
-        draft.Audit(signed.SignedBy!, signed.Reason is null ? MinutesActions.Sign : MinutesActions.Amend, Charter.Id, $"version {signed.Version}");
+        draft.Audit(
+            signed.SignedBy!,
+            signed.Reason is null ? MinutesActions.Sign : MinutesActions.Amend,
+            Charter.Id,
+            $"version {signed.Version}"
+        );
         draft.News.Add(("signed", null));
     }
 

@@ -25,7 +25,9 @@ internal enum Phase
     Over = 4,
 }
 
-/// <summary>The answer to one command: a refusal, or done, with the sequence number where an entry came of it.</summary>
+/// <summary>
+/// The answer to one command: a refusal, or done, with the sequence number where an entry came of it.
+/// </summary>
 /// <param name="Seq">Seq of the entry; for a retried post, of the entry that the first try made.</param>
 /// <param name="Worth">Of a reflection: whether it earns a point.</param>
 [GenerateSerializer, Immutable, Alias("room-answer")]
@@ -35,7 +37,8 @@ public sealed record RoomAnswer(
     [property: Id(2)] DateTimeOffset At = default,
     [property: Id(3)] string? ClientId = null,
     [property: Id(4)] EntranceView? Entrance = null,
-    [property: Id(5)] Worth? Worth = null);
+    [property: Id(5)] Worth? Worth = null
+);
 
 /// <summary>What a member who came in may do here.</summary>
 [GenerateSerializer, Immutable, Alias("entrance-view")]
@@ -43,7 +46,8 @@ public sealed record EntranceView(
     [property: Id(0)] bool Officer,
     [property: Id(1)] bool MaySpeak,
     [property: Id(2)] bool Expected,
-    [property: Id(3)] DateTimeOffset Since)
+    [property: Id(3)] DateTimeOffset Since
+)
 {
     /// <summary>How the member has voted.</summary>
     [Id(8)]
@@ -74,15 +78,22 @@ public sealed record EntranceView(
 [GenerateSerializer, Immutable, Alias("reacted")]
 public sealed record Reacted([property: Id(0)] long Seq, [property: Id(1)] string Emoji);
 
-/// <summary>Decides commands: who may, and what comes of it. Pure but for the room it changes and the draft it fills.</summary>
+/// <summary>
+/// Decides commands: who may, and what comes of it. Pure but for the room it changes and the draft it fills.
+/// </summary>
 internal sealed partial class Room
 {
     private static readonly RoomAnswer Done = new(Refusal: null);
 
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {
-        var phase = IsOpen ? Phase.Open : IsOver ? Phase.Over : Phase.Planned;
-        var answer = IsForgotten || !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
+        var phase =
+            IsOpen ? Phase.Open
+            : IsOver ? Phase.Over
+            : Phase.Planned;
+        var answer =
+            IsForgotten || !command.During.HasFlag(phase)
+                ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
             : command is IOrder && !IsOfficer(command.By) ? RefuseOrder(command.By)
             : WaitsForPeople(command) && Knows(command.By) ? Refuse(GatheringRefusals.TwoThirds)
             : command.DecideIn(this, draft);
@@ -94,7 +105,9 @@ internal sealed partial class Room
         return answer;
     }
 
-    /// <summary>Whether this person may know of the gathering at all; to others it is not there, whatever they ask.</summary>
+    /// <summary>
+    /// Whether this person may know of the gathering at all; to others it is not there, whatever they ask.
+    /// </summary>
     public bool Knows(Actor actor) =>
         IsOfficer(actor)
         || Rights.Instructs(actor, Charter.NodePath)
@@ -103,6 +116,7 @@ internal sealed partial class Room
         || (Terms.OpenedAt is null && RosterScope.Covers(Charter, actor) is not null);
 
     private RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : Rulebook.NotFound);
+
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
 
     private RoomAnswer Order(Draft draft, Entry entry, string action)

@@ -46,10 +46,15 @@ public sealed class RoomFold
     public IReadOnlyList<QuestionState> Questions { get; private set; }
     public PostingRules? Rules { get; private set; }
     public Proceedings Proceedings { get; internal set; }
+
     /// <summary>Seqs of what a snapshot shows and members react to.</summary>
-    public IEnumerable<long> Shown => _bySeq.Keys.Concat(Questions.Select(static q => q.Entry.Seq)).Union(_notices.Select(static n => n.Entry.Seq));
+    public IEnumerable<long> Shown =>
+        _bySeq.Keys.Concat(Questions.Select(static q => q.Entry.Seq)).Union(_notices.Select(static n => n.Entry.Seq));
+
     public bool IsNotice(long seq) => _notices.Exists(n => n.Entry.Seq == seq);
+
     public bool IsMuted(string member) => _muted.ContainsKey(member);
+
     public MutedMember? Muted(string member) => _muted.GetValueOrDefault(member);
 
     /// <summary>Applies one entry; one that was applied before is passed over.</summary>
@@ -119,19 +124,24 @@ public sealed class RoomFold
     }
 
     /// <summary>The state as an immutable value.</summary>
-    public RoomState ToState() => new(
-        Head, State, ClosesAt, SlowSeconds,
-        [.. _muted.Values.OrderBy(static m => m.Member, StringComparer.Ordinal)],
-        [.. _decisions],
-        [.. _messages])
-    {
-        Polls = [.. _polls],
-        Floor = Floor,
-        Questions = [.. Questions],
-        Rules = Rules,
-        Proceedings = Proceedings,
-        Notices = [.. _notices],
-    };
+    public RoomState ToState() =>
+        new(
+            Head,
+            State,
+            ClosesAt,
+            SlowSeconds,
+            [.. _muted.Values.OrderBy(static m => m.Member, StringComparer.Ordinal)],
+            [.. _decisions],
+            [.. _messages]
+        )
+        {
+            Polls = [.. _polls],
+            Floor = Floor,
+            Questions = [.. Questions],
+            Rules = Rules,
+            Proceedings = Proceedings,
+            Notices = [.. _notices],
+        };
 
     private void Append(Entry entry)
     {
@@ -179,10 +189,16 @@ public sealed class RoomFold
     {
         foreach (var counter in counters)
         {
-            Change(counter.Seq, m => m with
-            {
-                Reactions = [.. m.Reactions.Where(r => r.Emoji != counter.Emoji), .. counter.Count > 0 ? [counter] : Array.Empty<ReactionCount>()],
-            });
+            Change(counter.Seq, m =>
+                m with
+                {
+                    Reactions =
+                    [
+                        .. m.Reactions.Where(r => r.Emoji != counter.Emoji),
+                        .. counter.Count > 0 ? [counter] : Array.Empty<ReactionCount>(),
+                    ],
+                }
+            );
         }
     }
 }

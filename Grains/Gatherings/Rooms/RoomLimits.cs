@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>Limits of a room (features.md "Limits", design §5). Those a tenant may change are in <see cref="RoomOptions"/>.</summary>
+/// <summary>
+/// Limits of a room (features.md "Limits", design §5). Those a tenant may change are in <see cref="RoomOptions"/>.
+/// </summary>
 public static class RoomLimits
 {
     public const int TextCodePoints = PlainText.MaxMessage;
@@ -10,19 +12,27 @@ public static class RoomLimits
     public const int ReasonCodePoints = 200;
     public const int SlowSecondsMost = 60;
     public const int BatchCommands = 256;
+
     /// <summary>Messages that a snapshot carries.</summary>
     public const int SnapshotMessages = 50;
     public const int ReplyDepth = 4;
+
     /// <summary>UTF-16 units that a reply carries of what it answers, and that the minutes quote of a post.</summary>
     public const int QuoteLength = 120;
     public const int RosterPage = 200;
+
     /// <summary>Polls of one gathering, prepared ones included.</summary>
     public const int PollsMost = 50;
     public const int PollTitleCodePoints = 100;
     public const int PollOptionsMost = 20;
     public const int PollOptionCodePoints = 60;
-    /// <summary>Ballots below which an anonymous poll tells no result; also by how many members two polls under one title must differ, if at all.</summary>
+
+    /// <summary>
+    /// Ballots below which an anonymous poll tells no result; also by how many members two polls under one title must
+    /// differ, if at all.
+    /// </summary>
     public const int BallotsLeast = 5;
+
     /// <summary>Flags of one member that wait for an officer of the room.</summary>
     public const int FlagsMost = 20;
     public const int RulesCodePoints = 1_000;
@@ -32,32 +42,46 @@ public static class RoomLimits
     public const int QuestionsMost = 100;
     public const int QuestionCodePoints = 200;
     public const int AnswerCodePoints = 500;
+
     /// <summary>The emoji a member may react with; a closed set keeps counters small.</summary>
     public static readonly string[] Emoji = ["👍", "❤️", "👏", "🙏", "😄", "❓"];
+
     /// <summary>「收到」 under a notice of a chat.</summary>
     public const string Received = "收到";
     public static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(30);
     public static readonly TimeSpan LongestLength = TimeSpan.FromHours(4);
+
     /// <summary>The longest 主题党日, and the longest that an election keeps its meeting open.</summary>
     public static readonly TimeSpan WholeDay = TimeSpan.FromHours(24);
+
     /// <summary>How long a meeting waits for a vote that follows from the last one.</summary>
     public static readonly TimeSpan NextVoteWithin = TimeSpan.FromMinutes(15);
     public static readonly TimeSpan PlanAhead = TimeSpan.FromDays(180);
     public static readonly TimeSpan WarnBefore = TimeSpan.FromMinutes(5);
+
     /// <summary>A device that was lost and comes back within this never left.</summary>
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(15);
-    /// <summary>After a restart of the room's host, devices have this long to come back as if they had never left.</summary>
+
+    /// <summary>
+    /// After a restart of the room's host, devices have this long to come back as if they had never left.
+    /// </summary>
     public static readonly TimeSpan ReturnAfterCrash = TimeSpan.FromSeconds(30);
+
     /// <summary>How long the chair has to be gone before somebody else can take over.</summary>
     public static readonly TimeSpan ChairAway = TimeSpan.FromMinutes(3);
     public static readonly TimeSpan RelayLease = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan Beat = TimeSpan.FromSeconds(1);
-    /// <summary>How often a live room stores that it is alive: the most by which a crash shortens an interval.</summary>
+
+    /// <summary>
+    /// How often a live room stores that it is alive: the most by which a crash shortens an interval.
+    /// </summary>
     public static readonly TimeSpan AliveEvery = TimeSpan.FromSeconds(5);
+
     /// <summary>How long an author may change what was said.</summary>
     public static readonly TimeSpan EditWithin = TimeSpan.FromMinutes(10);
     public const int AppealDays = 30;
     public static readonly TimeSpan SummonAgainEvery = TimeSpan.FromMinutes(1);
+
     /// <summary>A clock on the wall that is off by less is not worth telling the room a new closing time.</summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromSeconds(5);
 }
@@ -68,11 +92,16 @@ public sealed class RoomOptions
 {
     /// <summary>Messages a member may send per second once the burst is spent. Default 1; 0 lifts the limit.</summary>
     public double MemberRate { get; set; } = 1;
+
     /// <summary>Messages a member may send at once. Default 3.</summary>
     [Between(1, 10_000)]
     public int MemberBurst { get; set; } = 3;
-    /// <summary>Messages a second in one room before it refuses with <c>room.busy</c>. Default 50; 0 lifts the limit.</summary>
+
+    /// <summary>
+    /// Messages a second in one room before it refuses with <c>room.busy</c>. Default 50; 0 lifts the limit.
+    /// </summary>
     public double RoomRate { get; set; } = 50;
+
     /// <summary>Share of the session a member must have been inside to count as attended. Default 0.6.</summary>
     [Between(0, 1)]
     public double AttendedShare { get; set; } = 0.6;

@@ -16,10 +16,13 @@ public sealed class RoomNoticeTarget : IFeature, INoticeTarget
         };
     }
 
-    public Sql IsSettled(DateTimeOffset now) => $"""
-        (i.urgency <> {Urgency.Soon} and exists (select 1 from attendance_mark a where a.gathering = i.place and a.member = i.member))
-        or exists (select 1 from excuse e where e.gathering = i.place and e.member = i.member and e.reason <> '' and (i.urgency <> {Urgency.Meeting} or e.at >= i.at))
-        or (i.urgency = {Urgency.Soon} and ({PersonalCall.IsHidden}
-            or exists (select 1 from chat c where c.id = i.place and not {PersonalCall.TakesPart})))
-        """;
+    public Sql IsSettled(DateTimeOffset now) =>
+        $"""
+            (i.urgency <> {Urgency.Soon} and exists (select 1 from attendance_mark a where a.gathering = i.place
+                and a.member = i.member))
+            or exists (select 1 from excuse e where e.gathering = i.place and e.member = i.member and e.reason <> ''
+                and (i.urgency <> {Urgency.Meeting} or e.at >= i.at))
+            or (i.urgency = {Urgency.Soon} and ({PersonalCall.IsHidden}
+                or exists (select 1 from chat c where c.id = i.place and not {PersonalCall.TakesPart})))
+            """;
 }

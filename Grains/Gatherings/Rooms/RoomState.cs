@@ -12,7 +12,8 @@ public sealed record RoomState(
     [property: Id(3)] int SlowSeconds,
     [property: Id(4)] MutedMember[] Muted,
     [property: Id(5)] Entry[] Decisions,
-    [property: Id(6)] RoomMessage[] Messages)
+    [property: Id(6)] RoomMessage[] Messages
+)
 {
     /// <summary>All polls that were put to the room, in order (≤<see cref="RoomLimits.PollsMost"/>).</summary>
     [Id(7)]
@@ -22,7 +23,9 @@ public sealed record RoomState(
     [Id(8)]
     public FloorState Floor { get; init; } = FloorState.Empty;
 
-    /// <summary>All questions, in the order in which they were asked (≤<see cref="RoomLimits.QuestionsMost"/>).</summary>
+    /// <summary>
+    /// All questions, in the order in which they were asked (≤<see cref="RoomLimits.QuestionsMost"/>).
+    /// </summary>
     [Id(9)]
     public QuestionState[] Questions { get; init; } = [];
 
@@ -41,7 +44,9 @@ public sealed record RoomState(
     public static RoomState Before(GatheringTerms terms) =>
         new(0, terms.State, terms.ClosesAt, terms.SlowSeconds, [], [], []) { Proceedings = terms.Proceedings };
 
-    /// <summary>Applies entries in order; those at or before the head are passed over, so applying twice changes nothing.</summary>
+    /// <summary>
+    /// Applies entries in order; those at or before the head are passed over, so applying twice changes nothing.
+    /// </summary>
     /// <exception cref="InvalidOperationException">An entry is missing: the caller must read the gap first.</exception>
     public RoomState Apply(IReadOnlyList<Entry> entries)
     {
@@ -70,7 +75,8 @@ public sealed record RoomMessage(
     [property: Id(0)] Entry Entry,
     [property: Id(1)] bool Hidden,
     [property: Id(2)] ReactionCount[] Reactions,
-    [property: Id(3)] int Replies)
+    [property: Id(3)] int Replies
+)
 {
     /// <summary>Why it was hidden.</summary>
     [Id(4)]

@@ -7,10 +7,15 @@ internal sealed class RosterMoves<TBasis>(AttendanceBook attendance)
     private HashSet<string>? _moved;
     private TBasis? _basis;
 
-    /// <summary>Those who have moved since the last call. Everybody at the first call, and whenever the basis has changed.</summary>
+    /// <summary>
+    /// Those who have moved since the last call. Everybody at the first call, and whenever the basis has changed.
+    /// </summary>
     public IReadOnlyCollection<Attendee> Take(TBasis basis)
     {
-        var people = _moved is not null && EqualityComparer<TBasis>.Default.Equals(_basis, basis) ? [.. _moved.Select(member => attendance.Find(member)!)] : attendance.People;
+        var people =
+            _moved is not null && EqualityComparer<TBasis>.Default.Equals(_basis, basis)
+                ? [.. _moved.Select(member => attendance.Find(member)!)]
+                : attendance.People;
         if (_moved is null)
         {
             _moved = [];

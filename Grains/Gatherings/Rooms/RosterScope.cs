@@ -20,26 +20,36 @@ public static class RosterScope
 
         if (charter.Type.IsCommittee())
         {
-            return actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role)) ? true : null;
+            return actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role))
+                ? true
+                : null;
         }
 
-        var home = charter.Subtree ? actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) : actor.Node == charter.Node;
-        var beside = actor.Memberships.Where(m => m.Node == charter.Node
-            || (charter.Subtree && m.Path.StartsWith(charter.NodePath, StringComparison.Ordinal)));
+        var home = charter.Subtree
+            ? actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal)
+            : actor.Node == charter.Node;
+        var beside = actor.Memberships.Where(m =>
+            m.Node == charter.Node || (charter.Subtree && m.Path.StartsWith(charter.NodePath, StringComparison.Ordinal))
+        );
         var welcome = IsSentIn(charter, actor);
         foreach (var membership in beside)
         {
-            welcome |= membership.Kind == MembershipKind.Life || (membership.Kind == MembershipKind.Seat && charter.Type.TakesGuests());
+            welcome |=
+                membership.Kind == MembershipKind.Life
+                || (membership.Kind == MembershipKind.Seat && charter.Type.TakesGuests());
             home |= membership.Kind != MembershipKind.Seat;
         }
 
         var invited = charter.Activists && Rights.IsInDevelopment(actor.Category);
-        return home && Rights.IsPartyMember(actor.Category) ? true : welcome || (home && invited) ? false : null;
+        return home && Rights.IsPartyMember(actor.Category) ? true
+            : welcome || (home && invited) ? false
+            : null;
     }
 
     private static bool IsSentIn(GatheringCharter charter, Actor actor) =>
         actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role))
-        && !Chat.Is(charter.Id) && !OutsideTree.IsOutside(charter.NodePath)
+        && !Chat.Is(charter.Id)
+        && !OutsideTree.IsOutside(charter.NodePath)
         && !actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal);
 
     /// <summary>
@@ -47,13 +57,21 @@ public static class RosterScope
     /// long as the member belongs to it. The 运营官 does so only in the gatherings that they called.
     /// </summary>
     public static bool IsOfficer(GatheringCharter charter, Actor actor) =>
-        Chat.Is(charter.Id) ? KeepsAttendance(charter, actor) : IsOfficer(charter.Type, charter.NodePath, charter.Summoner, actor);
+        Chat.Is(charter.Id)
+            ? KeepsAttendance(charter, actor)
+            : IsOfficer(charter.Type, charter.NodePath, charter.Summoner, actor);
 
     public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
     {
         var called = summoner == actor.Member;
         // A post of work, such as a group's leader, doesn't open a committee's door.
-        var holder = type.IsCommittee() && !called ? actor with { Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))] } : actor;
+        var holder =
+            type.IsCommittee() && !called
+                ? actor with
+                {
+                    Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))],
+                }
+                : actor;
         return Rights.AskOfficer(holder, path) is null
             || (called && !type.Votes() && !type.IsLife() && Rights.Convenes(actor, path))
             || (type.Votes() && Rights.Chairs(actor, path))
@@ -61,13 +79,14 @@ public static class RosterScope
             || (called && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
-    public static Refusal? AskCall(GatheringCharter charter, Actor actor) => charter.Type switch
-    {
-        var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) ? null : AgendaRefusals.ChairNamed,
-        var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, charter.NodePath) => null,
-        var type when type.IsLife() => Rights.AskOfficer(actor, charter.NodePath),
-        _ => Rights.AskSummon(actor, charter.NodePath),
-    };
+    public static Refusal? AskCall(GatheringCharter charter, Actor actor) =>
+        charter.Type switch
+        {
+            var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) ? null : AgendaRefusals.ChairNamed,
+            var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, charter.NodePath) => null,
+            var type when type.IsLife() => Rights.AskOfficer(actor, charter.NodePath),
+            _ => Rights.AskSummon(actor, charter.NodePath),
+        };
 
     public static bool MayChair(GatheringCharter charter, Actor actor) =>
         charter.Type.Votes() ? Rights.Chairs(actor, charter.NodePath) : IsOfficer(charter, actor);
@@ -76,7 +95,10 @@ public static class RosterScope
     public static bool Records(GatheringCharter charter, Proceedings proceedings, Actor actor) =>
         actor.Member == proceedings.Recorder?.Member || IsOfficer(charter, actor);
 
-    /// <summary>Whether somebody may look in whom its roster does not name: who keeps order there, and who was assigned to it as instructor.</summary>
+    /// <summary>
+    /// Whether somebody may look in whom its roster does not name: who keeps order there, and who was assigned to it as
+    /// instructor.
+    /// </summary>
     public static bool IsOpenTo(GatheringType type, string path, string summoner, Actor actor) =>
         IsOfficer(type, path, summoner, actor) || Rights.Instructs(actor, path);
 
@@ -87,15 +109,22 @@ public static class RosterScope
     public static Refusal? AskRoster(GatheringCharter charter, Actor actor) =>
         Chat.Is(charter.Id) ? Rulebook.NotFound
         : !IsOfficer(charter, actor) ? RightRefusals.OfficerOnly
-        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? VirtualRefusals.LeaderOnly
+        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null
+            ? VirtualRefusals.LeaderOnly
         : null;
 
-    /// <summary>Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not who is above.</summary>
+    /// <summary>
+    /// Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not
+    /// who is above.
+    /// </summary>
     public static bool KeepsAttendance(GatheringCharter charter, Actor actor) =>
         (charter.Summoner == actor.Member && !OutsideTree.IsOutside(charter.NodePath))
         || (charter.Type.Votes() && Rights.Chairs(actor, charter.NodePath))
         || actor.Offices.Any(o => o.Path == charter.NodePath && Rights.ModeratorRoles.Contains(o.Role));
 
-    /// <summary>The reasons for 请假 are for officers only, so a 运营官 does not read them even in a gathering of their own.</summary>
-    public static bool ReadsReasons(GatheringCharter charter, Actor actor) => KeepsAttendance(charter, actor) && Rights.IsOfficerOf(actor, charter.NodePath);
+    /// <summary>
+    /// The reasons for 请假 are for officers only, so a 运营官 does not read them even in a gathering of their own.
+    /// </summary>
+    public static bool ReadsReasons(GatheringCharter charter, Actor actor) =>
+        KeepsAttendance(charter, actor) && Rights.IsOfficerOf(actor, charter.NodePath);
 }

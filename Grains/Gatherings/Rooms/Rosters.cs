@@ -3,16 +3,23 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who a meeting is for, as SQL. The preview, the invitations and the frozen roster all use it, so they agree.</summary>
+/// <summary>
+/// Who a meeting is for, as SQL. The preview, the invitations and the frozen roster all use it, so they agree.
+/// </summary>
 internal static class Rosters
 {
-
     private static readonly IRosterSource[] Sources =
-        [.. Features.Implementing<IRosterSource>(typeof(Rosters).Assembly).Select(Activator.CreateInstance).Cast<IRosterSource>()];
+    [
+        .. Features
+            .Implementing<IRosterSource>(typeof(Rosters).Assembly)
+            .Select(Activator.CreateInstance)
+            .Cast<IRosterSource>(),
+    ];
 
     public static Sql PartyMember => $"m.category in ('Full', 'Probationary', 'Disciplined')";
 
-    public static Sql CommitteePost => $"o.role in ('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Discipline', 'CommitteeMember')";
+    public static Sql CommitteePost =>
+        $"o.role in ('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Discipline', 'CommitteeMember')";
 
     private static Sql VotesAtHome => $"case when m.category = 'Full' and m.relation = 'Registered' then 1 else 0 end";
 
@@ -23,24 +30,34 @@ internal static class Rosters
     public static Sql Lines(GatheringCharter charter) => OneEach(Ties(charter));
 
     /// <summary>The <see cref="Lines"/> as they were when a past meeting began.</summary>
-    public static Sql PastLines(GatheringCharter charter) => OneEach(charter.Type switch
-    {
-        var type when type.IsCommittee() => PastCommittee(charter),
-        var type when type.SpansUnits() => DelegatesAndSeats(charter, HeldThen(charter)),
-        _ => PastMembers(charter),
-    });
+    public static Sql PastLines(GatheringCharter charter) =>
+        OneEach(
+            charter.Type switch
+            {
+                var type when type.IsCommittee() => PastCommittee(charter),
+                var type when type.SpansUnits() => DelegatesAndSeats(charter, HeldThen(charter)),
+                _ => PastMembers(charter),
+            }
+        );
 
-    /// <summary>The people who held a post of the committee, represented a unit, or belonged to the subtree, when a past meeting began.</summary>
+    /// <summary>
+    /// The people who held a post of the committee, represented a unit, or belonged to the subtree, when a past meeting
+    /// began.
+    /// </summary>
     public static Sql PastPeople(GatheringCharter charter)
     {
-        Sql holders = $"select o.member from office o where o.node = {charter.Node} and {CommitteePost} and {HeldThen(charter)}";
+        Sql holders =
+            $"select o.member from office o where o.node = {charter.Node} and {CommitteePost} and {HeldThen(charter)}";
         Sql delegates = $"select member from ({DelegatesAndSeats(charter, HeldThen(charter))}) d where expected = 1";
         Sql members = $"select s.member from membership s where {BelongedThen(charter)}";
-        return charter.Type.IsCommittee() ? holders : charter.Type.SpansUnits() ? delegates : members;
+        return charter.Type.IsCommittee() ? holders
+            : charter.Type.SpansUnits() ? delegates
+            : members;
     }
 
     /// <summary>应到, in the column <c>member</c>.</summary>
-    public static Sql Expected(GatheringCharter charter) => $"select distinct member from ({Ties(charter)}) t where expected = 1";
+    public static Sql Expected(GatheringCharter charter) =>
+        $"select distinct member from ({Ties(charter)}) t where expected = 1";
 
     /// <summary>Everyone who may come, in the column <c>member</c>.</summary>
     public static Sql Invited(GatheringCharter charter)
@@ -54,40 +71,52 @@ internal static class Rosters
     public static Sql Units(GatheringCharter charter) => Units(charter.Node, charter.NodePath);
 
     /// <inheritdoc cref="Units(GatheringCharter)" />
-    public static Sql Units(string node, string path) => $"""
-        with recursive line (id) as (
-            select id from node where id = {node}
-            union all
-            select n.id from line l join node n on n.sector_parent = l.id or (n.parent = l.id and n.sector_parent is null)
-            where n.dissolved_at is null)
-        select id from line
-        union
-        select id from node where path >= {path} and path < {Paths.End(path)} and dissolved_at is null
-        """;
+    public static Sql Units(string node, string path) =>
+        $"""
+            with recursive line (id) as (
+                select id from node where id = {node}
+                union all
+                select n.id from line l join node n on n.sector_parent = l.id
+                    or (n.parent = l.id and n.sector_parent is null)
+                where n.dissolved_at is null)
+            select id from line
+            union
+            select id from node where path >= {path} and path < {Paths.End(path)} and dissolved_at is null
+            """;
 
     /// <summary>Whether the unit <c>n</c> should send somebody but has neither a secretary nor a deputy.</summary>
-    public static Sql IsGap(GatheringCharter charter) => $"""
-        n.id <> {charter.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(Held($"{charter.OpensAt}"))}) is null
-        """;
+    public static Sql IsGap(GatheringCharter charter) =>
+        $"""
+            n.id <> {charter.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(
+                Held($"{charter.OpensAt}")
+            )}) is null
+            """;
 
     /// <summary>
     /// For the gathering <c>g</c> that spans units and the member <c>m</c>: 1 if expected, 0 if invited, otherwise null. The members
     /// who are invited to a 联合活动 get their roster line only when they come, so its caller never sees another unit's roster.
     /// </summary>
-    public static Sql Invitation => $"""
-        case when g.frozen = 0 and exists (
-                select 1 from office held join gathering_unit u on u.gathering = g.id and u.node = held.node join node n on n.id = held.node
-                where held.member = m.id and n.id <> g.node and n.kind <> 'Group' and m.id = ({Delegate(Held($"g.opens_at"))}))
-            then case when g.type = 'Secretaries' then 1 else 0 end
-            when g.frozen = 0 and exists (
-                select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
-                where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
-            when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u where u.gathering = g.id and u.node = m.node) then 0
-            when {Sql.AnyOf(Sources.Select(static source => source.Invites))} then 0
-        end
-        """;
+    public static Sql Invitation =>
+        $"""
+            case when g.frozen = 0 and exists (
+                    select 1 from office held join gathering_unit u on u.gathering = g.id and u.node = held.node
+                        join node n on n.id = held.node
+                    where held.member = m.id and n.id <> g.node and n.kind <> 'Group' and m.id = ({Delegate(
+                Held($"g.opens_at")
+            )}))
+                then case when g.type = 'Secretaries' then 1 else 0 end
+                when g.frozen = 0 and exists (
+                    select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
+                    where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
+                when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u
+                    where u.gathering = g.id and u.node = m.node) then 0
+                when {Sql.AnyOf(Sources.Select(static source => source.Invites))} then 0
+            end
+            """;
 
-    /// <summary>Whether <c>o</c> is a committee post at the path, and its holder's home <c>h</c> lies elsewhere.</summary>
+    /// <summary>
+    /// Whether <c>o</c> is a committee post at the path, and its holder's home <c>h</c> lies elsewhere.
+    /// </summary>
     public static Sql SentIn(Sql path) =>
         $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
 
@@ -98,102 +127,132 @@ internal static class Rosters
         $"o.since <= {charter.OpensAt} and (o.ended_at is null or o.ended_at > {charter.OpensAt}) and (o.until is null or o.until > {charter.OpensAt})";
 
     /// <summary>Who represents the unit <c>n</c>: its secretary, or else its longest-serving deputy.</summary>
-    private static Sql Delegate(Sql held) => $"""
-        select o.member from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and {held}
-        order by case when o.role = 'Secretary' then 0 else 1 end, o.since, o.member limit 1
-        """;
+    private static Sql Delegate(Sql held) =>
+        $"""
+            select o.member from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and {held}
+            order by case when o.role = 'Secretary' then 0 else 1 end, o.since, o.member limit 1
+            """;
 
-    private static Sql OneEach(Sql ties) => $"""
-        select member, name, unit, category, relation, expected, case when granted = 1 then 1 else eligible end as eligible, granted
-        from (select t.*, row_number() over (partition by member order by tie, unit) as nth from ({ties}) t) ranked
-        where nth = 1
-        """;
+    private static Sql OneEach(Sql ties) =>
+        $"""
+            select member, name, unit, category, relation, expected, case when granted = 1 then 1
+                else eligible end as eligible, granted
+            from (select t.*, row_number() over (partition by member order by tie, unit) as nth from ({ties}) t) ranked
+            where nth = 1
+            """;
 
-    private static Sql Ties(GatheringCharter charter) => charter.Type switch
-    {
-        _ when Sources.Select(source => source.Lines(charter)).OfType<Sql>().FirstOrDefault() is { } lines => lines,
-        var type when type.IsCommittee() => Committee(charter),
-        var type when type.SpansUnits() => DelegatesAndSeats(charter, Held($"{charter.OpensAt}")),
-        _ => Members(charter),
-    };
+    private static Sql Ties(GatheringCharter charter) =>
+        charter.Type switch
+        {
+            _ when Sources.Select(source => source.Lines(charter)).OfType<Sql>().FirstOrDefault() is { } lines => lines,
+            var type when type.IsCommittee() => Committee(charter),
+            var type when type.SpansUnits() => DelegatesAndSeats(charter, Held($"{charter.OpensAt}")),
+            _ => Members(charter),
+        };
 
-    private static Sql Committee(GatheringCharter charter) => $"""
-        select m.id as member, m.name, h.name as unit, m.category, m.relation, 1 as expected, {VotesAtHome} as eligible, 0 as granted, 0 as tie
-        from office o join member m on m.id = o.member join node h on h.id = m.node
-        where o.node = {charter.Node} and {CommitteePost} and {Held($"{charter.OpensAt}")}
-        """;
+    private static Sql Committee(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, h.name as unit, m.category, m.relation, 1 as expected,
+                {VotesAtHome} as eligible, 0 as granted, 0 as tie
+            from office o join member m on m.id = o.member join node h on h.id = m.node
+            where o.node = {charter.Node} and {CommitteePost} and {Held($"{charter.OpensAt}")}
+            """;
 
-    private static Sql DelegatesAndSeats(GatheringCharter charter, Sql held) => $"""
-        select m.id as member, m.name, n.name as unit, m.category, m.relation, {charter.Type == GatheringType.Secretaries} as expected,
-            0 as eligible, 0 as granted, 0 as tie
-        from node n join member m on m.id = ({Delegate(held)})
-        where n.id in ({Units(charter)}) and n.id <> {charter.Node} and n.kind <> 'Group'
-        union all
-        select m.id, m.name, n.name, m.category, m.relation, 0, 0, 0, 1
-        from membership s join member m on m.id = s.member join node n on n.id = s.node
-        where s.until is null and s.kind = 'Seat' and s.node in ({Units(charter)})
-        """;
+    private static Sql DelegatesAndSeats(GatheringCharter charter, Sql held) =>
+        $"""
+            select m.id as member, m.name, n.name as unit, m.category, m.relation, {charter.Type
+                == GatheringType.Secretaries} as expected,
+                0 as eligible, 0 as granted, 0 as tie
+            from node n join member m on m.id = ({Delegate(held)})
+            where n.id in ({Units(charter)}) and n.id <> {charter.Node} and n.kind <> 'Group'
+            union all
+            select m.id, m.name, n.name, m.category, m.relation, 0, 0, 0, 1
+            from membership s join member m on m.id = s.member join node n on n.id = s.node
+            where s.until is null and s.kind = 'Seat' and s.node in ({Units(charter)})
+            """;
 
     // People who belong by a card or a seat have no vote here, and a seat is not expected either.
     // An officer who was sent in is invited, but is expected and votes at home.
-    private static Sql Members(GatheringCharter charter) => $"""
-        select m.id as member, m.name, n.name as unit, m.category, m.relation, case when {PartyMember} then 1 else 0 end as expected,
-            {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
-        from member m join node n on n.id = m.node
-        where {Within(charter)} and ({Attends(charter)})
-        union all
-        select m.id, m.name, h.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
-            case when s.kind <> 'Seat' and {PartyMember} then 1 else 0 end, 0, 0, case when s.kind = 'Seat' then 2 else 1 end
-        from node n
-        join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
-        join member m on m.id = s.member
-        join node h on h.id = m.node
-        where {Within(charter)} and case when s.kind = 'Seat' then {charter.Type.TakesGuests()} = 1 else s.kind = 'Life' or {Attends(charter)} end
-        union all
-        select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 3
-        from office o join member m on m.id = o.member join node h on h.id = m.node
-        where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
-        """;
+    private static Sql Members(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, n.name as unit, m.category, m.relation, case when {PartyMember} then 1
+                else 0 end as expected,
+                {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
+            from member m join node n on n.id = m.node
+            where {Within(charter)} and ({Attends(charter)})
+            union all
+            select m.id, m.name, h.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
+                case when s.kind <> 'Seat' and {PartyMember} then 1 else 0 end, 0, 0, case when s.kind = 'Seat' then 2
+                    else 1 end
+            from node n
+            join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
+            join member m on m.id = s.member
+            join node h on h.id = m.node
+            where {Within(
+                charter
+            )} and case when s.kind = 'Seat' then {charter.Type.TakesGuests()} = 1 else s.kind = 'Life' or {Attends(
+                charter
+            )} end
+            union all
+            select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 3
+            from office o join member m on m.id = o.member join node h on h.id = m.node
+            where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
+            """;
 
-    private static Sql PastCommittee(GatheringCharter charter) => $"""
-        select m.id as member, m.name, h.name as unit, m.category, m.relation, 1 as expected, {VotesAtHome} as eligible, 0 as granted, 0 as tie
-        from ({PastStandings(charter)}) m join node h on h.id = m.node
-        """;
+    private static Sql PastCommittee(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, h.name as unit, m.category, m.relation, 1 as expected,
+                {VotesAtHome} as eligible, 0 as granted, 0 as tie
+            from ({PastStandings(charter)}) m join node h on h.id = m.node
+            """;
 
-    private static Sql PastMembers(GatheringCharter charter) => $"""
-        select m.id as member, m.name, n.name as unit, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end as relation,
-            1 as expected, case when s.kind = 'Home' then {VotesAtHome} else 0 end as eligible,
-            case when s.kind = 'Home' and {Granted(charter)} then 1 else 0 end as granted, case when s.kind = 'Home' then 0 else 1 end as tie
-        from ({PastStandings(charter)}) m join membership s on s.member = m.id join node n on n.id = m.node
-        where {BelongedThen(charter)} and {PartyMember}
-        """;
+    private static Sql PastMembers(GatheringCharter charter) =>
+        $"""
+            select m.id as member, m.name, n.name as unit, m.category, case when s.kind = 'Card' then 'ActivityCard'
+                else m.relation end as relation,
+                1 as expected, case when s.kind = 'Home' then {VotesAtHome} else 0 end as eligible,
+                case when s.kind = 'Home' and {Granted(
+                charter
+            )} then 1 else 0 end as granted, case when s.kind = 'Home' then 0 else 1 end as tie
+            from ({PastStandings(charter)}) m join membership s on s.member = m.id join node n on n.id = m.node
+            where {BelongedThen(charter)} and {PartyMember}
+            """;
 
-    private static Sql BelongedThen(GatheringCharter charter) => $"""
-        s.kind <> 'Seat' and s.since <= {charter.OpensAt} and (s.until is null or s.until > {charter.OpensAt})
-        and s.node in ({TreePast.Subtree(charter.Node, charter.OpensAt)} select id from below)
-        """;
+    private static Sql BelongedThen(GatheringCharter charter) =>
+        $"""
+            s.kind <> 'Seat' and s.since <= {charter.OpensAt} and (s.until is null or s.until > {charter.OpensAt})
+            and s.node in ({TreePast.Subtree(charter.Node, charter.OpensAt)} select id from below)
+            """;
 
     // A person's first change since then says what they were before it.
-    private static Sql PastStandings(GatheringCharter charter) => $"""
-        select p.id, p.name, coalesce(c.from_node, p.node) as node, coalesce(c.from_category, p.category) as category, coalesce(c.from_relation, p.relation) as relation
-        from member p left join organisation_change c on c.seq = (
-            select min(x.seq) from organisation_change x where x.subject = p.id and x.kind = 'Standing' and x.at > {charter.OpensAt})
-        where p.id in ({PastPeople(charter)})
-        """;
+    private static Sql PastStandings(GatheringCharter charter) =>
+        $"""
+            select p.id, p.name, coalesce(c.from_node, p.node) as node, coalesce(c.from_category,
+                p.category) as category, coalesce(c.from_relation, p.relation) as relation
+            from member p left join organisation_change c on c.seq = (
+                select min(x.seq) from organisation_change x where x.subject = p.id and x.kind = 'Standing'
+                    and x.at > {charter.OpensAt})
+            where p.id in ({PastPeople(charter)})
+            """;
 
     // The level above can give a vote to the 非在册 full members of a node.
-    private static Sql Granted(GatheringCharter charter) => $"""
-        m.category = 'Full' and m.relation <> 'Registered' and n.id = {charter.Node} and exists (
-            select 1 from vote_policy p
-            where p.node = {charter.Node} and p.allowed = 1 and p.since <= {charter.OpensAt} and p.until > {charter.OpensAt}
-                and p.version = (select max(l.version) from vote_policy l where l.node = p.node))
-        """;
+    private static Sql Granted(GatheringCharter charter) =>
+        $"""
+            m.category = 'Full' and m.relation <> 'Registered' and n.id = {charter.Node} and exists (
+                select 1 from vote_policy p
+                where p.node = {charter.Node} and p.allowed = 1 and p.since <= {charter.OpensAt}
+                    and p.until > {charter.OpensAt}
+                    and p.version = (select max(l.version) from vote_policy l where l.node = p.node))
+            """;
 
     private static Sql Attends(GatheringCharter charter) =>
         $"{PartyMember} or ({charter.Activists} = 1 and m.category in ('Activist', 'Applicant', 'Candidate'))";
 
-    private static Sql Within(GatheringCharter charter) => $"""
-        n.dissolved_at is null
-        and (n.id = {charter.Node} or ({charter.Subtree} = 1 and n.path >= {charter.NodePath} and n.path < {Paths.End(charter.NodePath)}))
-        """;
+    private static Sql Within(GatheringCharter charter) =>
+        $"""
+            n.dissolved_at is null
+            and (n.id = {charter.Node} or ({charter.Subtree} = 1 and n.path >= {charter.NodePath} and n.path < {Paths.End(
+                charter.NodePath
+            )}))
+            """;
 }

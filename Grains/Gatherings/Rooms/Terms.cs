@@ -4,7 +4,9 @@ using Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>What a gathering is: fixed when it is summoned, but for its time while it is planned.</summary>
-/// <param name="Id">Chosen by the summoner's device (<c>g-</c> + 22 base64url characters), so that a retry opens it once.</param>
+/// <param name="Id">
+/// Chosen by the summoner's device (<c>g-</c> + 22 base64url characters), so that a retry opens it once.
+/// </param>
 /// <param name="Subtree">True: members of the node and of everything below; false: of the node alone.</param>
 /// <param name="Activists">True: activists and applicants are invited too; they never count in 应到.</param>
 [GenerateSerializer, Immutable, Alias("gathering-charter")]
@@ -20,7 +22,8 @@ public sealed record GatheringCharter(
     [property: Id(8)] string Summoner,
     [property: Id(9)] string SummonerName,
     [property: Id(10)] DateTimeOffset OpensAt,
-    [property: Id(11)] DateTimeOffset SummonedAt)
+    [property: Id(11)] DateTimeOffset SummonedAt
+)
 {
     /// <summary>Three minutes after the first message an SMS follows, for who has not come.</summary>
     [Id(12)]
@@ -49,12 +52,13 @@ public sealed record GatheringCharter(
     public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
 
     /// <summary>Without the choices that its kind doesn't leave to the caller.</summary>
-    public GatheringCharter ByKind() => this with
-    {
-        Subtree = Type.HasScope() ? Subtree : !Type.IsCommittee(),
-        Activists = Activists && Type.TakesActivists(),
-        Guests = Guests && Type.TakesGuests(),
-    };
+    public GatheringCharter ByKind() =>
+        this with
+        {
+            Subtree = Type.HasScope() ? Subtree : !Type.IsCommittee(),
+            Activists = Activists && Type.TakesActivists(),
+            Guests = Guests && Type.TakesGuests(),
+        };
 }
 
 /// <summary>Reasons to wake people. The names are stored; never rename one.</summary>
@@ -62,10 +66,13 @@ public enum Emergency
 {
     /// <summary>抢险救灾</summary>
     Disaster,
+
     /// <summary>安全事故</summary>
     Accident,
+
     /// <summary>公共卫生事件</summary>
     Health,
+
     /// <summary>上级紧急部署</summary>
     Order,
 }
@@ -77,7 +84,8 @@ public sealed record GatheringTerms(
     [property: Id(1)] DateTimeOffset? OpenedAt,
     [property: Id(2)] DateTimeOffset ClosesAt,
     [property: Id(3)] DateTimeOffset? ClosedAt,
-    [property: Id(4)] int SlowSeconds) : IRoomFact
+    [property: Id(4)] int SlowSeconds
+) : IRoomFact
 {
     /// <summary>
     /// By how much the clock on the wall was set since the opening. The room goes by its own time (<see cref="RoomClock"/>);
@@ -93,18 +101,39 @@ public sealed record GatheringTerms(
     [Id(7)]
     public bool Chaired { get; init; }
 
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        update gathering
-        set state = {State}, opened_at = {OpenedAt}, closes_at = {ClosesAt}, closed_at = {ClosedAt}, slow_seconds = {SlowSeconds},
-            clock_set = {(long)ClockSet.TotalMilliseconds}, proceedings = {Proceedings.ToJson()}, recorder = {Proceedings.Recorder?.Member}, chaired = {Chaired}
-        where id = {gathering}
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            update gathering
+            set state = {State}, opened_at = {OpenedAt}, closes_at = {ClosesAt}, closed_at = {ClosedAt},
+                slow_seconds = {SlowSeconds},
+                clock_set = {(long)
+                ClockSet.TotalMilliseconds}, proceedings = {Proceedings.ToJson()}, recorder = {Proceedings.Recorder?.Member}, chaired = {Chaired}
+            where id = {gathering}
+            """
+        );
 }
 
 /// <summary>A gathering's life. The names are stored; never rename one.</summary>
-public enum GatheringState { Planned, Open, Closed, Signed, Cancelled, NotHeld }
+public enum GatheringState
+{
+    Planned,
+    Open,
+    Closed,
+    Signed,
+    Cancelled,
+    NotHeld,
+}
 
 /// <summary>A gathering as its row stands: what the activation that has just taken the fence starts from.</summary>
-/// <param name="AliveAt">The last moment at which an activation is known to have lived; open intervals of a dead one end here.</param>
+/// <param name="AliveAt">
+/// The last moment at which an activation is known to have lived; open intervals of a dead one end here.
+/// </param>
 public sealed record GatheringRow(
-    GatheringCharter Charter, GatheringTerms Terms, string Epoch, long Head, long Fence, DateTimeOffset AliveAt);
+    GatheringCharter Charter,
+    GatheringTerms Terms,
+    string Epoch,
+    long Head,
+    long Fence,
+    DateTimeOffset AliveAt
+);

@@ -13,9 +13,18 @@ public sealed class ToldGathering
 
     private ToldGathering(IJournal journal, Room room) => (_journal, _room) = (journal, room);
 
-    public static async Task<ToldGathering> PlanAsync(IGatheringStore store, IJournal journal, GatheringCharter charter, TimeSpan length, Proceedings? plan = null)
+    public static async Task<ToldGathering> PlanAsync(
+        IGatheringStore store,
+        IJournal journal,
+        GatheringCharter charter,
+        TimeSpan length,
+        Proceedings? plan = null
+    )
     {
-        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0) { Proceedings = plan ?? Proceedings.None };
+        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0)
+        {
+            Proceedings = plan ?? Proceedings.None,
+        };
         await store.Create(charter, terms, Guid.NewGuid().ToString("N")[..8], default);
         return new ToldGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
     }
@@ -45,7 +54,8 @@ public sealed class ToldGathering
         return _room.Head;
     }
 
-    public Task SignAsync(DateTimeOffset at, Actor by) => WriteAsync(at, draft => _room.Sign(draft, _room.Minutes!.SignedAs(by, at)));
+    public Task SignAsync(DateTimeOffset at, Actor by) =>
+        WriteAsync(at, draft => _room.Sign(draft, _room.Minutes!.SignedAs(by, at)));
 
     private async Task WriteAsync(DateTimeOffset at, Action<Draft> decide)
     {

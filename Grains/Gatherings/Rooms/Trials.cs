@@ -13,37 +13,41 @@ public static class Trials
     public static Refusal? Ask(GatheringCharter charter) =>
         !charter.Trial ? null
         : OutsideTree.IsOutside(charter.NodePath) ? GatheringRefusals.TrialOrganisation
-        : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || charter.WasPlanned()
+        : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null }
+        || charter.WasPlanned()
             ? GatheringRefusals.TrialPlain
         : null;
 
-    /// <summary>Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.</summary>
+    /// <summary>
+    /// Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.
+    /// </summary>
     internal static PlanFact[] Forget(string id) =>
-    [
-        PlanFact.May($"""
-            update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
-                author = null, client_id = null, target = null, body = {MeetingLogs.Blank}
-            where gathering = {id}
-            """),
-        PlanFact.May(DueLines.Forget(id, Listed(id))),
-        PlanFact.May($"delete from attendance_mark where gathering = {id}"),
-        PlanFact.May($"delete from reaction where gathering = {id}"),
-        PlanFact.May($"delete from ballot where gathering = {id}"),
-        PlanFact.May($"delete from prepared_poll where gathering = {id}"),
-        PlanFact.May($"delete from flag where gathering = {id}"),
-        PlanFact.May($"delete from flag_time where gathering = {id}"),
-        PlanFact.May($"delete from appeal where gathering = {id}"),
-        PlanFact.May($"delete from agenda_gist where gathering = {id}"),
-        PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
-        PlanFact.May($"delete from meeting_paper where gathering = {id}"),
-        PlanFact.May(MediaStore.Remove($"gathering = {id}")),
-        PlanFact.May($"delete from guest_link where gathering = {id}"),
-        PlanFact.May($"delete from hall where gathering = {id}"),
-        PlanFact.May(InboxLines.Remove($"place = {id}")),
-    ];
+        [
+            PlanFact.May(
+                $"""
+                update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
+                    author = null, client_id = null, target = null, body = {MeetingLogs.Blank}
+                where gathering = {id}
+                """
+            ),
+            PlanFact.May(DueLines.Forget(id, Listed(id))),
+            PlanFact.May($"delete from attendance_mark where gathering = {id}"),
+            PlanFact.May($"delete from reaction where gathering = {id}"),
+            PlanFact.May($"delete from ballot where gathering = {id}"),
+            PlanFact.May($"delete from prepared_poll where gathering = {id}"),
+            PlanFact.May($"delete from flag where gathering = {id}"),
+            PlanFact.May($"delete from flag_time where gathering = {id}"),
+            PlanFact.May($"delete from appeal where gathering = {id}"),
+            PlanFact.May($"delete from agenda_gist where gathering = {id}"),
+            PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
+            PlanFact.May($"delete from meeting_paper where gathering = {id}"),
+            PlanFact.May(MediaStore.Remove($"gathering = {id}")),
+            PlanFact.May($"delete from guest_link where gathering = {id}"),
+            PlanFact.May($"delete from hall where gathering = {id}"),
+            PlanFact.May(InboxLines.Remove($"place = {id}")),
+        ];
 
     private static Sql Listed(string id) => $"select member from roster_line where gathering = {id}";
-
 }
 
 /// <summary>Where a trial differs from any other room.</summary>

@@ -3,8 +3,12 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Recent lines of the inbox that lead to a room, a chat or an <see cref="IWaitingPlace"/>, in one query.</summary>
-public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaitingPlace> places) : IFeature, INoticeSource
+/// <summary>
+/// Recent lines of the inbox that lead to a room, a chat or an <see cref="IWaitingPlace"/>, in one query.
+/// </summary>
+public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaitingPlace> places)
+    : IFeature,
+        INoticeSource
 {
     public bool KnowsUnread => true;
 
@@ -12,31 +16,49 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
     {
         var lines = await Waits(request.Member, request.Now, cancellation);
         return lines.Select(line => new NoticeView(KindOf(line), line.Id, "", "", line.At)
-            { New = line.New, Title = line.Title, Name = line.Name, OpensAt = line.Urgency == Urgency.Meeting ? line.OpensAt : null });
+        {
+            New = line.New,
+            Title = line.Title,
+            Name = line.Name,
+            OpensAt = line.Urgency == Urgency.Meeting ? line.OpensAt : null,
+        });
     }
 
     /// <summary>
     /// What waits for the member in chats, gatherings, consultations, cases, censuses and transfers: of each place the latest of its kind, for as
     /// long as phones would ring for it. What was answered below an item comes with the week's reading.
     /// </summary>
-    public async Task<IEnumerable<Waiting>> Waits(string member, DateTimeOffset now, CancellationToken cancellation) => (await database.Query<Waiting>($"""
-        select w.id, w.place, w.urgency, w.at, w.new, w.title, w.body, w.answers, w.opens_at, w.summoned_at from (
-            select case when m.seq is null then i.place else i.event end as id, i.place, i.urgency, i.at, case when i.read_at is null then 1 else 0 end as new,
-                case
-                    when i.urgency = {Urgency.Meeting} then case when g.state = 'Planned' then g.topic end
-                    when m.seq is null then coalesce({Titles(member, now)})
-                    when {PersonalCall.IsHidden} then null
-                    else coalesce(g.topic, (select n.name from chat c join node n on n.id = c.node where c.id = i.place and {PersonalCall.TakesPart}),
-                        (select f.title from forum_topic f join reflection r on r.item = f.id and r.seq = 1 where f.id = i.place and r.gone is null))
-                end as title, g.opens_at, g.summoned_at,
-                m.body, case when t.author = i.member then 1 else 0 end as answers
-            from inbox i
-            left join message m on m.gathering = i.place and m.seq = {PersonalCall.Message} and m.kind = 'Message'
-            left join message t on t.gathering = m.gathering and t.seq = m.target
-            left join gathering g on g.id = i.place
-            where i.member = {member} and i.urgency in ({Urgency.Soon}, {Urgency.Meeting}) and i.at > {now.AddDays(-3)}) w
-        where w.title is not null order by w.at desc, w.id
-        """, cancellation)).DistinctBy(static line => (line.Place, line.Answers, line.IsNotice));
+    public async Task<IEnumerable<Waiting>> Waits(string member, DateTimeOffset now, CancellationToken cancellation) =>
+        (
+            await database.Query<Waiting>(
+                $"""
+                select w.id, w.place, w.urgency, w.at, w.new, w.title, w.body, w.answers, w.opens_at, w.summoned_at
+                    from (
+                    select case when m.seq is null then i.place else i.event end as id, i.place, i.urgency, i.at, case
+                        when i.read_at is null then 1 else 0 end as new,
+                        case
+                            when i.urgency = {Urgency.Meeting} then case when g.state = 'Planned' then g.topic end
+                            when m.seq is null then coalesce({Titles(member, now)})
+                            when {PersonalCall.IsHidden} then null
+                            else coalesce(g.topic, (select n.name from chat c join node n on n.id = c.node
+                                where c.id = i.place and {PersonalCall.TakesPart}),
+                                (select f.title from forum_topic f join reflection r on r.item = f.id and r.seq = 1
+                                    where f.id = i.place and r.gone is null))
+                        end as title, g.opens_at, g.summoned_at,
+                        m.body, case when t.author = i.member then 1 else 0 end as answers
+                    from inbox i
+                    left join message m on m.gathering = i.place and m.seq = {PersonalCall.Message}
+                        and m.kind = 'Message'
+                    left join message t on t.gathering = m.gathering and t.seq = m.target
+                    left join gathering g on g.id = i.place
+                    where i.member = {member} and i.urgency in ({Urgency.Soon}, {Urgency.Meeting}) and i.at > {now.AddDays(
+                    -3
+                )}) w
+                where w.title is not null order by w.at desc, w.id
+                """,
+                cancellation
+            )
+        ).DistinctBy(static line => (line.Place, line.Answers, line.IsNotice));
 
     private Sql Titles(string member, DateTimeOffset now) =>
         places.Aggregate((Sql)$"null", (all, place) => $"({place.Title(member, now)}), {all}");
@@ -48,20 +70,36 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
             return line.IsMoved ? NoticeKind.Moved : NoticeKind.Meeting;
         }
 
-        return places.FirstOrDefault(place => line.Place.StartsWith(place.Prefix, StringComparison.Ordinal)) is { } owner ? owner.Kind
+        return places.FirstOrDefault(place => line.Place.StartsWith(place.Prefix, StringComparison.Ordinal))
+                is { } owner
+                ? owner.Kind
             : line.Answers ? NoticeKind.Answer
             : line.IsNotice ? NoticeKind.Announcement
             : NoticeKind.Mention;
     }
 }
 
-/// <summary>Something for the member that a place holds: the last thing said to them in a chat or gathering, a gathering that comes up, a consultation or census that waits.</summary>
+/// <summary>
+/// Something for the member that a place holds: the last thing said to them in a chat or gathering, a gathering that
+/// comes up, a consultation or census that waits.
+/// </summary>
 /// <param name="Id">The place; of a message also its seq: <c>chat-…/17</c>.</param>
 /// <param name="Title">Of the place.</param>
 /// <param name="Body">Of the message.</param>
 /// <param name="Answers">It answers the member.</param>
 [method: ExplicitConstructor]
-public sealed record Waiting(string Id, string Place, Urgency Urgency, DateTimeOffset At, bool New, string Title, string? Body, bool Answers, DateTimeOffset? OpensAt, DateTimeOffset? SummonedAt)
+public sealed record Waiting(
+    string Id,
+    string Place,
+    Urgency Urgency,
+    DateTimeOffset At,
+    bool New,
+    string Title,
+    string? Body,
+    bool Answers,
+    DateTimeOffset? OpensAt,
+    DateTimeOffset? SummonedAt
+)
 {
     /// <summary>It tells of a new time: a reminder comes shortly before the opening, or with the summons.</summary>
     public bool IsMoved => At != OpensAt - MeetingReminders.Ahead && At != SummonedAt;

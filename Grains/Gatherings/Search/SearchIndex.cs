@@ -21,18 +21,26 @@ internal sealed record SearchCandidate(long Id, string Place, long Seq)
 /// committed here it hears of at once; how far it has got stands beside it, so what it has not heard of, after a crash or
 /// from before there was an index, it finds by comparing the heads.
 /// </summary>
-public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSource articles, TimeProvider time) : IFeature
+public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSource articles, TimeProvider time)
+    : IFeature
 {
     internal const int PlaceBits = 16;
-    /// <summary>What every gathering and every study item has in common, to be looked for by who may read a great many.</summary>
-    internal const string Gatherings = "gatherings", Items = "study";
+
+    /// <summary>
+    /// What every gathering and every study item has in common, to be looked for by who may read a great many.
+    /// </summary>
+    internal const string Gatherings = "gatherings",
+        Items = "study";
+
     /// <summary>On SQLite a message waits where it comes in the middle of such a part: some 10 ms.</summary>
     private const int Part = 200;
     private const int RoomsPart = 100;
     private const int ItemsPart = 20;
     private const int BehindMost = 500;
+
     /// <summary>How long a turn goes on while the processor has time, and where others need it.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500), Shortest = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500),
+        Shortest = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Compare = TimeSpan.FromMinutes(1);
     private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Committed = [];
 
@@ -57,7 +65,8 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     public async Task<bool> Follow(CancellationToken cancellation = default)
     {
         var (started, processor) = (time.GetTimestamp(), Environment.CpuUsage.TotalTime);
-        var isBusy = processor - _last.Processor > time.GetElapsedTime(_last.At, started) * Environment.ProcessorCount / 2;
+        var isBusy =
+            processor - _last.Processor > time.GetElapsedTime(_last.At, started) * Environment.ProcessorCount / 2;
         _last = (started, processor);
         if (_behind.Count == 0 && (_compared is not { } last || time.GetElapsedTime(last) >= Compare))
         {
@@ -74,33 +83,56 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     }
 
     /// <summary>What holds all of these keys in one of these places, the newest first.</summary>
-    internal Task<IReadOnlyList<SearchCandidate>> Find(int[] keys, int[] places, long before, int count, CancellationToken cancellation)
+    internal Task<IReadOnlyList<SearchCandidate>> Find(
+        int[] keys,
+        int[] places,
+        long before,
+        int count,
+        CancellationToken cancellation
+    )
     {
         if (database.Product != "sqlite")
         {
-            return database.Query<SearchCandidate>($"select id, place, seq from search_find({keys}, {places}, {before}, {count})", cancellation);
+            return database.Query<SearchCandidate>(
+                $"select id, place, seq from search_find({keys}, {places}, {before}, {count})",
+                cancellation
+            );
         }
 
         var wanted = string.Join(" AND ", keys.Select(Token).Prepend($"({string.Join(" OR ", places.Select(Token))})"));
-        return database.Query<SearchCandidate>($"""
+        return database.Query<SearchCandidate>(
+            $"""
             select t.id, t.place, t.seq from search_keys join search_text t on t.id = search_keys.rowid
-            where search_keys match {wanted} and search_keys.rowid < {before} order by search_keys.rowid desc limit {count}
-            """, cancellation);
+            where search_keys match {wanted} and search_keys.rowid < {before}
+                order by search_keys.rowid desc limit {count}
+            """,
+            cancellation
+        );
     }
 
-    /// <summary>A place as a key. Where two places have the same one, the index finds too much and who reads it leaves that out.</summary>
-    internal static int KeyOf(string place) => place.Aggregate(17, static (key, letter) => unchecked((key * 31) + letter));
+    /// <summary>
+    /// A place as a key. Where two places have the same one, the index finds too much and who reads it leaves that out.
+    /// </summary>
+    internal static int KeyOf(string place) =>
+        place.Aggregate(17, static (key, letter) => unchecked((key * 31) + letter));
 
-    private static bool IsSaid(EntryKind kind) => kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
+    private static bool IsSaid(EntryKind kind) =>
+        kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
 
     private async Task FindBehind(CancellationToken cancellation)
     {
-        foreach (var room in await database.Query<string>($"""
-            select r.id from (
-                select id, head, alive_at as at from gathering union all select id, head, alive_at from chat union all select id, head, at from study_thread) r
-            left join search_place p on p.id = r.id
-            where r.head > coalesce(p.seq, 0) order by r.at desc, r.id limit {BehindMost}
-            """, cancellation))
+        foreach (
+            var room in await database.Query<string>(
+                $"""
+                select r.id from (
+                    select id, head, alive_at as at from gathering union all select id, head, alive_at from chat
+                        union all select id, head, at from study_thread) r
+                left join search_place p on p.id = r.id
+                where r.head > coalesce(p.seq, 0) order by r.at desc, r.id limit {BehindMost}
+                """,
+                cancellation
+            )
+        )
         {
             _behind.Enqueue(room);
         }
@@ -115,7 +147,10 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         if (items.Length > 0)
         {
             await Write(
-                items.Select(static item => new Text(item.Id, 0, item.At, item.Text, [Items])), [(Items, from, items[^1].Position)], cancellation);
+                items.Select(static item => new Text(item.Id, 0, item.At, item.Text, [Items])),
+                [(Items, from, items[^1].Position)],
+                cancellation
+            );
         }
 
         return items.Length == ItemsPart;
@@ -128,7 +163,10 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         var isNew = rooms.Length > 0;
         if (!isNew)
         {
-            rooms = [.. Enumerable.Range(0, Math.Min(RoomsPart, _behind.Count)).Select(_ => _behind.Dequeue()).Distinct()];
+            rooms =
+            [
+                .. Enumerable.Range(0, Math.Min(RoomsPart, _behind.Count)).Select(_ => _behind.Dequeue()).Distinct(),
+            ];
         }
 
         // First let go of, then read: what is said meanwhile is heard again.
@@ -146,43 +184,73 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         return !heard.IsEmpty || _behind.Count > 0;
 
         void Back(string[] unread) => Array.ForEach(unread, room =>
-        {
-            if (isNew)
             {
-                heard[room] = true;
-            }
-            else
-            {
-                _behind.Enqueue(room);
-            }
-        });
+                if (isNew)
+                {
+                    heard[room] = true;
+                }
+                else
+                {
+                    _behind.Enqueue(room);
+                }
+            });
     }
 
-    /// <summary>Takes in what follows in these rooms, as much as goes at once; answers those that it has not come to.</summary>
+    /// <summary>
+    /// Takes in what follows in these rooms, as much as goes at once; answers those that it has not come to.
+    /// </summary>
     private async Task<string[]> Read(string[] rooms, CancellationToken cancellation)
     {
-        var known = (await database.Query<(string Id, long Seq)>($"select id, seq from search_place where id in {rooms}", cancellation)).ToDictionary(static it => it.Id, static it => it.Seq);
+        var known = (
+            await database.Query<(string Id, long Seq)>(
+                $"select id, seq from search_place where id in {rooms}",
+                cancellation
+            )
+        ).ToDictionary(static it => it.Id, static it => it.Seq);
         if (known.Count < rooms.Length)
         {
-            await database.Execute($"insert into search_place (id, seq) select value ->> 0, 0 from {Rows(rooms.Except(known.Keys).Select(static room => new object[] { room }))} where true on conflict do nothing", cancellation);
+            await database.Execute(
+                $"insert into search_place (id, seq) select value ->> 0, 0 from {Rows(rooms.Except(known.Keys).Select(static room => new object[] { room }))} where true on conflict do nothing",
+                cancellation
+            );
         }
 
-        var gatherings = (await database.Query<(string Id, string Node, string Topic, bool Trial)>(
-            $"select id, node, topic, trial from gathering where id in {rooms}", cancellation)).ToDictionary(static it => it.Id);
+        var gatherings = (
+            await database.Query<(string Id, string Node, string Topic, bool Trial)>(
+                $"select id, node, topic, trial from gathering where id in {rooms}",
+                cancellation
+            )
+        ).ToDictionary(static it => it.Id);
         var (texts, reached) = (new Dictionary<(string, long), Text>(), new List<(string Place, long From, long To)>());
         foreach (var room in rooms.TakeWhile(_ => texts.Count < Part))
         {
             var from = known.GetValueOrDefault(room);
-            var entries = await log.Entries($"gathering = {room} and seq > {from} order by seq limit {Part}", cancellation);
+            var entries = await log.Entries(
+                $"gathering = {room} and seq > {from} order by seq limit {Part}",
+                cancellation
+            );
             var isGathering = gatherings.TryGetValue(room, out var gathering);
-            string[] places = isGathering ? [gathering.Node, Gatherings] : Threads.IsStudyItem(room) ? [Items] : [room];
+            string[] places =
+                isGathering ? [gathering.Node, Gatherings]
+                : Threads.IsStudyItem(room) ? [Items]
+                : [room];
             foreach (var entry in entries)
             {
                 // A changed message takes the place that it has.
-                var said = entry.Kind == EntryKind.Edited ? (await log.One(room, entry.Target!.Value, cancellation))?.ChangedBy(entry) : IsSaid(entry.Kind) ? entry : null;
+                var said =
+                    entry.Kind == EntryKind.Edited
+                        ? (await log.One(room, entry.Target!.Value, cancellation))?.ChangedBy(entry)
+                    : IsSaid(entry.Kind) ? entry
+                    : null;
                 if (said is not null && !gathering.Trial)
                 {
-                    texts[(room, said.Seq)] = new Text(room, said.Seq, said.At, said.Kind == EntryKind.Opened ? gathering.Topic : $"{said.Text}\n{said.File?.Name}", places);
+                    texts[(room, said.Seq)] = new Text(
+                        room,
+                        said.Seq,
+                        said.At,
+                        said.Kind == EntryKind.Opened ? gathering.Topic : $"{said.Text}\n{said.File?.Name}",
+                        places
+                    );
                 }
             }
 
@@ -197,7 +265,11 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         return rooms[reached.Count..];
     }
 
-    private async Task Write(IEnumerable<Text> texts, IEnumerable<(string Place, long From, long To)> reached, CancellationToken cancellation)
+    private async Task Write(
+        IEnumerable<Text> texts,
+        IEnumerable<(string Place, long From, long To)> reached,
+        CancellationToken cancellation
+    )
     {
         var taken = new HashSet<long>();
         var rows = new List<Row>();
@@ -206,7 +278,9 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
             int[] keys = [.. SearchWords.KeysOf(Folded.Whole(text.Words).Text)];
             if (keys.Length > 0)
             {
-                var id = (text.At.ToUnixTimeMilliseconds() << PlaceBits) | ((KeyOf(text.Place) + text.Seq) & ((1 << PlaceBits) - 1));
+                var id =
+                    (text.At.ToUnixTimeMilliseconds() << PlaceBits)
+                    | ((KeyOf(text.Place) + text.Seq) & ((1 << PlaceBits) - 1));
                 while (!taken.Add(id))
                 {
                     id++;
@@ -220,40 +294,77 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
             async (_, transaction) =>
             {
                 // Where another process was here first, what this one read may be older than what stands there now.
-                var mine = (await transaction.Query<string>($"""
-                    update search_place set seq = cast(value ->> 2 as bigint) from {Rows(reached.Select(static it => new object[] { it.Place, it.From, it.To }))}
-                    where search_place.id = value ->> 0 and search_place.seq = cast(value ->> 1 as bigint) returning search_place.id
-                    """)).ToHashSet();
+                var mine = (
+                    await transaction.Query<string>(
+                        $"""
+                        update search_place set seq = cast(value ->> 2 as bigint) from {Rows(
+                            reached.Select(static it => new object[] { it.Place, it.From, it.To })
+                        )}
+                        where search_place.id = value ->> 0
+                            and search_place.seq = cast(value ->> 1 as bigint) returning search_place.id
+                        """
+                    )
+                ).ToHashSet();
                 // A text keeps its row when it changes. Where the row of its moment is another's, it has the next.
-                for (var left = rows.FindAll(row => mine.Contains(row.Place) || mine.Contains(Items)); left.Count > 0;)
+                for (var left = rows.FindAll(row => mine.Contains(row.Place) || mine.Contains(Items)); left.Count > 0; )
                 {
-                    var written = await (database.Product == "sqlite" ? Sqlite(transaction, left) : Postgres(transaction, left));
-                    left = [.. left.Where(row => !written.Contains(row.Id)).Select(static row => row with { Id = row.Id + 1 })];
+                    var written = await (
+                        database.Product == "sqlite" ? Sqlite(transaction, left) : Postgres(transaction, left)
+                    );
+                    left =
+                    [
+                        .. left.Where(row => !written.Contains(row.Id))
+                            .Select(static row => row with { Id = row.Id + 1 }),
+                    ];
                 }
 
                 return true;
             },
-            cancellation);
+            cancellation
+        );
     }
 
-    private async Task<HashSet<long>> Postgres(DbTransaction transaction, List<Row> rows) => [.. await transaction.Query<long>($"""
-        insert into search_text (id, place, seq, keys)
-        select cast(value ->> 0 as bigint), value ->> 1, cast(value ->> 2 as bigint), cast(value ->> 3 as integer[])
-        from {Rows(rows.Select(static row => new object[] { row.Id, row.Place, row.Seq, $"{{{string.Join(',', row.Keys)}}}" }))}
-        on conflict (id) do update set keys = excluded.keys where search_text.place = excluded.place and search_text.seq = excluded.seq returning id
-        """)];
+    private async Task<HashSet<long>> Postgres(DbTransaction transaction, List<Row> rows) =>
+        [
+            .. await transaction.Query<long>(
+                $"""
+                insert into search_text (id, place, seq, keys)
+                select cast(value ->> 0 as bigint), value ->> 1, cast(value ->> 2 as bigint),
+                    cast(value ->> 3 as integer[])
+                from {Rows(
+                    rows.Select(static row =>
+                        new object[] { row.Id, row.Place, row.Seq, $"{{{string.Join(',', row.Keys)}}}" }
+                    )
+                )}
+                on conflict (id) do update set keys = excluded.keys where search_text.place = excluded.place
+                    and search_text.seq = excluded.seq returning id
+                """
+            ),
+        ];
 
     private async Task<HashSet<long>> Sqlite(DbTransaction transaction, List<Row> rows)
     {
-        HashSet<long> written = [.. await transaction.Query<long>($"""
-            insert into search_text (id, place, seq) select value ->> 0, value ->> 1, value ->> 2
-            from {Rows(rows.Select(static row => new object[] { row.Id, row.Place, row.Seq }))} where true
-            on conflict (id) do update set seq = excluded.seq where search_text.place = excluded.place and search_text.seq = excluded.seq returning id
-            """)];
-        await transaction.Execute($"""
+        HashSet<long> written =
+        [
+            .. await transaction.Query<long>(
+                $"""
+                insert into search_text (id, place, seq) select value ->> 0, value ->> 1, value ->> 2
+                from {Rows(rows.Select(static row => new object[] { row.Id, row.Place, row.Seq }))} where true
+                on conflict (id) do update set seq = excluded.seq where search_text.place = excluded.place
+                    and search_text.seq = excluded.seq returning id
+                """
+            ),
+        ];
+        await transaction.Execute(
+            $"""
             insert or replace into search_keys (rowid, keys) select value ->> 0, value ->> 1
-            from {Rows(rows.Where(row => written.Contains(row.Id)).Select(static row => new object[] { row.Id, string.Join(' ', row.Keys.Select(Token)) }))}
-            """);
+            from {Rows(
+                rows.Where(row => written.Contains(row.Id)).Select(static row =>
+                    new object[] { row.Id, string.Join(' ', row.Keys.Select(Token)) }
+                )
+            )}
+            """
+        );
         return written;
     }
 

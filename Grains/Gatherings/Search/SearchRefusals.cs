@@ -2,7 +2,17 @@ namespace Grains.Gatherings;
 
 public static class SearchRefusals
 {
-    public static readonly Refusal Short = new("search.short", "每个词至少两个字。", "Each Chinese word needs at least two characters.", 400);
+    public static readonly Refusal Short = new(
+        "search.short",
+        "每个词至少两个字。",
+        "Each Chinese word needs at least two characters.",
+        400
+    );
 
-    public static readonly Refusal Long = new("search.long", "要找的内容最多 100 个字。", "Search for at most 100 characters.", 400);
+    public static readonly Refusal Long = new(
+        "search.long",
+        "要找的内容最多 100 个字。",
+        "Search for at most 100 characters.",
+        400
+    );
 }

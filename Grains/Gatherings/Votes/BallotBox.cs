@@ -3,11 +3,19 @@ using Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>What the room needs to run a vote, and the meeting is not shown. It is stored as JSON; never rename a property.</summary>
+/// <summary>
+/// What the room needs to run a vote, and the meeting is not shown. It is stored as JSON; never rename a property.
+/// </summary>
 /// <param name="Base">Frozen at the opening, so that no ballot can be worked out from a change.</param>
 /// <param name="Granted">非在册 members who may vote too.</param>
 /// <param name="Electable">The people who may be written in.</param>
-internal sealed record VoteRolls(HashSet<string> Base, HashSet<string> Granted, Candidate[] Electable, Majority Majority, string[] Excludes)
+internal sealed record VoteRolls(
+    HashSet<string> Base,
+    HashSet<string> Granted,
+    Candidate[] Electable,
+    Majority Majority,
+    string[] Excludes
+)
 {
     /// <summary>The voters who have been present at some point since the opening.</summary>
     public HashSet<string> Came { get; init; } = [];
@@ -35,7 +43,8 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     private readonly List<Ballot> _named = [];
 
     // Three numbers for each line, then one for each electable person: the length gives no write-in away.
-    public SecretTally Tally { get; } = new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
+    public SecretTally Tally { get; } =
+        new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
     public VoteRecord Vote { get; set; } = vote;
     public VoteRolls Rolls { get; } = rolls;
     public string Key => Tally.Poll;
@@ -44,6 +53,7 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public int Lines => Math.Max(Vote.Candidates.Length, 1);
     public int Seats => Math.Max(Vote.Seats, 1);
     public int Ballots => Tally.Ballots;
+
     /// <summary>The key to its counts is gone, so it can't have a result.</summary>
     public bool Lost { get; private set; }
     public IEnumerable<Ballot> Named => _named;
@@ -53,7 +63,8 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public bool IsScrutineer(string member) => Vote.Scrutineers.Any(one => one.Member == member);
 
     /// <summary>Whether the paper count has the member written in often enough to be elected.</summary>
-    public bool CountFavours(string member) => WrittenIn(Rolls.Entered?.Count).Any(line => line.Member == member && line.Ayes >= Vote.Needed);
+    public bool CountFavours(string member) =>
+        WrittenIn(Rolls.Entered?.Count).Any(line => line.Member == member && line.Ayes >= Vote.Needed);
 
     public bool HasVoted(string member) => Tally.HasVoted(member);
 
@@ -67,15 +78,21 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             return VoteRefusals.Marks;
         }
 
-        if (cast.WriteIns.Length > cast.Choices.Count(static choice => choice == Choice.No) || !AreElectable(cast.WriteIns))
+        if (
+            cast.WriteIns.Length > cast.Choices.Count(static choice => choice == Choice.No)
+            || !AreElectable(cast.WriteIns)
+        )
         {
             return VoteRefusals.WriteIn;
         }
 
-        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats ? VoteRefusals.OverSeats : null;
+        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats
+            ? VoteRefusals.OverSeats
+            : null;
     }
 
-    public bool AreElectable(string[] people) => people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
+    public bool AreElectable(string[] people) =>
+        people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
 
     public void Take(CastBallot cast, Draft draft)
     {
@@ -115,21 +132,36 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public VoteRecord Counted(Marks hands, Marks written)
     {
         var paper = Rolls.Entered?.Count;
-        var lines = paper?.Lines ?? [.. Tally.Counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
+        var lines = paper?.Lines
+            ?? [.. Tally.Counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
         var ballots = paper?.Sums.Valid ?? (Ballots + hands.Total);
-        var granted = Rolls.Granted.Count(Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains);
+        var granted = Rolls.Granted.Count(
+            Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains
+        );
         // After a restart, a secret voter who came late and left is known only by their ballot.
         var present = Math.Clamp(ballots - granted, Rolls.Came.Count(Rolls.Base.Contains), Vote.Base);
         var needed = Gates.Ayes(Rolls.Majority, Vote.Base, present);
         // Those who counted the papers can subtract them from the totals, so a few opinions are added only where they could decide.
         // That must not depend on what they say.
-        var unopened = paper is not null && written.Total < Gates.FewestOnPhones && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
-        var motion = Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;
-        var result = new VoteResult(ballots, motion.Ayes, motion.Noes, motion.Abstentions, Passed: motion.Ayes >= needed)
+        var unopened =
+            paper is not null
+            && written.Total < Gates.FewestOnPhones
+            && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
+        var motion =
+            Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;
+        var result = new VoteResult(
+            ballots,
+            motion.Ayes,
+            motion.Noes,
+            motion.Abstentions,
+            Passed: motion.Ayes >= needed
+        )
         {
             Lines =
             [
-                .. Vote.Candidates.Zip(lines, static (who, line) => new VoteLine(who.Member, who.Name, line.Ayes, line.Noes, line.Abstentions, WrittenIn: false)),
+                .. Vote.Candidates.Zip(lines, static (who, line) =>
+                    new VoteLine(who.Member, who.Name, line.Ayes, line.Noes, line.Abstentions, WrittenIn: false)
+                ),
                 .. WrittenIn(paper),
             ],
             Written = unopened ? 0 : written.Total,
@@ -141,13 +173,16 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         return Vote with { State = VoteState.Closed, Present = present, Needed = needed, Result = result };
     }
 
-    public IRoomFact Row(DateTimeOffset now) => new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
+    public IRoomFact Row(DateTimeOffset now) =>
+        new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
 
     private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
-        (paper?.WriteIns.Select(one => (Who: Rolls.Electable[PlaceOf(one.Person)], one.Ayes))
-            ?? Rolls.Electable.Zip(Tally.Counts.Skip(Lines * Choices), static (who, ayes) => (Who: who, Ayes: ayes)))
-        .Where(static one => one.Ayes > 0)
-        .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
+        (
+            paper?.WriteIns.Select(one => (Who: Rolls.Electable[PlaceOf(one.Person)], one.Ayes))
+            ?? Rolls.Electable.Zip(Tally.Counts.Skip(Lines * Choices), static (who, ayes) => (Who: who, Ayes: ayes))
+        )
+            .Where(static one => one.Ayes > 0)
+            .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
 
     private int PlaceOf(string person)
     {
@@ -170,12 +205,19 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         }
     }
 
-    private sealed record VoteRow(VoteRecord Vote, string Rolls, DateTimeOffset At, DateTimeOffset? ForgetAt) : IRoomFact
+    private sealed record VoteRow(VoteRecord Vote, string Rolls, DateTimeOffset At, DateTimeOffset? ForgetAt)
+        : IRoomFact
     {
-        RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-            insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)
-            values ({gathering}, {Vote.Id}, {Vote.Version}, {Vote.Topic}, {Vote.Subject}, {Vote.State}, {At}, {ForgetAt}, {VoteText.Write(Vote)}, {Rolls})
-            on conflict (gathering, id) do update set state = excluded.state, forget_at = excluded.forget_at, body = excluded.body, rolls = excluded.rolls
-            """);
+        RowWrite IRoomFact.Row(string gathering) =>
+            Sql.Must(
+                $"""
+                insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)
+                values ({gathering}, {Vote.Id}, {Vote.Version}, {Vote.Topic}, {Vote.Subject}, {Vote.State}, {At}, {ForgetAt}, {VoteText.Write(
+                    Vote
+                )}, {Rolls})
+                on conflict (gathering, id) do update set state = excluded.state, forget_at = excluded.forget_at,
+                    body = excluded.body, rolls = excluded.rolls
+                """
+            );
     }
 }

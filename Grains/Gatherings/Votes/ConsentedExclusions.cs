@@ -13,22 +13,38 @@ public sealed class ConsentedExclusions(HubDatabase database) : IFeature, IAppea
 
     public async Task<IReadOnlyList<Decision>> Against(string member)
     {
-        var decisions = await database.Query<Decision>($"""
+        var decisions = await database.Query<Decision>(
+            $"""
             select {Kind} as kind, e.id, e.node, e.decided_at as at, n.name as what, '' as reason,
                 {Decision.LastActor(VoteActions.DecideExclusion, $"e.node", $"e.id || ' Consented'")} as decider
-            from exclusion e join node n on n.id = e.node where e.member = {member} and e.state in ('Consented', 'Voted')
-            """);
-        var askers = (await database.Query<(string, string)>($"select id, asked_by from exclusion where id in {decisions.Select(static it => it.Id).ToArray()}")).ToDictionary();
+            from exclusion e join node n on n.id = e.node where e.member = {member}
+                and e.state in ('Consented', 'Voted')
+            """
+        );
+        var askers = (
+            await database.Query<(string, string)>(
+                $"select id, asked_by from exclusion where id in {decisions.Select(static it => it.Id).ToArray()}"
+            )
+        ).ToDictionary();
         return [.. decisions.Select(it => it with { TookPart = [askers[it.Id]] })];
     }
 
-    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) => Task.FromResult(
-        Tell(decision).May($"update exclusion set state = 'Declined' where id = {decision.Id} and state = 'Consented'"));
+    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
+        Task.FromResult(
+            Tell(decision)
+                .May($"update exclusion set state = 'Declined' where id = {decision.Id} and state = 'Consented'")
+        );
 
-    public Changes Redo(Decision decision, string member, DateTimeOffset now) => Tell(decision).May($"""
-        update exclusion set state = 'Consented' where id = {decision.Id} and state = 'Declined'
-            and not exists (select 1 from exclusion e where e.node = {decision.Node} and e.member = {member} and e.state in ('Asked', 'Consented'))
-        """);
+    public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
+        Tell(decision)
+            .May(
+                $"""
+                update exclusion set state = 'Consented' where id = {decision.Id} and state = 'Declined'
+                    and not exists (select 1 from exclusion e where e.node = {decision.Node} and e.member = {member}
+                        and e.state in ('Asked', 'Consented'))
+                """
+            );
 
-    private static Changes Tell(Decision decision) => new Changes().TellPage(decision.Node, NoticeKinds.Offices, decision.Node);
+    private static Changes Tell(Decision decision) =>
+        new Changes().TellPage(decision.Node, NoticeKinds.Offices, decision.Node);
 }

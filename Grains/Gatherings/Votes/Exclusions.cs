@@ -6,72 +6,129 @@ using Storage;
 namespace Grains.Gatherings;
 
 /// <summary>The recognised grounds for leaving a member out of the base. The names are stored; never rename one.</summary>
-public enum ExclusionGround { Incapacitated, Abroad, Sentenced, Bedridden, NotTransferred, RetiredHome }
+public enum ExclusionGround
+{
+    Incapacitated,
+    Abroad,
+    Sentenced,
+    Bedridden,
+    NotTransferred,
+    RetiredHome,
+}
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ExclusionState { Asked, Consented, Declined, Withdrawn, Voted }
+public enum ExclusionState
+{
+    Asked,
+    Consented,
+    Declined,
+    Withdrawn,
+    Voted,
+}
 
 /// <summary>A request to leave one member out of the base.</summary>
 /// <param name="Reason">Why the level above declined.</param>
 [method: ExplicitConstructor]
 public sealed record Exclusion(
-    string Id, string Node, string Member, string Name, [property: JsonIgnore] string Path, ExclusionGround Ground, ExclusionState State,
-    [property: JsonIgnore] string AskedBy, DateTimeOffset AskedAt, string Reason);
+    string Id,
+    string Node,
+    string Member,
+    string Name,
+    [property: JsonIgnore] string Path,
+    ExclusionGround Ground,
+    ExclusionState State,
+    [property: JsonIgnore] string AskedBy,
+    DateTimeOffset AskedAt,
+    string Reason
+);
 
 public sealed record AskExclusion(string? RequestId, string? Member, [property: JsonRequired] ExclusionGround Ground);
 
 /// <summary>The level above consents or declines; the organisation that asked can withdraw.</summary>
-public sealed record DecideExclusion(string? RequestId, [property: JsonRequired] ExclusionState State, string? Reason = null);
+public sealed record DecideExclusion(
+    string? RequestId,
+    [property: JsonRequired] ExclusionState State,
+    string? Reason = null
+);
 
-/// <summary>An organisation asks, the level above consents, and a meeting votes. One consent serves one meeting.</summary>
-public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, IRunningElections elections)
-    : IFeature, IVoteTopic, IDesk
+/// <summary>
+/// An organisation asks, the level above consents, and a meeting votes. One consent serves one meeting.
+/// </summary>
+public sealed class Exclusions(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    IRunningElections elections
+) : IFeature, IVoteTopic, IDesk
 {
     public const string Topic = "exclusion";
     private const int MostListed = 500;
 
-    private static Sql Select => $"""
-        select e.id, e.node, e.member, m.name, n.path, e.ground, e.state, e.asked_by, e.asked_at, e.reason
-        from exclusion e join member m on m.id = e.member join node n on n.id = m.node
-        """;
+    private static Sql Select =>
+        $"""
+            select e.id, e.node, e.member, m.name, n.path, e.ground, e.state, e.asked_by, e.asked_at, e.reason
+            from exclusion e join member m on m.id = e.member join node n on n.id = m.node
+            """;
 
     public Task<IReadOnlyList<Exclusion>> Of(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MostListed}");
 
-    public Task<Refusal?> Ask(Actor by, string node, AskExclusion asked) => commands.Run(by.Member, asked.RequestId, $"{node}/exclude/{asked.Member}", async now =>
-    {
-        if (await organisation.Node(node, default) is not { } place || Rights.AskPersonnel(by, place.Path) is not null)
+    public Task<Refusal?> Ask(Actor by, string node, AskExclusion asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{node}/exclude/{asked.Member}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await organisation.Node(node, default) is not { } place
+                || Rights.AskPersonnel(by, place.Path) is not null
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var person = await organisation.Actor(asked.Member ?? "", default);
-        if (person is not { Category: Category.Full, Relation: Relation.Registered }
-            || !(person.Path.StartsWith(place.Path, StringComparison.Ordinal) || person.Offices.Any(office => office.Node == node))
-            || (await Running(node)).Any(one => one.Member == person.Member))
+            var person = await organisation.Actor(asked.Member ?? "", default);
+            if (
+                person is not { Category: Category.Full, Relation: Relation.Registered }
+                || !(
+                    person.Path.StartsWith(place.Path, StringComparison.Ordinal)
+                    || person.Offices.Any(office => office.Node == node)
+                )
+                || (await Running(node)).Any(one => one.Member == person.Member)
+            )
+            {
+                return VoteRefusals.ExclusionMember;
+            }
+
+            var id = Ids.New("ex-");
+            return Notify(place)
+                .Audit(VoteActions.AskExclusion, node, id)
+                .Must(
+                    $"""
+                    insert into exclusion (id, node, member, ground, state, asked_by, asked_at, reason)
+                    values ({id}, {node}, {person.Member}, {asked.Ground}, {ExclusionState.Asked}, {by.Member}, {now},
+                        '')
+                    """
+                );
+        });
+
+    public Task<Refusal?> Decide(Actor by, string id, DecideExclusion asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.State}", async now =>
         {
-            return VoteRefusals.ExclusionMember;
-        }
+            if (
+                await database.First<Exclusion>($"{Select} where e.id = {id}") is not { } found
+                || await organisation.Node(found.Node, default) is not { } place
+                || Rights.AskPersonnel(by, place.Path) is not null
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var id = Ids.New("ex-");
-        return Notify(place).Audit(VoteActions.AskExclusion, node, id).Must($"""
-            insert into exclusion (id, node, member, ground, state, asked_by, asked_at, reason)
-            values ({id}, {node}, {person.Member}, {asked.Ground}, {ExclusionState.Asked}, {by.Member}, {now}, '')
-            """);
-    });
-
-    public Task<Refusal?> Decide(Actor by, string id, DecideExclusion asked) => commands.Run(by.Member, asked.RequestId, $"{id}/{asked.State}", async now =>
-    {
-        if (await database.First<Exclusion>($"{Select} where e.id = {id}") is not { } found
-            || await organisation.Node(found.Node, default) is not { } place || Rights.AskPersonnel(by, place.Path) is not null)
-        {
-            return Rulebook.NotFound;
-        }
-
-        return AskDecision(by, found, place, asked) is { } refusal ? refusal : Notify(place)
-            .Must($"update exclusion set state = {asked.State}, decided_at = {now}, reason = {VoteText.Line(asked.Reason) ?? ""} where id = {id} and state = {found.State}")
-            .Audit(VoteActions.DecideExclusion, found.Node, $"{id} {asked.State}");
-    });
+            return AskDecision(by, found, place, asked) is { } refusal
+                ? refusal
+                : Notify(place)
+                    .Must(
+                        $"update exclusion set state = {asked.State}, decided_at = {now}, reason = {VoteText.Line(asked.Reason) ?? ""} where id = {id} and state = {found.State}"
+                    )
+                    .Audit(VoteActions.DecideExclusion, found.Node, $"{id} {asked.State}");
+        });
 
     public bool Handles(string topic) => topic == Topic;
 
@@ -83,28 +140,48 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
         }
 
         var consented = await database.Query<string>($"select member from exclusion where {ConsentedFor(meeting)}");
-        RosterLine[] people = [.. meeting.Roster.Where(static line => line.Eligible).IntersectBy(consented, static line => line.Member)];
+        RosterLine[] people =
+        [
+            .. meeting.Roster.Where(static line => line.Eligible).IntersectBy(consented, static line => line.Member),
+        ];
         // The grounds are private, and the minutes name nobody who was absent. Voters see the names while the vote is open.
-        return people.Length == 0 ? VoteRefusals.ExclusionConsent : new Motion($"经上级同意，{people.Length} 名党员不计入应到人数", VoteRule.Resolution)
-        {
-            Excludes = [.. people.Select(static line => line.Member)],
-        };
+        return people.Length == 0
+            ? VoteRefusals.ExclusionConsent
+            : new Motion($"经上级同意，{people.Length} 名党员不计入应到人数", VoteRule.Resolution)
+            {
+                Excludes = [.. people.Select(static line => line.Member)],
+            };
     }
 
-    public Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote) => Task.FromResult(new Conclusion(meeting.Excluding.Aggregate(
-        new Changes(), (changes, member) => changes.May($"update exclusion set state = {ExclusionState.Voted} where {ConsentedFor(meeting)} and member = {member}"))));
+    public Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote) =>
+        Task.FromResult(
+            new Conclusion(
+                meeting.Excluding.Aggregate(new Changes(), (changes, member) =>
+                    changes.May(
+                        $"update exclusion set state = {ExclusionState.Voted} where {ConsentedFor(meeting)} and member = {member}"
+                    )
+                )
+            )
+        );
 
     public async Task<IEnumerable<VoteOffer>> Offers(Meeting meeting) =>
-        (await Propose(meeting, new VoteRequest("", Topic, VoteMethod.Open))).Motion is { } motion ? [new VoteOffer(Topic, "", motion.Title, Secret: false)] : [];
+        (await Propose(meeting, new VoteRequest("", Topic, VoteMethod.Open))).Motion is { } motion
+            ? [new VoteOffer(Topic, "", motion.Title, Secret: false)]
+            : [];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await database.Query<WaitingRow>($"""
-            select n.id, n.name, n.kind, n.path, min(e.asked_at) as since from exclusion e join node n on n.id = e.node
-            where e.state = 'Asked' and e.asked_by <> {officer.Member} and e.member <> {officer.Member} and n.id in ({DeskScope.Near(DeskScope.NodesOf(officer))})
-            group by n.id, n.name, n.kind, n.path order by since limit {MostListed}
-            """, cancellation))
-        .Where(row => DataRights.AskStanding(officer, row.Kind, row.Path) is null)
-        .Select(static row => new Matter(MatterKind.Exclusion, row.Id, row.Name, row.Since, null));
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => (
+            await database.Query<WaitingRow>(
+                $"""
+                select n.id, n.name, n.kind, n.path, min(e.asked_at) as since from exclusion e
+                    join node n on n.id = e.node
+                where e.state = 'Asked' and e.asked_by <> {officer.Member} and e.member <> {officer.Member} and n.id in ({DeskScope.Near(
+                    DeskScope.NodesOf(officer)
+                )})
+                group by n.id, n.name, n.kind, n.path order by since limit {MostListed}
+                """,
+                cancellation
+            )
+        ).Where(row => DataRights.AskStanding(officer, row.Kind, row.Path) is null).Select(static row => new Matter(MatterKind.Exclusion, row.Id, row.Name, row.Since, null));
 
     // What a meeting decides before it elects, such as the method, does not fix the election's base.
     private async Task<bool> IsTooLate(Meeting meeting)
@@ -115,27 +192,34 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
         }
 
         return meeting.Votes.Any(static vote => vote.State == VoteState.Closed)
-            && (meeting.Charter.Type != GatheringType.BranchMeeting
-                || !await elections.IsElecting(meeting.Charter.Node));
+            && (
+                meeting.Charter.Type != GatheringType.BranchMeeting || !await elections.IsElecting(meeting.Charter.Node)
+            );
     }
 
     private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Charter.Node} and state = 'Consented'";
 
-    private Task<IReadOnlyList<Exclusion>> Running(string node) => database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
+    private Task<IReadOnlyList<Exclusion>> Running(string node) =>
+        database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
 
-    private static Refusal? AskDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion asked) => asked.State switch
-    {
-        ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented ? null : VoteRefusals.ExclusionDecided,
-        not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
-        _ when PhonePermissions.AskAbove(by, place) is { } refusal => refusal,
-        _ when by.Member == found.AskedBy || by.Member == found.Member => VoteRefusals.ExclusionOwn,
-        _ when found.State != ExclusionState.Asked => VoteRefusals.ExclusionDecided,
-        ExclusionState.Declined when VoteText.Line(asked.Reason) is null => VoteRefusals.Reason,
-        _ => null,
-    };
+    private static Refusal? AskDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion asked) =>
+        asked.State switch
+        {
+            ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented
+                ? null
+                : VoteRefusals.ExclusionDecided,
+            not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
+            _ when PhonePermissions.AskAbove(by, place) is { } refusal => refusal,
+            _ when by.Member == found.AskedBy || by.Member == found.Member => VoteRefusals.ExclusionOwn,
+            _ when found.State != ExclusionState.Asked => VoteRefusals.ExclusionDecided,
+            ExclusionState.Declined when VoteText.Line(asked.Reason) is null => VoteRefusals.Reason,
+            _ => null,
+        };
 
     private static Changes Notify(NodeRow place) =>
-        new Changes().TellPage(place.Id, NoticeKinds.Offices, place.Id).TellPage(place.Parent ?? place.Id, NoticeKinds.Offices, place.Id);
+        new Changes()
+            .TellPage(place.Id, NoticeKinds.Offices, place.Id)
+            .TellPage(place.Parent ?? place.Id, NoticeKinds.Offices, place.Id);
 
     [method: ExplicitConstructor]
     private sealed record WaitingRow(string Id, string Name, NodeKind Kind, string Path, DateTimeOffset Since);

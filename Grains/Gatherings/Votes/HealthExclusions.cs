@@ -12,5 +12,6 @@ public sealed class HealthExclusions : IFeature, ISensitiveData
     public Task<Changes> Forget(Actor by) =>
         Task.FromResult(new Changes().May($"delete from exclusion where {Exclusions(by.Member)}"));
 
-    private static Sql Exclusions(string member) => $"member = {member} and ground in ({ExclusionGround.Incapacitated}, {ExclusionGround.Bedridden})";
+    private static Sql Exclusions(string member) =>
+        $"member = {member} and ground in ({ExclusionGround.Incapacitated}, {ExclusionGround.Bedridden})";
 }

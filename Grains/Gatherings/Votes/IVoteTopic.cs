@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Gatherings;
 
-/// <summary>Something a meeting can vote on. The topic words the motion and draws the consequences; the room runs the vote.</summary>
+/// <summary>
+/// Something a meeting can vote on. The topic words the motion and draws the consequences; the room runs the vote.
+/// </summary>
 public interface IVoteTopic
 {
     bool Handles(string topic);
@@ -10,7 +12,9 @@ public interface IVoteTopic
     /// <summary>Called when the chair opens a vote, before the gate is checked.</summary>
     Task<Proposal> Propose(Meeting meeting, VoteRequest asked);
 
-    /// <summary>Called with the counted vote. Its changes are committed with the result; a refusal leaves the vote open.</summary>
+    /// <summary>
+    /// Called with the counted vote. Its changes are committed with the result; a refusal leaves the vote open.
+    /// </summary>
     Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote) => Task.FromResult(new Conclusion(new Changes()));
 
     /// <summary>What the chair's panel offers to put to this meeting.</summary>
@@ -22,7 +26,14 @@ public interface IVoteTopic
 /// <param name="Late">It was held on paper and entered later (事后录入).</param>
 /// <param name="Votes">Its votes so far, oldest first.</param>
 public sealed record Meeting(
-    GatheringCharter Charter, DateTimeOffset Now, DateOnly Day, bool Late, MeetingPolicy Policy, IReadOnlyList<RosterLine> Roster, IReadOnlyList<VoteRecord> Votes)
+    GatheringCharter Charter,
+    DateTimeOffset Now,
+    DateOnly Day,
+    bool Late,
+    MeetingPolicy Policy,
+    IReadOnlyList<RosterLine> Roster,
+    IReadOnlyList<VoteRecord> Votes
+)
 {
     /// <summary>The <see cref="Motion.Excludes"/> of the open vote.</summary>
     public string[] Excluding { get; init; } = [];
@@ -39,21 +50,30 @@ public sealed record VoteRequest(
     [property: Id(4)] string Title = "",
     [property: Id(5)] string[]? Scrutineers = null,
     [property: Id(6)] string Note = "",
-    [property: Id(7)] int Months = 0);
+    [property: Id(7)] int Months = 0
+);
 
 /// <summary>A vote that is ready to be opened.</summary>
 [GenerateSerializer, Immutable, Alias("vote-offer")]
-public sealed record VoteOffer([property: Id(0)] string Topic, [property: Id(1)] string Subject, [property: Id(2)] string Title, [property: Id(3)] bool Secret);
+public sealed record VoteOffer(
+    [property: Id(0)] string Topic,
+    [property: Id(1)] string Subject,
+    [property: Id(2)] string Title,
+    [property: Id(3)] bool Secret
+);
 
 /// <summary>How many ayes are needed. The names are stored; never rename one.</summary>
 public enum Majority
 {
     /// <summary>Over half the base. In an election, policy can replace this with <see cref="Present"/>.</summary>
     Base,
+
     /// <summary>Over half of those present.</summary>
     Present,
+
     /// <summary>At least half of those present.</summary>
     HalfOfPresent,
+
     /// <summary>The most votes win.</summary>
     None,
 }

@@ -9,8 +9,17 @@ namespace Grains.Gatherings;
 /// <param name="Excused">The absentees who had asked for leave.</param>
 /// <param name="Decisions">What was decided without a vote.</param>
 public sealed record EnterLate(
-    string? RequestId, [property: JsonRequired] GatheringType Type, string? Topic, long HeldAt, int Minutes, string[]? Present, string? Place = null,
-    AgendaItem[]? Agenda = null, string[]? Excused = null, string[]? Decisions = null);
+    string? RequestId,
+    [property: JsonRequired] GatheringType Type,
+    string? Topic,
+    long HeldAt,
+    int Minutes,
+    string[]? Present,
+    string? Place = null,
+    AgendaItem[]? Agenda = null,
+    string[]? Excused = null,
+    string[]? Decisions = null
+);
 
 /// <summary>
 /// 事后录入. The meeting is stored as already closed, so nobody is summoned and nobody earns points. Until its minutes are signed,
@@ -27,77 +36,112 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         heldAt >= HubCalendar.Usual.FirstMoment(now, WithinDays).Ms() && heldAt <= now.Ms();
 
     /// <summary>Returns the meeting's id.</summary>
-    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate asked) => commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
-    {
-        if (await summoning.Find(by, node) is not { } place || OutsideTree.IsOutside(place.Path))
+    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await summoning.Find(by, node) is not { } place || OutsideTree.IsOutside(place.Path))
+            {
+                return Rulebook.NotFound;
+            }
 
-        // An entry proves a duty on one person's word, so the post of 运营官 is not enough.
-        var officer = by with { Offices = [.. by.Offices.Where(static o => Rights.IsOfficer(o.Role))] };
-        if ((await summoning.Ask(officer, place, asked.Type) ?? Check(asked, now)) is { } refusal)
-        {
-            return refusal;
-        }
+            // An entry proves a duty on one person's word, so the post of 运营官 is not enough.
+            var officer = by with { Offices = [.. by.Offices.Where(static o => Rights.IsOfficer(o.Role))] };
+            if ((await summoning.Ask(officer, place, asked.Type) ?? Check(asked, now)) is { } refusal)
+            {
+                return refusal;
+            }
 
-        var charter = (summoning.Charter(by, place, asked.Type) with
-        {
-            Id = Ids.New("g-"),
-            Subtree = true,
-            Topic = PlainText.Clean(asked.Topic),
-            Place = PlainText.Clean(asked.Place),
-            OpensAt = asked.HeldAt.Moment(),
-        }).ByKind();
-        var roster = await database.Query<RosterLine>(await summoning.PastRoster(charter));
-        string[] present = [.. (asked.Present ?? []).Distinct()];
-        string[] excused = [.. (asked.Excused ?? []).Distinct()];
-        string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
-        if (present.Length < Math.Max(1, asked.Type.NeededToBegin(expected.Length)) || present.Except(expected).Any() || excused.Except(expected.Except(present)).Any())
-        {
-            return VoteRefusals.LatePeople;
-        }
+            var charter = (
+                summoning.Charter(by, place, asked.Type) with
+                {
+                    Id = Ids.New("g-"),
+                    Subtree = true,
+                    Topic = PlainText.Clean(asked.Topic),
+                    Place = PlainText.Clean(asked.Place),
+                    OpensAt = asked.HeldAt.Moment(),
+                }
+            ).ByKind();
+            var roster = await database.Query<RosterLine>(await summoning.PastRoster(charter));
+            string[] present = [.. (asked.Present ?? []).Distinct()];
+            string[] excused = [.. (asked.Excused ?? []).Distinct()];
+            string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
+            if (
+                present.Length < Math.Max(1, asked.Type.NeededToBegin(expected.Length))
+                || present.Except(expected).Any()
+                || excused.Except(expected.Except(present)).Any()
+            )
+            {
+                return VoteRefusals.LatePeople;
+            }
 
-        Sql twin = $"""
-            select t.summoner_name from gathering t join late_entry l on l.gathering = t.id
-            where t.node_path = {place.Path} and t.type = {asked.Type}
-                and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closes_at > {charter.OpensAt}
-            """;
-        if (await database.First<string>(twin) is { } first)
-        {
-            return GatheringRefusals.Twice.After(first);
-        }
+            Sql twin = $"""
+                select t.summoner_name from gathering t join late_entry l on l.gathering = t.id
+                where t.node_path = {place.Path} and t.type = {asked.Type}
+                    and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closes_at > {charter.OpensAt}
+                """;
+            if (await database.First<string>(twin) is { } first)
+            {
+                return GatheringRefusals.Twice.After(first);
+            }
 
-        var room = Closed(charter, asked, roster, present);
-        Excuse[] excuses = [.. excused.Select(member => new Excuse(member, Excuse.NoReason, by.Member, now))];
-        Array.ForEach(excuses, room.Attendance.Apply);
-        return new Changes().Must($"update node set name = name where id = {node} and not exists ({twin})")
-            .Then(Store(room, roster, present, excuses)).Then(Tell(present.Where(it => it != by.Member), charter)).Audit(VoteActions.EnterLate, charter.Id).Answer(charter.Id);
-    });
+            var room = Closed(charter, asked, roster, present);
+            Excuse[] excuses = [.. excused.Select(member => new Excuse(member, Excuse.NoReason, by.Member, now))];
+            Array.ForEach(excuses, room.Attendance.Apply);
+            return new Changes()
+                .Must($"update node set name = name where id = {node} and not exists ({twin})")
+                .Then(Store(room, roster, present, excuses))
+                .Then(Tell(present.Where(it => it != by.Member), charter))
+                .Audit(VoteActions.EnterLate, charter.Id)
+                .Answer(charter.Id);
+        });
 
     /// <summary>The entries since then that list the member as present, unless they made them themselves.</summary>
-    public Task<IReadOnlyList<(string Id, string Topic, DateTimeOffset HeldAt, DateTimeOffset At)>> Listing(string member, DateTimeOffset since, CancellationToken cancellation) =>
-        database.Query<(string, string, DateTimeOffset, DateTimeOffset)>($"""
-            select g.id, g.topic, g.opens_at, g.summoned_at from (select distinct gathering from attendance_mark where member = {member}) a
-            join late_entry l on l.gathering = a.gathering join gathering g on g.id = l.gathering where g.summoned_at > {since} and g.summoner <> {member}
-            """, cancellation);
+    public Task<IReadOnlyList<(string Id, string Topic, DateTimeOffset HeldAt, DateTimeOffset At)>> Listing(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation
+    ) =>
+        database.Query<(string, string, DateTimeOffset, DateTimeOffset)>(
+            $"""
+            select g.id, g.topic, g.opens_at, g.summoned_at from (select distinct gathering from attendance_mark
+                where member = {member}) a
+            join late_entry l on l.gathering = a.gathering join gathering g on g.id = l.gathering
+                where g.summoned_at > {since} and g.summoner <> {member}
+            """,
+            cancellation
+        );
 
-    private static Changes Tell(IEnumerable<string> members, GatheringCharter charter) => members.Aggregate(
-        new Changes().TellDesk(charter.Node), (changes, member) => changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member));
+    private static Changes Tell(IEnumerable<string> members, GatheringCharter charter) =>
+        members.Aggregate(new Changes().TellDesk(charter.Node), (changes, member) =>
+            changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member)
+        );
 
     private static Refusal? Check(EnterLate asked, DateTimeOffset now) =>
         asked.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
         : VoteText.Line(asked.Topic, RoomLimits.TopicCodePoints) is null ? GatheringRefusals.TopicMissing
-        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints ? GatheringRefusals.MeetingPlace
-        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null) ? AgendaRefusals.Agenda
-        : asked.Decisions?.Length > DecisionsMost || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true ? PostRefusals.DecisionEmpty
-        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes ? GatheringRefusals.LengthOutOfRange
+        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints
+            ? GatheringRefusals.MeetingPlace
+        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null)
+            ? AgendaRefusals.Agenda
+        : asked.Decisions?.Length > DecisionsMost
+        || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
+            ? PostRefusals.DecisionEmpty
+        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes
+            ? GatheringRefusals.LengthOutOfRange
         : !IsRecent(asked.HeldAt, now) || asked.HeldAt > now.AddMinutes(-asked.Minutes).Ms() ? VoteRefusals.LateTime
         : null;
 
-    private static Room Closed(GatheringCharter charter, EnterLate asked, IReadOnlyList<RosterLine> roster, string[] present)
+    private static Room Closed(
+        GatheringCharter charter,
+        EnterLate asked,
+        IReadOnlyList<RosterLine> roster,
+        string[] present
+    )
     {
-        var (end, agenda) = (charter.OpensAt.AddMinutes(asked.Minutes), AgendaItem.Checked(asked.Agenda ?? asked.Type.OfferedAgenda())!);
+        var (end, agenda) = (
+            charter.OpensAt.AddMinutes(asked.Minutes),
+            AgendaItem.Checked(asked.Agenda ?? asked.Type.OfferedAgenda())!
+        );
         var terms = new GatheringTerms(GatheringState.Closed, charter.OpensAt, end, end, SlowSeconds: 0)
         {
             Proceedings = Proceedings.None with { Agenda = agenda, Current = agenda.Length },
@@ -105,10 +149,21 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         };
         var room = new Room(new GatheringRow(charter, terms, Epoch: "late", Head: 0, Fence: 0, end), new RoomOptions());
         room.Attendance.Load(roster);
-        Array.ForEach(present, member => room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt)));
+        Array.ForEach(present, member =>
+            room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt))
+        );
         foreach (var (nth, text) in (asked.Decisions ?? []).Index())
         {
-            room.Load(new Entry(nth + 1, EntryKind.Decision, end, charter.Summoner, charter.SummonerName, Text: PlainText.Clean(text)));
+            room.Load(
+                new Entry(
+                    nth + 1,
+                    EntryKind.Decision,
+                    end,
+                    charter.Summoner,
+                    charter.SummonerName,
+                    Text: PlainText.Clean(text)
+                )
+            );
         }
 
         return room;
@@ -120,18 +175,25 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         var changes = new Changes()
             .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Epoch))
             .Must($"update gathering set frozen = 1, head = {room.Head} where id = {room.Id}")
-            .Insert($"message (gathering, seq, kind, at, author, body)", room.Decisions, it => $"{room.Id}, {it.Seq}, {it.Kind}, {it.At}, {it.Author}, {EntryBody.Write(it)}")
+            .Insert($"message (gathering, seq, kind, at, author, body)", room.Decisions, it =>
+                $"{room.Id}, {it.Seq}, {it.Kind}, {it.At}, {it.Author}, {EntryBody.Write(it)}"
+            )
             .Insert(
-                $"roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)", roster,
-                it => $"{room.Id}, {it.Member}, {it.Name}, {it.Unit}, {it.Category}, {it.Relation}, {it.Expected}, {it.Eligible}, {it.Granted}")
+                $"roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)",
+                roster,
+                it =>
+                    $"{room.Id}, {it.Member}, {it.Name}, {it.Unit}, {it.Category}, {it.Relation}, {it.Expected}, {it.Eligible}, {it.Granted}"
+            )
             .Must($"insert into late_entry (gathering) values ({room.Id})")
             .Write(facts.Select(fact => new StatementWrite(fact.Row(room.Id))));
         foreach (var member in present)
         {
-            changes.Must($"""
+            changes.Must(
+                $"""
                 insert into attendance_mark (gathering, member, inside, at)
                 values ({room.Id}, {member}, 1, {room.Terms.OpenedAt}), ({room.Id}, {member}, 0, {room.Terms.ClosedAt})
-                """);
+                """
+            );
         }
 
         return changes;

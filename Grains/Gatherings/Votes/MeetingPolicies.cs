@@ -30,11 +30,24 @@ public sealed record MeetingPolicy
 }
 
 /// <summary>One version of the policy.</summary>
-public sealed record MeetingPolicyVersion(long Version, MeetingPolicy Policy, string Reason, string Source, DateOnly Since);
+public sealed record MeetingPolicyVersion(
+    long Version,
+    MeetingPolicy Policy,
+    string Reason,
+    string Source,
+    DateOnly Since
+);
 
 /// <summary>Changes the policy for meetings held from a given day on.</summary>
 /// <param name="Version">The last version the officer has seen; 0 for the defaults.</param>
-public sealed record SetMeetingPolicy(string? RequestId, long Version, MeetingPolicy Policy, string? Reason, string? Source, DateOnly Since);
+public sealed record SetMeetingPolicy(
+    string? RequestId,
+    long Version,
+    MeetingPolicy Policy,
+    string? Reason,
+    string? Source,
+    DateOnly Since
+);
 
 /// <summary>A 党委 below the root.</summary>
 [method: ExplicitConstructor]
@@ -48,46 +61,71 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
     public Task<MeetingPolicy> On(DateOnly day) => On(database, day);
 
     internal static async Task<MeetingPolicy> On(HubDatabase database, DateOnly day) =>
-        await database.First<string>($"select body from meeting_policy where since <= {day} order by version desc limit 1") is { } body
+        await database.First<string>(
+            $"select body from meeting_policy where since <= {day} order by version desc limit 1"
+        )
+            is { } body
             ? VoteText.Read<MeetingPolicy>(body)
             : new MeetingPolicy();
 
     /// <summary>Newest first. The newest may not apply yet.</summary>
     public async Task<MeetingPolicyVersion[]> Versions() =>
-    [
-        .. (await database.Query<Row>($"select version, body, reason, source, since from meeting_policy order by version desc"))
-            .Select(static row => new MeetingPolicyVersion(row.Version, VoteText.Read<MeetingPolicy>(row.Body), row.Reason, row.Source, row.Since)),
-    ];
+        [
+            .. (
+                await database.Query<Row>(
+                    $"select version, body, reason, source, since from meeting_policy order by version desc"
+                )
+            ).Select(static row => new MeetingPolicyVersion(
+                row.Version,
+                VoteText.Read<MeetingPolicy>(row.Body),
+                row.Reason,
+                row.Source,
+                row.Since
+            )),
+        ];
 
     /// <summary>The root is left out: it always approves, because nobody is above it.</summary>
-    public Task<IReadOnlyList<CommitteeName>> Committees() => database.Query<CommitteeName>(
-        $"select id, name from node where kind = {NodeKind.Committee} and parent is not null and dissolved_at is null order by path");
+    public Task<IReadOnlyList<CommitteeName>> Committees() =>
+        database.Query<CommitteeName>(
+            $"select id, name from node where kind = {NodeKind.Committee} and parent is not null and dissolved_at is null order by path"
+        );
 
-    public Task<Refusal?> Set(Actor by, SetMeetingPolicy asked) => commands.Run(by.Member, asked.RequestId, $"meeting-policy {asked.Version}", async now =>
-    {
-        if (Rights.AskPolicy(by) is { } refusal)
+    public Task<Refusal?> Set(Actor by, SetMeetingPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"meeting-policy {asked.Version}", async now =>
         {
-            return refusal;
-        }
+            if (Rights.AskPolicy(by) is { } refusal)
+            {
+                return refusal;
+            }
 
-        if (VoteText.Line(asked.Reason) is not { } reason || VoteText.Line(asked.Source) is not { } source)
-        {
-            return Rulebook.PolicyReason;
-        }
+            if (VoteText.Line(asked.Reason) is not { } reason || VoteText.Line(asked.Source) is not { } source)
+            {
+                return Rulebook.PolicyReason;
+            }
 
-        if (asked.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null } || asked.Since < calendar.DateOf(now))
-        {
-            return VoteRefusals.MeetingPolicy;
-        }
+            if (
+                asked.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null }
+                || asked.Since < calendar.DateOf(now)
+            )
+            {
+                return VoteRefusals.MeetingPolicy;
+            }
 
-        var policy = asked.Policy with { NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(asked.Policy.NotApproving)] };
-        return asked.Version != (await Versions()).Length ? OfficeRefusals.VotePolicyVersion : new Changes()
-            .Must($"""
-                insert into meeting_policy (version, body, reason, source, since)
-                values ({asked.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {asked.Since})
-                """)
-            .Audit(VoteActions.Policy, "meeting-policy", $"version {asked.Version + 1}");
-    });
+            var policy = asked.Policy with
+            {
+                NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(asked.Policy.NotApproving)],
+            };
+            return asked.Version != (await Versions()).Length
+                ? OfficeRefusals.VotePolicyVersion
+                : new Changes()
+                    .Must(
+                        $"""
+                        insert into meeting_policy (version, body, reason, source, since)
+                        values ({asked.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {asked.Since})
+                        """
+                    )
+                    .Audit(VoteActions.Policy, "meeting-policy", $"version {asked.Version + 1}");
+        });
 
     [method: ExplicitConstructor]
     private sealed record Row(long Version, string Body, string Reason, string Source, DateOnly Since);

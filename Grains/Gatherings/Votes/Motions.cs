@@ -8,17 +8,22 @@ public sealed class Motions : IVoteTopic, IFeature
 
     public bool Handles(string topic) => topic is Resolution or Personnel;
 
-    public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => Task.FromResult<Proposal>(VoteText.Line(asked.Title) switch
-    {
-        null => VoteRefusals.Title,
-        _ when asked.Subject.Length > 0 => Rulebook.Invalid,
-        var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) => VoteRefusals.Repeated,
-        var title when asked.Topic == Resolution => new Motion(title, VoteRule.Resolution),
-        var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
-        _ => VoteRefusals.Topic,
-    });
+    public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) =>
+        Task.FromResult<Proposal>(
+            VoteText.Line(asked.Title) switch
+            {
+                null => VoteRefusals.Title,
+                _ when asked.Subject.Length > 0 => Rulebook.Invalid,
+                var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) =>
+                    VoteRefusals.Repeated,
+                var title when asked.Topic == Resolution => new Motion(title, VoteRule.Resolution),
+                var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
+                _ => VoteRefusals.Topic,
+            }
+        );
 
     // If one voter came or left in between, the difference between two secret results would be that voter's ballot.
     private static bool Decided(VoteRecord vote, string title) =>
-        vote is { Method: VoteMethod.Phone, State: VoteState.Closed } && vote.Title.Where(char.IsLetterOrDigit).SequenceEqual(title.Where(char.IsLetterOrDigit));
+        vote is { Method: VoteMethod.Phone, State: VoteState.Closed }
+        && vote.Title.Where(char.IsLetterOrDigit).SequenceEqual(title.Where(char.IsLetterOrDigit));
 }

@@ -19,12 +19,19 @@ public sealed record WriteIn([property: Id(0)] string Person, [property: Id(1)] 
 /// <summary>The count of the paper ballots.</summary>
 /// <param name="Lines">One for a motion; otherwise one for each candidate, in ballot order.</param>
 [GenerateSerializer, Immutable, Alias("paper-count")]
-public sealed record PaperCount([property: Id(0)] PaperSums Sums, [property: Id(1)] Marks[] Lines, [property: Id(2)] WriteIn[] WriteIns);
+public sealed record PaperCount(
+    [property: Id(0)] PaperSums Sums,
+    [property: Id(1)] Marks[] Lines,
+    [property: Id(2)] WriteIn[] WriteIns
+);
 
 /// <summary>Checks that a count adds up.</summary>
 public static class PaperDesk
 {
-    /// <summary>The first wrong sum and its field, or null. More ballots returned than issued is not a typing error: it voids the vote.</summary>
+    /// <summary>
+    /// The first wrong sum and its field, or null. More ballots returned than issued is not a typing error: it voids
+    /// the vote.
+    /// </summary>
     /// <param name="seats">1 for a motion.</param>
     public static VoteAnswer? Check(PaperCount count, int present, int seats)
     {
@@ -55,7 +62,9 @@ public static class PaperDesk
             return new VoteAnswer(VoteRefusals.PaperWriteIns, "writeIns");
         }
 
-        return count.Lines.Sum(static line => line.Ayes) + writtenIn > seats * valid ? new VoteAnswer(VoteRefusals.PaperAyes, "lines") : null;
+        return count.Lines.Sum(static line => line.Ayes) + writtenIn > seats * valid
+            ? new VoteAnswer(VoteRefusals.PaperAyes, "lines")
+            : null;
     }
 
     public static bool IsVoid(PaperCount count) => count.Sums.Returned > count.Sums.Issued;

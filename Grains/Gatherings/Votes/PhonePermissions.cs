@@ -12,37 +12,56 @@ public sealed record PhoneConsent(long Version, string Reason, DateOnly? Until);
 /// <summary>Grants the permission or, without a last day, withdraws it.</summary>
 public sealed record AllowPhones(string? RequestId, string? Reason, DateOnly? Until = null);
 
-/// <summary>No rule makes an online ballot valid in a meeting, so secret votes are on paper unless the level above says otherwise.</summary>
-public sealed class PhonePermissions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar) : IFeature
+/// <summary>
+/// No rule makes an online ballot valid in a meeting, so secret votes are on paper unless the level above says
+/// otherwise.
+/// </summary>
+public sealed class PhonePermissions(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    HubCalendar calendar
+) : IFeature
 {
     public Task<PhoneConsent?> Latest(string node) =>
-        database.First<PhoneConsent>($"select version, reason, until from phone_permission where node = {node} order by version desc limit 1");
+        database.First<PhoneConsent>(
+            $"select version, reason, until from phone_permission where node = {node} order by version desc limit 1"
+        );
 
     public async Task<bool> Allows(string node, DateOnly day) => (await Latest(node))?.Until >= day;
 
-    public Task<Refusal?> Set(Actor by, string node, AllowPhones asked) => commands.Run(by.Member, asked.RequestId, $"{node}/phones", async now =>
-    {
-        if (AskAbove(by, await organisation.Node(node, default)) is { } refusal)
+    public Task<Refusal?> Set(Actor by, string node, AllowPhones asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{node}/phones", async now =>
         {
-            return refusal;
-        }
+            if (AskAbove(by, await organisation.Node(node, default)) is { } refusal)
+            {
+                return refusal;
+            }
 
-        if (VoteText.Line(asked.Reason) is not { } reason)
-        {
-            return VoteRefusals.Reason;
-        }
+            if (VoteText.Line(asked.Reason) is not { } reason)
+            {
+                return VoteRefusals.Reason;
+            }
 
-        var (today, version) = (calendar.DateOf(now), ((await Latest(node))?.Version ?? 0) + 1);
-        return asked.Until < today || asked.Until > today.AddYears(1) ? VoteRefusals.PhonesUntil : new Changes()
-            .Must($"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {asked.Until}, {by.Member}, {now})")
-            .Audit(VoteActions.Phones, node, $"version {version}")
-            .TellPage(node, NoticeKinds.Offices, node);
-    });
+            var (today, version) = (calendar.DateOf(now), ((await Latest(node))?.Version ?? 0) + 1);
+            return asked.Until < today || asked.Until > today.AddYears(1)
+                ? VoteRefusals.PhonesUntil
+                : new Changes()
+                    .Must(
+                        $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {asked.Until}, {by.Member}, {now})"
+                    )
+                    .Audit(VoteActions.Phones, node, $"version {version}")
+                    .TellPage(node, NoticeKinds.Offices, node);
+        });
 
     /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>
     public static Refusal? AskAbove(Actor by, NodeRow? node)
     {
-        if (node is null || OutsideTree.IsOutside(node.Path) || !(Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path)))
+        if (
+            node is null
+            || OutsideTree.IsOutside(node.Path)
+            || !(Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path))
+        )
         {
             return Rulebook.NotFound;
         }

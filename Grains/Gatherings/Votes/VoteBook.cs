@@ -5,18 +5,24 @@ internal sealed class VoteBook(AttendanceBook attendance)
 {
     private readonly List<BallotBox> _boxes = [];
     private readonly HashSet<string> _excluded = [];
-    private readonly HashSet<string> _voters = [], _present = [], _onSite = [];
+    private readonly HashSet<string> _voters = [],
+        _present = [],
+        _onSite = [];
+
     // Those who lose their vote only become more, so their number says whether there are new ones.
     private readonly RosterMoves<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
     private readonly RosterMoves<BallotBox> _unnoted = new(attendance);
 
     public MeetingPolicy Policy { get; set; } = new();
+
     /// <summary>The meeting was held on paper and entered later.</summary>
     public bool Late { get; set; }
+
     /// <summary>Members who have lost their vote since the meeting opened.</summary>
     public HashSet<string> Lost { get; } = [];
     public List<WrittenOpinions> Announced { get; } = [];
     public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
+
     /// <summary>Only one vote is open at a time.</summary>
     public BallotBox? Open => _boxes is [.., { IsOpen: true } last] ? last : null;
     public IEnumerable<Attendee> Base => attendance.People.Where(IsOfBase);
@@ -26,9 +32,11 @@ internal sealed class VoteBook(AttendanceBook attendance)
 
     public void Add(BallotBox box) => _boxes.Add(box);
 
-    public WrittenOpinions? OpinionsOn(VoteRecord vote) => Announced.Find(one => one.Vote.Topic == vote.Topic && one.Vote.Subject == vote.Subject);
+    public WrittenOpinions? OpinionsOn(VoteRecord vote) =>
+        Announced.Find(one => one.Vote.Topic == vote.Topic && one.Vote.Subject == vote.Subject);
 
-    public bool IsPresent(Attendee who, VoteMethod method) => Late ? who.FirstIn is not null : who.OnSite || (who.Connected && method != VoteMethod.Paper);
+    public bool IsPresent(Attendee who, VoteMethod method) =>
+        Late ? who.FirstIn is not null : who.OnSite || (who.Connected && method != VoteMethod.Paper);
 
     /// <summary>Goes with every frame, so it looks only at those who have come or gone since the last one.</summary>
     public VotingCounts Count()
@@ -41,9 +49,16 @@ internal sealed class VoteBook(AttendanceBook attendance)
             Keep(_onSite, who, counts && IsPresent(who, VoteMethod.Paper));
         }
 
-        return new VotingCounts(_voters.Count, _present.Count, _onSite.Count, Gates.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough), Open?.Ballots ?? 0);
+        return new VotingCounts(
+            _voters.Count,
+            _present.Count,
+            _onSite.Count,
+            Gates.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough),
+            Open?.Ballots ?? 0
+        );
 
-        static void Keep(HashSet<string> some, Attendee who, bool among) => _ = among ? some.Add(who.Member) : some.Remove(who.Member);
+        static void Keep(HashSet<string> some, Attendee who, bool among) =>
+            _ = among ? some.Add(who.Member) : some.Remove(who.Member);
     }
 
     /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>
@@ -70,7 +85,10 @@ internal sealed class VoteBook(AttendanceBook attendance)
     public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(_unnoted.Take(Open), Open.Vote.Method));
 
     /// <summary>The most hands that the chair may enter.</summary>
-    public int HandsLeft() => Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box ? Voters(attendance.People, VoteMethod.Paper).Count(member => !box.HasVoted(member)) : 0;
+    public int HandsLeft() =>
+        Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box
+            ? Voters(attendance.People, VoteMethod.Paper).Count(member => !box.HasVoted(member))
+            : 0;
 
     public void ApplyExclusions(BallotBox box) => _excluded.UnionWith(box.Vote.Passed ? box.Rolls.Excludes : []);
 

@@ -4,7 +4,8 @@ namespace Grains.Gatherings;
 /// Decides <see cref="VoteOrder"/>s in the room's turn: who may give them, and what the topic says. It reads everything before it
 /// changes the room, so a database failure leaves the room as it was.
 /// </summary>
-internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions phones, HubCalendar calendar) : IFeature
+internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions phones, HubCalendar calendar)
+    : IFeature
 {
     private const int MostVotes = 200;
     private const int MostNames = 500;
@@ -17,21 +18,35 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             _ when !room.Charter.Type.Votes() => VoteRefusals.Kind,
             OpenVote or CloseVote or VoidVote when room.AskChair(by) is not null => AgendaRefusals.ChairOnly,
             OpenVote open => await Open(room, draft, by, open.Asked),
-            CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(room, draft, by, box, close.Hands ?? Marks.None),
+            CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
+                room,
+                draft,
+                by,
+                box,
+                close.Hands ?? Marks.None
+            ),
             VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, by, box, end.Reason),
             EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, draft, by, box, enter.Count),
-            ConfirmCount confirm when room.Votes.Find(confirm.Vote) is { } box => await Confirm(room, draft, by, box, confirm.Version),
+            ConfirmCount confirm when room.Votes.Find(confirm.Vote) is { } box => await Confirm(
+                room,
+                draft,
+                by,
+                box,
+                confirm.Version
+            ),
             AnnounceVote announce => await Announce(room, draft, by, announce),
             SendOpinion opinion => Opine(room, draft, by, opinion),
             _ => Rulebook.NotFound,
         };
     }
 
-    public async Task<ChairDesk> Desk(Room room, DateTimeOffset now) => new(
-        await Offers(MeetingOf(room, now)),
-        await Methods(room, now),
-        [.. Voting.MayScrutinise(room).Take(MostNames)],
-        room.Votes.HandsLeft());
+    public async Task<ChairDesk> Desk(Room room, DateTimeOffset now) =>
+        new(
+            await Offers(MeetingOf(room, now)),
+            await Methods(room, now),
+            [.. Voting.MayScrutinise(room).Take(MostNames)],
+            room.Votes.HandsLeft()
+        );
 
     private async Task<VoteMethod[]> Methods(Room room, DateTimeOffset now) =>
         room.Votes.Late ? [VoteMethod.Paper]
@@ -42,7 +57,9 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
     {
         if (room.Votes.Find(asked.Id) is { } known)
         {
-            return known.Vote.Topic == asked.Topic && known.Vote.Subject == asked.Subject ? VoteAnswer.Done : Rulebook.Conflict;
+            return known.Vote.Topic == asked.Topic && known.Vote.Subject == asked.Subject
+                ? VoteAnswer.Done
+                : Rulebook.Conflict;
         }
 
         asked = asked with { Note = PlainText.Clean(asked.Note, lines: true) };
@@ -51,7 +68,9 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             return refusal;
         }
 
-        var proposal = TopicOf(asked.Topic) is { } topic ? await topic.Propose(MeetingOf(room, draft.At), asked) : VoteRefusals.Topic;
+        var proposal = TopicOf(asked.Topic) is { } topic
+            ? await topic.Propose(MeetingOf(room, draft.At), asked)
+            : VoteRefusals.Topic;
         if (proposal.Motion is not { } motion)
         {
             return proposal.Refusal!;
@@ -61,43 +80,51 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         {
             not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
-            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) => VoteRefusals.Phones,
+            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) =>
+                VoteRefusals.Phones,
             _ => new Voting(room, draft).Open(by, asked, motion),
         };
     }
 
     private static Refusal? AskOpen(Room room, VoteRequest asked) =>
-        !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength } ? Rulebook.Invalid
+        !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
+            ? Rulebook.Invalid
         : !room.TakesVotes ? GatheringRefusals.NotOpen
         : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? VoteRefusals.Title
         : room.Votes.Open is not null ? VoteRefusals.Running
         : room.Votes.All.Length >= MostVotes ? VoteRefusals.TooMany
         : null;
 
-    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) => box.Vote switch
-    {
-        { State: VoteState.Closed } => VoteAnswer.Done,
-        { State: VoteState.Void } => VoteRefusals.Over,
-        { Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
-        { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost => VoteRefusals.FewBallots,
-        _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
-        _ => await Conclude(room, draft, by, box, hands, confirmed: null),
-    };
+    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) =>
+        box.Vote switch
+        {
+            { State: VoteState.Closed } => VoteAnswer.Done,
+            { State: VoteState.Void } => VoteRefusals.Over,
+            { Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
+            { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost =>
+                VoteRefusals.FewBallots,
+            _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
+            _ => await Conclude(room, draft, by, box, hands, confirmed: null),
+        };
 
-    private static VoteAnswer Void(Room room, Draft draft, Actor by, BallotBox box, string? typed) => box.Vote.State switch
-    {
-        VoteState.Void => VoteAnswer.Done,
-        VoteState.Closed => VoteRefusals.Over,
-        _ => VoteText.Line(typed) is { } reason ? new Voting(room, draft).Void(box, by.Member, reason) : new VoteAnswer(VoteRefusals.Reason, "reason"),
-    };
+    private static VoteAnswer Void(Room room, Draft draft, Actor by, BallotBox box, string? typed) =>
+        box.Vote.State switch
+        {
+            VoteState.Void => VoteAnswer.Done,
+            VoteState.Closed => VoteRefusals.Over,
+            _ => VoteText.Line(typed) is { } reason
+                ? new Voting(room, draft).Void(box, by.Member, reason)
+                : new VoteAnswer(VoteRefusals.Reason, "reason"),
+        };
 
-    private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) => box switch
-    {
-        _ when room.AskChair(by) is not null && !box.IsScrutineer(by.Member) => VoteRefusals.ScrutineerOnly,
-        { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
-        { IsOpen: false } => VoteRefusals.Over,
-        _ => new Voting(room, draft).Enter(by, box, count),
-    };
+    private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) =>
+        box switch
+        {
+            _ when room.AskChair(by) is not null && !box.IsScrutineer(by.Member) => VoteRefusals.ScrutineerOnly,
+            { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
+            { IsOpen: false } => VoteRefusals.Over,
+            _ => new Voting(room, draft).Enter(by, box, count),
+        };
 
     private async Task<VoteAnswer> Confirm(Room room, Draft draft, Actor by, BallotBox box, long version)
     {
@@ -123,11 +150,26 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
         string[] confirmed = [.. box.Vote.Confirmed!, by.Member];
         return confirmed.Length < Voting.FewestScrutineers
-            ? new Voting(room, draft).Publish(box, box.Vote with { Confirmed = confirmed }, by.Member, VoteActions.Confirm)
+            ? new Voting(room, draft).Publish(
+                box,
+                box.Vote with
+                {
+                    Confirmed = confirmed,
+                },
+                by.Member,
+                VoteActions.Confirm
+            )
             : await Conclude(room, draft, by, box, Marks.None, confirmed);
     }
 
-    private async Task<VoteAnswer> Conclude(Room room, Draft draft, Actor by, BallotBox box, Marks hands, string[]? confirmed)
+    private async Task<VoteAnswer> Conclude(
+        Room room,
+        Draft draft,
+        Actor by,
+        BallotBox box,
+        Marks hands,
+        string[]? confirmed
+    )
     {
         var voting = new Voting(room, draft);
         if (voting.IsLost(box))
@@ -135,7 +177,10 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             return VoteRefusals.Over;
         }
 
-        var counted = box.Counted(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with { Confirmed = confirmed };
+        var counted = box.Counted(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with
+        {
+            Confirmed = confirmed,
+        };
         var conclusion = await TopicOf(counted.Topic)!.Conclude(MeetingOf(room, draft.At), counted);
         return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(by, box, counted, conclusion);
     }
@@ -148,25 +193,40 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         }
 
         var announced = room.Votes.Announced.Find(one => one.Vote.Subject == asked.Subject);
-        var changes = new Changes().Audit(VoteActions.Announce, room.Id, $"{asked.Subject} {(asked.On ? "added" : "removed")}");
+        var changes = new Changes().Audit(
+            VoteActions.Announce,
+            room.Id,
+            $"{asked.Subject} {(asked.On ? "added" : "removed")}"
+        );
         if (announced is not null && !asked.On)
         {
             room.Votes.Announced.Remove(announced);
             draft.Set(new BallotCount(announced.Key, Counts: null));
-            draft.Add(changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {asked.Subject}"), by.Member);
+            draft.Add(
+                changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {asked.Subject}"),
+                by.Member
+            );
         }
         else if (announced is null && asked.On)
         {
             var offers = await Offers(MeetingOf(room, draft.At));
-            if (Array.Find(offers, one => one.Subject == asked.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion) is not { } vote)
+            if (
+                Array.Find(offers, one =>
+                    one.Subject == asked.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion
+                )
+                is not { } vote
+            )
             {
                 return VoteRefusals.Topic;
             }
 
             room.Votes.Announced.Add(new WrittenOpinions(vote));
             draft.Add(
-                changes.Must($"insert into announced_vote (gathering, subject, topic, title) values ({room.Id}, {vote.Subject}, {vote.Topic}, {vote.Title})"),
-                by.Member);
+                changes.Must(
+                    $"insert into announced_vote (gathering, subject, topic, title) values ({room.Id}, {vote.Subject}, {vote.Topic}, {vote.Title})"
+                ),
+                by.Member
+            );
         }
 
         return VoteAnswer.Done;
@@ -194,10 +254,17 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
     private async Task<VoteOffer[]> Offers(Meeting meeting) =>
         [.. (await Task.WhenAll(topics.Select(topic => topic.Offers(meeting)))).SelectMany(static offers => offers)];
 
-    private Meeting MeetingOf(Room room, DateTimeOffset now) => new(
-        room.Charter, now, calendar.DateOf(room.HeldAt), room.Votes.Late, room.Votes.Policy,
-        [.. room.Attendance.People.Select(static who => who.Line).OfType<RosterLine>()], room.Votes.All)
-    {
-        Excluding = room.Votes.Open?.Rolls.Excludes ?? [],
-    };
+    private Meeting MeetingOf(Room room, DateTimeOffset now) =>
+        new(
+            room.Charter,
+            now,
+            calendar.DateOf(room.HeldAt),
+            room.Votes.Late,
+            room.Votes.Policy,
+            [.. room.Attendance.People.Select(static who => who.Line).OfType<RosterLine>()],
+            room.Votes.All
+        )
+        {
+            Excluding = room.Votes.Open?.Rolls.Excludes ?? [],
+        };
 }

@@ -4,8 +4,15 @@ public sealed class VoteData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Exclusions];
 
-    private static MyDataPart Exclusions => new("exclusions", "不计入应到", ["exclusion"], """
-        select n.name as organisation, e.ground, e.state, e.asked_at, e.decided_at, e.reason from exclusion e join node n on n.id = e.node
-        where e.member = @Member order by e.asked_at
-        """);
+    private static MyDataPart Exclusions =>
+        new(
+            "exclusions",
+            "不计入应到",
+            ["exclusion"],
+            """
+            select n.name as organisation, e.ground, e.state, e.asked_at, e.decided_at, e.reason from exclusion e
+                join node n on n.id = e.node
+            where e.member = @Member order by e.asked_at
+            """
+        );
 }

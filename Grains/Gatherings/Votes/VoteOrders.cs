@@ -5,19 +5,26 @@ namespace Grains.Gatherings;
 /// <param name="WriteIns">Members' ids, or names that only one electable member has.</param>
 [GenerateSerializer, Immutable, Alias("cast-ballot")]
 public sealed record CastBallot(
-    Actor By, [property: Id(0)] string Vote, [property: Id(1)] string ClientId, [property: Id(2)] Choice[] Choices, [property: Id(3)] string[] WriteIns)
-    : RoomCommand(By)
+    Actor By,
+    [property: Id(0)] string Vote,
+    [property: Id(1)] string ClientId,
+    [property: Id(2)] Choice[] Choices,
+    [property: Id(3)] string[] WriteIns
+) : RoomCommand(By)
 {
     // A retry gets the same answer after the meeting has ended.
     internal override Phase During => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) =>
+        new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId);
 
     /// <summary>Leaves out the voter and the choices, so that no log can show them.</summary>
     public override string ToString() => $"{nameof(CastBallot)} {Vote}";
 }
 
-/// <summary>A step in running a vote. Unlike a <see cref="RoomCommand"/>, it may read the database. Sent twice, it happens once.</summary>
+/// <summary>
+/// A step in running a vote. Unlike a <see cref="RoomCommand"/>, it may read the database. Sent twice, it happens once.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("vote-order")]
 public abstract record VoteOrder;
 

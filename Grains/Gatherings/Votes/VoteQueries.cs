@@ -2,40 +2,65 @@ using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Reads votes outside their room. It returns results, never ballots; callers check who may read them.</summary>
+/// <summary>
+/// Reads votes outside their room. It returns results, never ballots; callers check who may read them.
+/// </summary>
 public sealed class VoteQueries(HubDatabase database) : IFeature
 {
     /// <summary>The vote <c>v</c> was not annulled on appeal.</summary>
-    internal static Sql Stands => $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
+    internal static Sql Stands =>
+        $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
 
     /// <summary>The votes of a meeting, oldest first, including void ones and the open one.</summary>
     public Task<VoteRecord[]> Of(string gathering, CancellationToken cancellation = default) =>
-        Parse(database.Query<string>($"select body from vote where gathering = {gathering} order by seq", cancellation));
+        Parse(
+            database.Query<string>($"select body from vote where gathering = {gathering} order by seq", cancellation)
+        );
 
-    /// <summary>The votes on one subject in any meeting, oldest first, without those that were annulled on appeal.</summary>
+    /// <summary>
+    /// The votes on one subject in any meeting, oldest first, without those that were annulled on appeal.
+    /// </summary>
     public Task<VoteRecord[]> About(string subject, CancellationToken cancellation = default) =>
-        Parse(database.Query<string>($"select body from vote v where subject = {subject} and {Stands} order by opened_at, seq", cancellation));
+        Parse(
+            database.Query<string>(
+                $"select body from vote v where subject = {subject} and {Stands} order by opened_at, seq",
+                cancellation
+            )
+        );
 
-    /// <summary>Whether a meeting that ended after this time, other than the one named, has voted on the subject.</summary>
-    public async Task<bool> VotedSince(string subject, DateTimeOffset at, string except) => await database.First<long>($"""
-        select count(*) from vote v join gathering g on g.id = v.gathering
-        where v.subject = {subject} and v.state <> 'Void' and g.id <> {except} and coalesce(g.closed_at, g.closes_at) > {at}
-        """) > 0;
+    /// <summary>
+    /// Whether a meeting that ended after this time, other than the one named, has voted on the subject.
+    /// </summary>
+    public async Task<bool> VotedSince(string subject, DateTimeOffset at, string except) =>
+        await database.First<long>(
+            $"""
+            select count(*) from vote v join gathering g on g.id = v.gathering
+            where v.subject = {subject} and v.state <> 'Void' and g.id <> {except}
+                and coalesce(g.closed_at, g.closes_at) > {at}
+            """
+        ) > 0;
 
     /// <summary>Whether the meeting was held on paper and entered later (事后录入).</summary>
     public async Task<bool> IsLate(string gathering, CancellationToken cancellation = default) =>
         await database.First<long>($"select count(*) from late_entry where gathering = {gathering}", cancellation) > 0;
 
     /// <summary>Open votes of meetings entered later, for which the member is a scrutineer.</summary>
-    public async Task<IEnumerable<(string Gathering, VoteRecord Vote, DateTimeOffset At)>> ToConfirm(string member, CancellationToken cancellation) =>
-        (await database.Query<(string Gathering, string Body, long At)>($"""
-            select v.gathering, v.body, v.opened_at from vote v cross join late_entry l cross join roster_line r
-            where v.state = 'Open' and l.gathering = v.gathering and r.gathering = v.gathering and r.member = {member}
-            """, cancellation))
-        .Select(static row => (row.Gathering, Vote: VoteText.Read<VoteRecord>(row.Body), row.At.Moment()))
-        .Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+    public async Task<IEnumerable<(string Gathering, VoteRecord Vote, DateTimeOffset At)>> ToConfirm(
+        string member,
+        CancellationToken cancellation
+    ) => (
+            await database.Query<(string Gathering, string Body, long At)>(
+                $"""
+                select v.gathering, v.body, v.opened_at from vote v cross join late_entry l cross join roster_line r
+                where v.state = 'Open' and l.gathering = v.gathering and r.gathering = v.gathering
+                    and r.member = {member}
+                """,
+                cancellation
+            )
+        ).Select(static row => (row.Gathering, Vote: VoteText.Read<VoteRecord>(row.Body), row.At.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
 
-    private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) => [.. (await bodies).Select(VoteText.Read<VoteRecord>)];
+    private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) =>
+        [.. (await bodies).Select(VoteText.Read<VoteRecord>)];
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

@@ -6,21 +6,38 @@ namespace Grains.Gatherings;
 public enum VoteRule
 {
     Resolution,
+
     /// <summary>人事: a committee's vote on posts and people.</summary>
     Personnel,
+
     /// <summary>接收 and 转正.</summary>
     Admission,
     Election,
 }
 
 /// <summary>Paper and phone are the two ways to vote in secret. The names are stored; never rename one.</summary>
-public enum VoteMethod { Open, Paper, Phone }
+public enum VoteMethod
+{
+    Open,
+    Paper,
+    Phone,
+}
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum VoteState { Open, Closed, Void }
+public enum VoteState
+{
+    Open,
+    Closed,
+    Void,
+}
 
 /// <summary>The numbers are stored; never reorder them.</summary>
-public enum Choice { Aye, No, Abstain }
+public enum Choice
+{
+    Aye,
+    No,
+    Abstain,
+}
 
 /// <summary>A person named in a vote: a candidate or a scrutineer.</summary>
 [GenerateSerializer, Immutable, Alias("vote-candidate")]
@@ -28,7 +45,9 @@ public sealed record Candidate([property: Id(0)] string Member, [property: Id(1)
 
 /// <summary>Everything about a vote that the whole meeting may know. It has no counts until the vote is closed.</summary>
 /// <param name="Id">Chosen by the chair's device, so that a retry opens the vote once.</param>
-/// <param name="Topic">Selects the <see cref="IVoteTopic"/>, which gives <paramref name="Subject"/> its meaning.</param>
+/// <param name="Topic">
+/// Selects the <see cref="IVoteTopic"/>, which gives <paramref name="Subject"/> its meaning.
+/// </param>
 /// <param name="Present">Voters who were present at the opening or came before the close.</param>
 /// <param name="Gate">The fewest voters who had to be present.</param>
 /// <param name="Needed">The fewest ayes that pass the motion or elect a candidate.</param>
@@ -44,7 +63,8 @@ public sealed record VoteRecord(
     [property: Id(7)] int Base,
     [property: Id(8)] int Present,
     [property: Id(9)] int Gate,
-    [property: Id(10)] int Needed)
+    [property: Id(10)] int Needed
+)
 {
     /// <summary>The log entry that last changed it.</summary>
     [Id(11)]
@@ -103,7 +123,8 @@ public sealed record VoteResult(
     [property: Id(1)] int Ayes,
     [property: Id(2)] int Noes,
     [property: Id(3)] int Abstentions,
-    [property: Id(4)] bool Passed)
+    [property: Id(4)] bool Passed
+)
 {
     /// <summary>The candidates in ballot order, then the people written in.</summary>
     [Id(5)]
@@ -144,11 +165,17 @@ public sealed record VoteLine(
     [property: Id(2)] int Ayes,
     [property: Id(3)] int Noes,
     [property: Id(4)] int Abstentions,
-    [property: Id(5)] bool WrittenIn);
+    [property: Id(5)] bool WrittenIn
+);
 
 /// <summary>发出, 收回, 有效, 无效.</summary>
 [GenerateSerializer, Immutable, Alias("paper-sums")]
-public sealed record PaperSums([property: Id(0)] int Issued, [property: Id(1)] int Returned, [property: Id(2)] int Valid, [property: Id(3)] int Invalid);
+public sealed record PaperSums(
+    [property: Id(0)] int Issued,
+    [property: Id(1)] int Returned,
+    [property: Id(2)] int Valid,
+    [property: Id(3)] int Invalid
+);
 
 /// <summary>Live figures of a meeting that votes. They are never logged, because the time of a ballot would point to its voter.</summary>
 /// <param name="OnSite">The voters marked 现场. Only they count as present in a vote on paper.</param>
@@ -156,4 +183,9 @@ public sealed record PaperSums([property: Id(0)] int Issued, [property: Id(1)] i
 /// <param name="Ballots">Received in the open vote.</param>
 [GenerateSerializer, Immutable, Alias("voting-counts")]
 public sealed record VotingCounts(
-    [property: Id(0)] int Base, [property: Id(1)] int Present, [property: Id(2)] int OnSite, [property: Id(3)] int Gate, [property: Id(4)] int Ballots);
+    [property: Id(0)] int Base,
+    [property: Id(1)] int Present,
+    [property: Id(2)] int OnSite,
+    [property: Id(3)] int Gate,
+    [property: Id(4)] int Ballots
+);

@@ -16,7 +16,9 @@ internal interface IVoteStore
     /// <summary>A number that grows whenever anyone's standing changes.</summary>
     Task<long> LastChange();
 
-    /// <summary>The voters on the frozen roster who have since lost their vote by a transfer or a change of standing.</summary>
+    /// <summary>
+    /// The voters on the frozen roster who have since lost their vote by a transfer or a change of standing.
+    /// </summary>
     Task<IReadOnlyList<string>> Lost(GatheringCharter charter);
 
     /// <summary>Whether the election still has seats to fill.</summary>
@@ -24,26 +26,43 @@ internal interface IVoteStore
 }
 
 /// <summary>Loads votes, and deletes what secret votes leave behind.</summary>
-internal sealed class VoteStore(HubDatabase database, CommandRunner commands, VoteQueries votes, MeetingPolicies policies, HubCalendar calendar)
-    : IVoteStore, IDueSource, IFeature
+internal sealed class VoteStore(
+    HubDatabase database,
+    CommandRunner commands,
+    VoteQueries votes,
+    MeetingPolicies policies,
+    HubCalendar calendar
+) : IVoteStore, IDueSource, IFeature
 {
     private const int SweptAtOnce = 20;
 
     public async Task<VoteRows> Load(string gathering)
     {
-        var boxes = await database.Query<(string Body, string Rolls)>($"select body, rolls from vote where gathering = {gathering} order by seq");
+        var boxes = await database.Query<(string Body, string Rolls)>(
+            $"select body, rolls from vote where gathering = {gathering} order by seq"
+        );
         var announced = await database.Query<(string Topic, string Subject, string Title)>(
-            $"select topic, subject, title from announced_vote where gathering = {gathering} order by topic, subject");
+            $"select topic, subject, title from announced_vote where gathering = {gathering} order by topic, subject"
+        );
         return new VoteRows(
-            [.. boxes.Select(static row => new BallotBox(VoteText.Read<VoteRecord>(row.Body), VoteText.Read<VoteRolls>(row.Rolls)))],
+            [
+                .. boxes.Select(static row => new BallotBox(
+                    VoteText.Read<VoteRecord>(row.Body),
+                    VoteText.Read<VoteRolls>(row.Rolls)
+                )),
+            ],
             [.. announced.Select(static row => new VoteOffer(row.Topic, row.Subject, row.Title, Secret: true))],
-            await votes.IsLate(gathering));
+            await votes.IsLate(gathering)
+        );
     }
 
     public Task<MeetingPolicy> Policy(DateTimeOffset heldAt) => policies.On(calendar.DateOf(heldAt));
 
-    public async Task<bool> IsUnfinished(string election) => await database.First<string>(
-        $"select id from election where id = {election} and stage in ('Nominating', 'Proposed', 'Voting')") is not null;
+    public async Task<bool> IsUnfinished(string election) =>
+        await database.First<string>(
+            $"select id from election where id = {election} and stage in ('Nominating', 'Proposed', 'Voting')"
+        )
+            is not null;
 
     public Task<long> LastChange() => database.First<long>($"select coalesce(max(seq), 0) from organisation_change");
 
@@ -53,29 +72,46 @@ internal sealed class VoteStore(HubDatabase database, CommandRunner commands, Vo
         // A committee member may belong to any branch, so a transfer matters only if it ended the post.
         Sql leftCommittee = $"""
             not exists (select 1 from office o where o.member = m.id and o.node = {charter.Node} and o.ended_at is null)
-            and exists (select 1 from membership s where s.member = m.id and s.kind = 'Home' and s.until >= {charter.OpensAt})
+            and exists (select 1 from membership s where s.member = m.id and s.kind = 'Home'
+                and s.until >= {charter.OpensAt})
             """;
-        return database.Query<string>($"""
+        return database.Query<string>(
+            $"""
             select r.member from roster_line r join member m on m.id = r.member join node n on n.id = m.node
             where r.gathering = {charter.Id} and r.eligible = 1
-                and (m.category <> 'Full' or (m.relation <> 'Registered' and r.granted = 0) or ({(charter.Type.IsCommittee() ? leftCommittee : leftNode)}))
-            """);
+                and (m.category <> 'Full' or (m.relation <> 'Registered' and r.granted = 0) or ({(
+                charter.Type.IsCommittee() ? leftCommittee : leftNode
+            )}))
+            """
+        );
     }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var (gathering, vote) in await database.Query<(string, string)>(
-            $"select gathering, id from vote where forget_at <= {now} limit {SweptAtOnce}", cancellation))
+        foreach (
+            var (gathering, vote) in await database.Query<(string, string)>(
+                $"select gathering, id from vote where forget_at <= {now} limit {SweptAtOnce}",
+                cancellation
+            )
+        )
         {
-            await commands.Run(new Changes()
-                .May($"delete from ballot where gathering = {gathering} and poll = {BallotBox.Prefix + vote}")
-                .May($"update vote set forget_at = null where gathering = {gathering} and id = {vote}"));
+            await commands.Run(
+                new Changes()
+                    .May($"delete from ballot where gathering = {gathering} and poll = {BallotBox.Prefix + vote}")
+                    .May($"update vote set forget_at = null where gathering = {gathering} and id = {vote}")
+            );
         }
 
-        foreach (var (gathering, key) in await database.Query<(string, string)>($"""
-            select c.gathering, c.poll from ballot_count c cross join gathering g
-            where g.id = c.gathering and c.poll like {WrittenOpinions.Prefix + "%"} and g.state not in ('Planned', 'Open') limit {SweptAtOnce}
-            """, cancellation))
+        foreach (
+            var (gathering, key) in await database.Query<(string, string)>(
+                $"""
+                select c.gathering, c.poll from ballot_count c cross join gathering g
+                where g.id = c.gathering and c.poll like {WrittenOpinions.Prefix
+                    + "%"} and g.state not in ('Planned', 'Open') limit {SweptAtOnce}
+                """,
+                cancellation
+            )
+        )
         {
             await commands.Run(new Changes().Write(new UnusedOpinions(gathering, key)));
         }
@@ -86,8 +122,10 @@ internal sealed class VoteStore(HubDatabase database, CommandRunner commands, Vo
     {
         internal override IEnumerable<RowWrite> Rows() => [];
 
-        internal override void Write(FactWriter writer) => PollSeals.Of(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
+        internal override void Write(FactWriter writer) =>
+            PollSeals.Of(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
 
-        internal override void Committed(HubDatabase database) => PollSeals.Of(database).Committed(Gathering, Key, ended: true);
+        internal override void Committed(HubDatabase database) =>
+            PollSeals.Of(database).Committed(Gathering, Key, ended: true);
     }
 }

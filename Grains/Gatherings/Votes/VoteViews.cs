@@ -20,7 +20,8 @@ public sealed record MeetingVotes(
     [property: Id(8)] Candidate[]? Electable,
     [property: Id(9)] EnteredCount? Entered,
     [property: Id(10)] AnnouncedVote[] Announced,
-    [property: Id(11)] string[] Excluding);
+    [property: Id(11)] string[] Excluding
+);
 
 /// <summary>The fewest voters who must be present for a kind of vote.</summary>
 [GenerateSerializer, Immutable, Alias("vote-gate")]
@@ -28,7 +29,11 @@ public sealed record VoteGate([property: Id(0)] VoteRule Rule, [property: Id(1)]
 
 /// <summary>An admission or conversion on the agenda, and whether the reader has sent a written opinion.</summary>
 [GenerateSerializer, Immutable, Alias("announced-vote")]
-public sealed record AnnouncedVote([property: Id(0)] string Subject, [property: Id(1)] string Title, [property: Id(2)] bool Sent);
+public sealed record AnnouncedVote(
+    [property: Id(0)] string Subject,
+    [property: Id(1)] string Title,
+    [property: Id(2)] bool Sent
+);
 
 /// <summary>What the chair needs to open and close votes.</summary>
 /// <param name="Methods">The ways in which this meeting may vote.</param>
@@ -36,8 +41,16 @@ public sealed record AnnouncedVote([property: Id(0)] string Subject, [property: 
 /// <param name="Hands">The most hands that can be entered for the open vote.</param>
 [GenerateSerializer, Immutable, Alias("chair-desk")]
 public sealed record ChairDesk(
-    [property: Id(0)] VoteOffer[] Offers, [property: Id(1)] VoteMethod[] Methods, [property: Id(2)] Candidate[] OnSite, [property: Id(3)] int Hands);
+    [property: Id(0)] VoteOffer[] Offers,
+    [property: Id(1)] VoteMethod[] Methods,
+    [property: Id(2)] Candidate[] OnSite,
+    [property: Id(3)] int Hands
+);
 
 /// <summary>Who voted how in a vote that was not secret.</summary>
 [GenerateSerializer, Immutable, Alias("vote-names")]
-public sealed record VoteNames([property: Id(0)] string[] Ayes, [property: Id(1)] string[] Noes, [property: Id(2)] string[] Abstentions);
+public sealed record VoteNames(
+    [property: Id(0)] string[] Ayes,
+    [property: Id(1)] string[] Noes,
+    [property: Id(2)] string[] Abstentions
+);

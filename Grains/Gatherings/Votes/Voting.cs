@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the reading.</summary>
+/// <summary>
+/// Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the
+/// reading.
+/// </summary>
 internal sealed class Voting(Room room, Draft draft)
 {
     public const int FewestScrutineers = 2;
@@ -26,7 +29,19 @@ internal sealed class Voting(Room room, Draft draft)
         }
 
         var needed = Gates.Ayes(rolls.Majority, voters, present);
-        var vote = new VoteRecord(asked.Id, asked.Topic, asked.Subject, motion.Title, motion.Rule, asked.Method, VoteState.Open, voters, present, gate, needed)
+        var vote = new VoteRecord(
+            asked.Id,
+            asked.Topic,
+            asked.Subject,
+            motion.Title,
+            motion.Rule,
+            asked.Method,
+            VoteState.Open,
+            voters,
+            present,
+            gate,
+            needed
+        )
         {
             Item = room.Proceedings.Current > 0 ? room.Proceedings.Current : null,
             HallTitle = motion.HallTitle ?? motion.Title,
@@ -89,7 +104,11 @@ internal sealed class Voting(Room room, Draft draft)
         if (PaperDesk.IsVoid(count))
         {
             Audit(box, by.Member, VoteActions.Count);
-            return Void(box, by.Member, $"收回 {count.Sums.Returned} 张，多于发出的 {count.Sums.Issued} 张，须重新投票");
+            return Void(
+                box,
+                by.Member,
+                $"收回 {count.Sums.Returned} 张，多于发出的 {count.Sums.Issued} 张，须重新投票"
+            );
         }
 
         // A retry must not undo a confirmation.
@@ -104,7 +123,12 @@ internal sealed class Voting(Room room, Draft draft)
 
     public VoteAnswer Close(Actor by, BallotBox box, VoteRecord counted, Conclusion conclusion)
     {
-        var result = counted.Result! with { Elected = conclusion.Elected, Tied = conclusion.Tied, Passed = counted.Passed || conclusion.Elected.Length > 0 };
+        var result = counted.Result! with
+        {
+            Elected = conclusion.Elected,
+            Tied = conclusion.Tied,
+            Passed = counted.Passed || conclusion.Elected.Length > 0,
+        };
         if (result.Hands > 0 || result.Paper is not null)
         {
             Audit(box, by.Member, result.Hands > 0 ? VoteActions.Hands : VoteActions.Confirm);
@@ -177,11 +201,21 @@ internal sealed class Voting(Room room, Draft draft)
     private VoteRolls Freeze(Motion motion, VoteMethod method)
     {
         Attendee[] voters = [.. Book.Base.Where(who => motion.Voters?.Contains(who.Member) != false)];
-        Attendee[] granted = motion is { Rule: VoteRule.Resolution, Voters: null, Excludes: [] } ? [.. Book.Granted] : [];
-        var electable = (motion.WriteIns ? voters : [])
-            .ExceptBy([.. motion.Barred, .. motion.Candidates.Select(static one => one.Member)], static who => who.Member);
+        Attendee[] granted = motion is { Rule: VoteRule.Resolution, Voters: null, Excludes: [] }
+            ? [.. Book.Granted]
+            : [];
+        var electable = (motion.WriteIns ? voters : []).ExceptBy(
+            [.. motion.Barred, .. motion.Candidates.Select(static one => one.Member)],
+            static who => who.Member
+        );
         var byPresent = motion is { Rule: VoteRule.Election, Majority: Majority.Base } && Book.Policy.ElectByPresent;
-        return new VoteRolls(Ids(voters), Ids(granted), [.. electable.Select(Named)], byPresent ? Majority.Present : motion.Majority, motion.Excludes)
+        return new VoteRolls(
+            Ids(voters),
+            Ids(granted),
+            [.. electable.Select(Named)],
+            byPresent ? Majority.Present : motion.Majority,
+            motion.Excludes
+        )
         {
             Came = Ids(voters.Concat(granted).Where(who => Book.IsPresent(who, method))),
         };
@@ -209,13 +243,14 @@ internal sealed class Voting(Room room, Draft draft)
         };
     }
 
-    private static Refusal? AskBallot(BallotBox box, Attendee who) => box switch
-    {
-        { IsOpen: false } or { Lost: true } => VoteRefusals.Over,
-        { Vote.Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
-        _ when box.HasVoted(who.Member) => VoteRefusals.Cast,
-        _ => who.Inside ? null : GatheringRefusals.NotInside,
-    };
+    private static Refusal? AskBallot(BallotBox box, Attendee who) =>
+        box switch
+        {
+            { IsOpen: false } or { Lost: true } => VoteRefusals.Over,
+            { Vote.Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
+            _ when box.HasVoted(who.Member) => VoteRefusals.Cast,
+            _ => who.Inside ? null : GatheringRefusals.NotInside,
+        };
 
     /// <summary>Null if the people named can't do it.</summary>
     private Candidate[]? Scrutineers(VoteRequest asked, Motion motion)
@@ -228,8 +263,11 @@ internal sealed class Voting(Room room, Draft draft)
         var named = motion.Scrutineers.Length > 0 ? motion.Scrutineers : asked.Scrutineers ?? [];
         Candidate[] able =
         [
-            .. MayScrutinise(room).IntersectBy(named, static who => who.Member)
-                .ExceptBy([asked.Subject, .. motion.Candidates.Select(static one => one.Member)], static who => who.Member),
+            .. MayScrutinise(room)
+                .IntersectBy(named, static who => who.Member)
+                .ExceptBy([asked.Subject, .. motion.Candidates.Select(static one => one.Member)], static who =>
+                    who.Member
+                ),
         ];
         return able.Length is >= FewestScrutineers and <= MostScrutineers ? able : null;
     }

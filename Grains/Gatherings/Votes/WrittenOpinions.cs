@@ -20,18 +20,27 @@ internal sealed class WrittenOpinions(VoteOffer vote)
 
     public void Set(string member, Choice choice) => _choices[SecretTally.NumberOf(member)] = choice;
 
-    public void KeepOnly(IEnumerable<string> members) => _choices = _choices.IntersectBy(members.Select(SecretTally.NumberOf), static one => one.Key).ToDictionary();
+    public void KeepOnly(IEnumerable<string> members) =>
+        _choices = _choices.IntersectBy(members.Select(SecretTally.NumberOf), static one => one.Key).ToDictionary();
 
     /// <summary>Without opinions, the seal and its key are destroyed.</summary>
     public BallotCount Seal()
     {
         long[] pairs = [.. _choices.SelectMany(static one => new[] { one.Key, (long)one.Value })];
-        return new BallotCount(Key, pairs.Length == 0 ? null : MemoryMarshal.Cast<long, int>(pairs).ToArray()) { KeepsKey = true };
+        return new BallotCount(Key, pairs.Length == 0 ? null : MemoryMarshal.Cast<long, int>(pairs).ToArray())
+        {
+            KeepsKey = true,
+        };
     }
 
     // Older seals are padded with zeros.
-    public void Load(int[] seal) => _choices = MemoryMarshal.Cast<int, long>(seal).ToArray().Chunk(2)
-        .Where(static pair => pair[0] != 0).ToDictionary(static pair => pair[0], static pair => (Choice)pair[1]);
+    public void Load(int[] seal) =>
+        _choices = MemoryMarshal
+            .Cast<int, long>(seal)
+            .ToArray()
+            .Chunk(2)
+            .Where(static pair => pair[0] != 0)
+            .ToDictionary(static pair => pair[0], static pair => (Choice)pair[1]);
 
     private int Count(Choice choice) => _choices.Values.Count(one => one == choice);
 }

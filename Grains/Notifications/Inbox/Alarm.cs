@@ -2,7 +2,9 @@ using Storage;
 
 namespace Grains.Notifications;
 
-/// <summary>Where no operator has left an address for alarms, the root's officers are told that messages or calls fail.</summary>
+/// <summary>
+/// Where no operator has left an address for alarms, the root's officers are told that messages or calls fail.
+/// </summary>
 internal static class Alarm
 {
     public const string Place = "operate";

@@ -10,7 +10,10 @@ namespace Grains.Notifications;
 public sealed record ChannelFigures(Way Channel, long Tried, long Failed, DateTimeOffset? FailedAt, string? Why);
 
 /// <summary>Counts what providers take and what they do not, for operators, and warns them.</summary>
-public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> channels, Sms sms, TimeProvider clock) : IFeature, IWatch, IPhoneReach
+public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> channels, Sms sms, TimeProvider clock)
+    : IFeature,
+        IWatch,
+        IPhoneReach
 {
     /// <summary>So long a channel fails before operators are told.</summary>
     internal static readonly TimeSpan WarnAfter = TimeSpan.FromMinutes(5);
@@ -19,12 +22,23 @@ public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> ch
     public async Task<IReadOnlyList<ChannelFigures>> Read(CancellationToken cancellation)
     {
         var since = clock.Now().AddDays(-1);
-        var all = await database.Query<ChannelFigures>($"""
-            select m.channel, sum(m.tried) as tried, sum(m.failed) as failed, max(case when m.failed > 0 then m.at end) as failed_at,
-                (select w.why from channel_minute w where w.channel = m.channel and w.failed > 0 and w.at >= {since} order by w.at desc limit 1) as why
+        var all = await database.Query<ChannelFigures>(
+            $"""
+            select m.channel, sum(m.tried) as tried, sum(m.failed) as failed, max(case when m.failed > 0
+                then m.at end) as failed_at,
+                (select w.why from channel_minute w where w.channel = m.channel and w.failed > 0 and w.at >= {since}
+                    order by w.at desc limit 1) as why
             from channel_minute m where m.at >= {since} group by m.channel
-            """, cancellation);
-        return [.. On().Select(way => all.FirstOrDefault(it => it.Channel == way) ?? new ChannelFigures(way, 0, 0, null, null))];
+            """,
+            cancellation
+        );
+        return
+        [
+            .. On()
+                .Select(way =>
+                    all.FirstOrDefault(it => it.Channel == way) ?? new ChannelFigures(way, 0, 0, null, null)
+                ),
+        ];
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
@@ -36,9 +50,14 @@ public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> ch
             if (it.FailedAt is { } last && await FailingSince(it.Channel) is { } since && since <= last - WarnAfter)
             {
                 var (zh, en) = NameOf(it.Channel);
-                troubles.Add(new Trouble(
-                    $"channel/{it.Channel}/{since.ToUnixTimeMilliseconds()}", $"{zh}的消息有一成以上发不出去。请在“渠道”里查看对方的答复。",
-                    $"Over 10% of the messages by {en} are failing. See the provider's answer under Channels.", "/admin/channels"));
+                troubles.Add(
+                    new Trouble(
+                        $"channel/{it.Channel}/{since.ToUnixTimeMilliseconds()}",
+                        $"{zh}的消息有一成以上发不出去。请在“渠道”里查看对方的答复。",
+                        $"Over 10% of the messages by {en} are failing. See the provider's answer under Channels.",
+                        "/admin/channels"
+                    )
+                );
             }
         }
 
@@ -50,11 +69,15 @@ public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> ch
     {
         var now = clock.Now();
         var minute = now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMinute));
-        await database.Execute($"""
-            insert into channel_minute (channel, at, tried, failed, why) values ({way}, {minute}, {tried}, {failed}, {why ?? ""})
-            on conflict (channel, at) do update set tried = channel_minute.tried + excluded.tried, failed = channel_minute.failed + excluded.failed,
+        await database.Execute(
+            $"""
+            insert into channel_minute (channel, at, tried, failed, why) values ({way}, {minute}, {tried}, {failed}, {why
+                ?? ""})
+            on conflict (channel, at) do update set tried = channel_minute.tried + excluded.tried,
+                failed = channel_minute.failed + excluded.failed,
                 why = case when excluded.failed > 0 then excluded.why else channel_minute.why end
-            """);
+            """
+        );
         if (failed == 0)
         {
             return;
@@ -66,23 +89,30 @@ public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> ch
         }
     }
 
-
     public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != Way.WebPush);
 
-    private static (string Zh, string En) NameOf(Way way) => way switch
-    {
-        Way.WeCom => ("企业微信", "WeCom"),
-        Way.DingTalk => ("钉钉", "DingTalk"),
-        Way.Feishu => ("飞书", "Feishu"),
-        Way.WebPush => ("浏览器推送", "web push"),
-        Way.Mail => ("邮件", "mail"),
-        _ => ("短信", "SMS"),
-    };
+    private static (string Zh, string En) NameOf(Way way) =>
+        way switch
+        {
+            Way.WeCom => ("企业微信", "WeCom"),
+            Way.DingTalk => ("钉钉", "DingTalk"),
+            Way.Feishu => ("飞书", "Feishu"),
+            Way.WebPush => ("浏览器推送", "web push"),
+            Way.Mail => ("邮件", "mail"),
+            _ => ("短信", "SMS"),
+        };
 
-    private Task<DateTimeOffset?> FailingSince(Way way) => database.First<DateTimeOffset?>($"""
-        select min(at) from channel_minute where channel = {way} and at > coalesce(
-            (select max(at) from channel_minute where channel = {way} and failed * 100 <= tried * {WarnPercent}), 0)
-        """);
+    private Task<DateTimeOffset?> FailingSince(Way way) =>
+        database.First<DateTimeOffset?>(
+            $"""
+            select min(at) from channel_minute where channel = {way} and at > coalesce(
+                (select max(at) from channel_minute where channel = {way} and failed * 100 <= tried * {WarnPercent}), 0)
+            """
+        );
 
-    private IEnumerable<Way> On() => [.. channels.Where(static it => it.IsOn).Select(static it => it.Way).Order(), .. sms.IsOn ? [Way.Sms] : (Way[])[]];
+    private IEnumerable<Way> On() =>
+        [
+            .. channels.Where(static it => it.IsOn).Select(static it => it.Way).Order(),
+            .. sms.IsOn ? [Way.Sms] : (Way[])[],
+        ];
 }

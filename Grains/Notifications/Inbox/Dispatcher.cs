@@ -12,20 +12,39 @@ namespace Grains.Notifications;
 /// that who may have got a message on one channel gets it again there, and on another only after <see cref="TriesMost"/>.
 /// </summary>
 public sealed partial class Dispatcher(
-    HubDatabase database, IEnumerable<IChannel> channels, Sms sms, ChannelHealth health, MessagePolicies policies, IOptions<InboxOptions> hub, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock,
-    RestoreHold hold, Reasons reasons, DueLines queue, IEnumerable<INoticeTarget> targets, ILogger<Dispatcher> log) : IFeature, IDueSource
+    HubDatabase database,
+    IEnumerable<IChannel> channels,
+    Sms sms,
+    ChannelHealth health,
+    MessagePolicies policies,
+    IOptions<InboxOptions> hub,
+    HubCalendar calendar,
+    WorkingDays workingDays,
+    TimeProvider clock,
+    RestoreHold hold,
+    Reasons reasons,
+    DueLines queue,
+    IEnumerable<INoticeTarget> targets,
+    ILogger<Dispatcher> log
+) : IFeature, IDueSource
 {
     /// <summary>People whose lines are checked before any of them is rung.</summary>
     private const int CheckedAtOnce = 200;
+
     /// <summary>Calls that one channel takes at the same time.</summary>
     private const int Beside = 4;
     private const int SmsBeside = 16;
+
     /// <summary>A provider that has not answered so often is passed over, where somebody has another channel.</summary>
     private const int TriesMost = 2;
+
     /// <summary>After this time, a message that has not been sent is due again.</summary>
     private static readonly TimeSpan SetAside = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<Way, (IChannel Channel, SemaphoreSlim Free)> _channels =
-        channels.ToDictionary(static channel => channel.Way, static channel => (channel, new SemaphoreSlim(Beside)));
+    private readonly Dictionary<Way, (IChannel Channel, SemaphoreSlim Free)> _channels = channels.ToDictionary(
+        static channel => channel.Way,
+        static channel => (channel, new SemaphoreSlim(Beside))
+    );
+
     /// <summary>What may still be sent is counted, and noted as sent, by one at a time.</summary>
     private static readonly SemaphoreSlim Budget = new(1);
     private Task _deciding = Task.CompletedTask;
@@ -55,8 +74,16 @@ public sealed partial class Dispatcher(
             {
                 var (online, policy) = (await Online(grains, due, now), await policies.Now());
                 // Where no SMS can follow, the others go on trying.
-                var texting = due.Any(static line => line.Ticked) && sms.IsOn && !await hold.IsOn() && await sms.Left() > 0;
-                var moves = due.Select(line => line with { Ticked = line.Ticked && texting, Founded = policy.Founded, Named = policy.Topic })
+                var texting =
+                    due.Any(static line => line.Ticked) && sms.IsOn && !await hold.IsOn() && await sms.Left() > 0;
+                var moves = due.Select(line =>
+                        line with
+                        {
+                            Ticked = line.Ticked && texting,
+                            Founded = policy.Founded,
+                            Named = policy.Topic,
+                        }
+                    )
                     .ToLookup(line => Escalation.Decide(line.Unread(online), line.Quiet, workingDays, now));
                 foreach (var waiting in moves.Where(static move => move.Key.Step == Step.Wait))
                 {
@@ -67,10 +94,15 @@ public sealed partial class Dispatcher(
                 Tell(grains, moves[new Move(Step.Over)]);
                 var calls = moves[new Move(Step.Message)].ToList();
                 await queue.Next(calls, now + SetAside);
-                var doubted = calls.Where(line => reasons.CanLapse(line.Event)).Select(static line => line.Member).ToHashSet();
+                var doubted = calls
+                    .Where(line => reasons.CanLapse(line.Event))
+                    .Select(static line => line.Member)
+                    .ToHashSet();
                 // What is urgent waits for no other line's check.
                 var checks = calls.ToLookup(line =>
-                    doubted.Contains(line.Member) && line.Urgency is not (Urgency.Now or Urgency.Emergency or Urgency.Security));
+                    doubted.Contains(line.Member)
+                    && line.Urgency is not (Urgency.Now or Urgency.Emergency or Urgency.Security)
+                );
                 begun.Add(Guard(() => Ring(grains, [.. checks[false]], now)));
                 begun.Add(Guard(() => CheckAndRing(grains, checks[true], now)));
                 var texts = moves[new Move(Step.Sms)].ToList();
@@ -94,13 +126,28 @@ public sealed partial class Dispatcher(
     }
 
     /// <summary>Who has a device connected, while that still decides anything.</summary>
-    private static async Task<HashSet<string>> Online(IGrainFactory grains, IReadOnlyList<DueLine> due, DateTimeOffset now)
+    private static async Task<HashSet<string>> Online(
+        IGrainFactory grains,
+        IReadOnlyList<DueLine> due,
+        DateTimeOffset now
+    )
     {
-        var nodes = due.Where(line => line.Urgency is Urgency.Now or Urgency.Emergency && line.At + Escalation.ShownWithin > now).Select(static line => line.Node).Distinct();
-        return [.. (await Task.WhenAll(nodes.Select(node => grains.GetGrain<IBranchGrain>(node).Online()))).SelectMany(static online => online)];
+        var nodes = due.Where(line =>
+                line.Urgency is Urgency.Now or Urgency.Emergency && line.At + Escalation.ShownWithin > now
+            )
+            .Select(static line => line.Node)
+            .Distinct();
+        return
+        [
+            .. (await Task.WhenAll(nodes.Select(node => grains.GetGrain<IBranchGrain>(node).Online()))).SelectMany(
+                static online => online
+            ),
+        ];
     }
 
-    /// <summary>Rings for the lines that still have their reason. Those for which the time does not suffice fall due again.</summary>
+    /// <summary>
+    /// Rings for the lines that still have their reason. Those for which the time does not suffice fall due again.
+    /// </summary>
     private async Task CheckAndRing(IGrainFactory grains, IEnumerable<DueLine> lines, DateTimeOffset now)
     {
         var rung = new List<Task>();
@@ -133,57 +180,112 @@ public sealed partial class Dispatcher(
         var people = called[false].ToLookup(static line => (line.Member, line.Tried));
         // On a restored hub nobody has an address, so lines end here and none waits to ring after the confirmation.
         var isHeld = await hold.IsOn();
-        var contacts = (await database.Query<ChannelAddress>($"""
-            select channel, address, member, silent from (
-                select c.channel, c.address, c.member, c.chosen,
-                    case when exists (select 1 from privacy p where p.member = c.member and p.audience = 'Nobody') then 1 else 0 end as silent
-                from contact c where c.member in {lines.Select(static line => line.Member).Distinct().ToArray()}) known
-            where not (channel in {Ways.Employers}) or chosen = 1 or silent = 0
-            """)).Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn).ToLookup(static contact => contact.Member);
-        var first = Carry(grains, now, [.. people.Select(person =>
-        {
-            ChannelAddress[] ways = [.. contacts[person.Key.Member].OrderBy(static contact => contact.Channel)];
-            ChannelAddress[] left = person.Key.Tried is { } tried ? [.. ways.SkipWhile(contact => contact.Channel != tried)] : [];
-            // The way that may have reached them can be gone by now: then they are told once more rather than never.
-            var card = CardOf(person, isNamed: !Array.Exists(ways, static way => way.Silent)) with { Again = left.Length > 0 };
-            return new DueMessage(card, [.. person], left.Length > 0 ? left : ways) { Tries = left.Length > 0 ? 1 + person.Max(static line => line.Tries ?? 0) : 1 };
-        })]);
-        await Task.WhenAll(first, called[true].Any() ? Everywhere(grains, now, [.. called[true]], contacts) : Task.CompletedTask);
+        var contacts = (
+            await database.Query<ChannelAddress>(
+                $"""
+                select channel, address, member, silent from (
+                    select c.channel, c.address, c.member, c.chosen,
+                        case when exists (select 1 from privacy p where p.member = c.member and p.audience = 'Nobody')
+                            then 1 else 0 end as silent
+                    from contact c where c.member in {lines.Select(static line =>
+                    line.Member
+                ).Distinct().ToArray()}) known
+                where not (channel in {Ways.Employers}) or chosen = 1 or silent = 0
+                """
+            )
+        ).Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn).ToLookup(static contact => contact.Member);
+        var first = Carry(
+            grains,
+            now,
+            [
+                .. people.Select(person =>
+                {
+                    ChannelAddress[] ways = [.. contacts[person.Key.Member].OrderBy(static contact => contact.Channel)];
+                    ChannelAddress[] left = person.Key.Tried is { } tried
+                        ? [.. ways.SkipWhile(contact => contact.Channel != tried)]
+                        : [];
+                    // The way that may have reached them can be gone by now: then they are told once more rather than never.
+                    var card = CardOf(person, isNamed: !Array.Exists(ways, static way => way.Silent)) with
+                    {
+                        Again = left.Length > 0,
+                    };
+                    return new DueMessage(card, [.. person], left.Length > 0 ? left : ways)
+                    {
+                        Tries = left.Length > 0 ? 1 + person.Max(static line => line.Tries ?? 0) : 1,
+                    };
+                }),
+            ]
+        );
+        await Task.WhenAll(
+            first,
+            called[true].Any() ? Everywhere(grains, now, [.. called[true]], contacts) : Task.CompletedTask
+        );
     }
 
     /// <summary>
     /// Whoever took an account over may hold one of its owner's phones: this goes out on every channel. Minute after minute
     /// the lines come back here, until each channel has taken or refused them.
     /// </summary>
-    private async Task Everywhere(IGrainFactory grains, DateTimeOffset now, DueLine[] lines, ILookup<string, ChannelAddress> contacts)
+    private async Task Everywhere(
+        IGrainFactory grains,
+        DateTimeOffset now,
+        DueLine[] lines,
+        ILookup<string, ChannelAddress> contacts
+    )
     {
-        var past = (await database.Query<Past>($"""
-            select member, event, channel, outcome from reach
-            where member in {lines.Select(static line => line.Member).Distinct().ToArray()} and event in {lines.Select(static line => line.Event).Distinct().ToArray()}
-            """)).ToLookup(static tried => (tried.Member, tried.Event, tried.Channel), static tried => tried.Outcome);
+        var past = (
+            await database.Query<Past>(
+                $"""
+                select member, event, channel, outcome from reach
+                where member in {lines.Select(static line =>
+                    line.Member
+                ).Distinct().ToArray()} and event in {lines.Select(static line => line.Event).Distinct().ToArray()}
+                """
+            )
+        ).ToLookup(static tried => (tried.Member, tried.Event, tried.Channel), static tried => tried.Outcome);
         DueMessage[] letters =
         [
-            .. lines.SelectMany(line => contacts[line.Member], (line, way) => (line, way, outcomes: past[(line.Member, line.Event, way.Channel)]))
+            .. lines
+                .SelectMany(
+                    line => contacts[line.Member],
+                    (line, way) => (line, way, outcomes: past[(line.Member, line.Event, way.Channel)])
+                )
                 .Where(static it => !it.outcomes.Any(static outcome => outcome is Outcome.Sent or Outcome.Refused))
                 .GroupBy(static it => (it.way, Again: it.outcomes.Contains(Outcome.Unknown)), static it => it.line)
-                .Select(it => new DueMessage(CardOf(it, isNamed: false) with { Again = it.Key.Again }, [.. it], [it.Key.way]) { IsEverywhere = true }),
+                .Select(it => new DueMessage(
+                    CardOf(it, isNamed: false) with
+                    {
+                        Again = it.Key.Again,
+                    },
+                    [.. it],
+                    [it.Key.way]
+                )
+                {
+                    IsEverywhere = true,
+                }),
         ];
         await queue.Next(lines.Except(letters.SelectMany(static letter => letter.Lines)), at: null);
         List<DueLine> texts =
         [
-            .. lines.Where(line => sms.IsOn && Word.IsOfReset(line.Event) && past[(line.Member, line.Event, Way.Sms)].All(static outcome => outcome == Outcome.Away)),
+            .. lines.Where(line =>
+                sms.IsOn
+                && Word.IsOfReset(line.Event)
+                && past[(line.Member, line.Event, Way.Sms)].All(static outcome => outcome == Outcome.Away)
+            ),
         ];
         await Task.WhenAll(Carry(grains, now, letters), Text(grains, texts, now));
     }
 
     /// <summary>Each by the first of their ways. Whom that does not reach goes on to the next at once.</summary>
-    private Task Carry(IGrainFactory grains, DateTimeOffset now, IReadOnlyCollection<DueMessage> letters) => Task.WhenAll(
-    [
-        Leave(grains, [.. letters.Where(static letter => letter.Ways.Length == 0)]),
-        .. letters.Where(static letter => letter.Ways.Length > 0).GroupBy(static letter => (letter.Ways[0].Channel, letter.Card))
-            .SelectMany(alike => alike.Chunk(_channels[alike.Key.Channel].Channel.AtOnce))
-            .Select(some => Hand(grains, now, some)),
-    ]);
+    private Task Carry(IGrainFactory grains, DateTimeOffset now, IReadOnlyCollection<DueMessage> letters) =>
+        Task.WhenAll([
+            Leave(grains, [.. letters.Where(static letter => letter.Ways.Length == 0)]),
+            .. letters
+                .Where(static letter => letter.Ways.Length > 0)
+                .GroupBy(static letter => (letter.Ways[0].Channel, letter.Card))
+                .SelectMany(alike => alike.Chunk(_channels[alike.Key.Channel].Channel.AtOnce))
+                .Select(some => Hand(grains, now, some)),
+        ]);
 
     /// <summary>Nobody knows a way to these people, or not now.</summary>
     private async Task Leave(IGrainFactory grains, DueMessage[] letters)
@@ -208,7 +310,12 @@ public sealed partial class Dispatcher(
             if (waited > SetAside / 2)
             {
                 // Beyond the whole time another round has them already.
-                await queue.Next(waited < SetAside ? some.Where(static letter => !letter.IsEverywhere).SelectMany(static letter => letter.Lines) : [], clock.Now());
+                await queue.Next(
+                    waited < SetAside
+                        ? some.Where(static letter => !letter.IsEverywhere).SelectMany(static letter => letter.Lines)
+                        : [],
+                    clock.Now()
+                );
                 return;
             }
 
@@ -220,16 +327,25 @@ public sealed partial class Dispatcher(
             free.Release();
         }
 
-        await health.Note(way, some.Length, some.Count(letter => delivery.Of(letter.Ways[0].Address) is Miss.Away or Miss.Unsure), delivery.Why);
-        var fates = some.ToLookup(letter => (delivery.Of(letter.Ways[0].Address), letter.Card.Again) switch
-        {
-            (Miss.Refused, _) or (Miss.Dropped, false) => Fate.Refused,
-            // Who may have got it waits for this way, though not for long where there is another.
-            (Miss.Unsure, _) or (Miss.Away, true) => letter.Tries < TriesMost || letter.Ways.Length == 1 ? Fate.Waits : Fate.Silent,
-            (Miss.Away, false) => Fate.Away,
-            // A provider drops what it has shown already: who is tried again got it then.
-            _ => Fate.Reached,
-        });
+        await health.Note(
+            way,
+            some.Length,
+            some.Count(letter => delivery.Of(letter.Ways[0].Address) is Miss.Away or Miss.Unsure),
+            delivery.Why
+        );
+        var fates = some.ToLookup(letter =>
+            (delivery.Of(letter.Ways[0].Address), letter.Card.Again) switch
+            {
+                (Miss.Refused, _) or (Miss.Dropped, false) => Fate.Refused,
+                // Who may have got it waits for this way, though not for long where there is another.
+                (Miss.Unsure, _) or (Miss.Away, true) => letter.Tries < TriesMost || letter.Ways.Length == 1
+                    ? Fate.Waits
+                    : Fate.Silent,
+                (Miss.Away, false) => Fate.Away,
+                // A provider drops what it has shown already: who is tried again got it then.
+                _ => Fate.Reached,
+            }
+        );
         await queue.Settle(fates[Fate.Away], way, now, Outcome.Away);
         await queue.Settle(fates[Fate.Silent], way, now, Outcome.Silent);
         await queue.Settle(fates[Fate.Refused], way, now, Outcome.Refused);
@@ -242,11 +358,16 @@ public sealed partial class Dispatcher(
         await queue.Later(fates[Fate.Waits].SelectMany(static letter => letter.Lines), delivery.Again);
         await queue.Called(fates[Fate.Reached].SelectMany(static letter => letter.Lines), now);
         Tell(grains, fates[Fate.Reached].SelectMany(static letter => letter.Lines));
-        await Carry(grains, now,
-        [
-            .. fates[Fate.Refused].Select(static letter => letter.Onward),
-            .. fates[Fate.Away].Concat(fates[Fate.Silent]).Select(letter => letter.Onward with { Again = delivery.Again }),
-        ]);
+        await Carry(
+            grains,
+            now,
+            [
+                .. fates[Fate.Refused].Select(static letter => letter.Onward),
+                .. fates[Fate.Away]
+                    .Concat(fates[Fate.Silent])
+                    .Select(letter => letter.Onward with { Again = delivery.Again }),
+            ]
+        );
     }
 
     /// <summary>An SMS goes out at most once: these lines have no further turn, whatever becomes of it.</summary>
@@ -257,22 +378,47 @@ public sealed partial class Dispatcher(
             return;
         }
 
-        var phones = (await database.Query<ChannelAddress>($"""
-            select {Way.Sms} as channel, phone as address, id as member from member where id in {lines.Select(static line => line.Member).Distinct().ToArray()} and phone is not null
-            """)).ToDictionary(static contact => contact.Member, static contact => Sms.Read(contact.Address), StringComparer.Ordinal);
+        var phones = (
+            await database.Query<ChannelAddress>(
+                $"""
+                select {Way.Sms} as channel, phone as address, id as member from member where id in {lines.Select(
+                    static line => line.Member
+                ).Distinct().ToArray()} and phone is not null
+                """
+            )
+        ).ToDictionary(
+            static contact => contact.Member,
+            static contact => Sms.Read(contact.Address),
+            StringComparer.Ordinal
+        );
         DueMessage[] letters;
         await Budget.WaitAsync();
         try
         {
             // Two people on the roster may share a phone number. It gets each message only once.
-            var had = (await database.Query<(string Event, string Phone)>($"""
-                select r.event, m.phone from reach r join member m on m.id = r.member
-                where r.at >= {lines.Min(static line => line.At)} and r.channel = {Way.Sms} and r.outcome in ('Sent', 'Unknown')
-                    and r.event in {lines.Select(static line => line.Event).Distinct().ToArray()}
-                """)).Select(static it => (it.Event, Sms.Read(it.Phone))).ToHashSet();
-            var people = lines.GroupBy(static line => line.Member).Where(person => phones.GetValueOrDefault(person.Key) is not null)
-                .GroupBy(person => (person.First().Event, phones[person.Key])).ToLookup(alike => had.Contains(alike.Key), alike =>
-                    new DueMessage(CardOf(alike.First(), isNamed: false), [.. alike.SelectMany(static person => person)], []));
+            var had = (
+                await database.Query<(string Event, string Phone)>(
+                    $"""
+                    select r.event, m.phone from reach r join member m on m.id = r.member
+                    where r.at >= {lines.Min(static line =>
+                        line.At
+                    )} and r.channel = {Way.Sms} and r.outcome in ('Sent', 'Unknown')
+                        and r.event in {lines.Select(static line => line.Event).Distinct().ToArray()}
+                    """
+                )
+            ).Select(static it => (it.Event, Sms.Read(it.Phone))).ToHashSet();
+            var people = lines
+                .GroupBy(static line => line.Member)
+                .Where(person => phones.GetValueOrDefault(person.Key) is not null)
+                .GroupBy(person => (person.First().Event, phones[person.Key]))
+                .ToLookup(
+                    alike => had.Contains(alike.Key),
+                    alike => new DueMessage(
+                        CardOf(alike.First(), isNamed: false),
+                        [.. alike.SelectMany(static person => person)],
+                        []
+                    )
+                );
             letters = [.. people[false].Take(await sms.Left())];
             await queue.Attempt([.. letters, .. people[true]], Way.Sms, now);
             await queue.Settle(people[true], Way.Sms, now, Outcome.Sent);
@@ -282,29 +428,40 @@ public sealed partial class Dispatcher(
             Budget.Release();
         }
 
-        await Parallel.ForEachAsync(letters, new ParallelOptions { MaxDegreeOfParallelism = SmsBeside }, async (letter, _) =>
-        {
-            var line = letter.Lines[0];
-            var outcome = await sms.Send($"{line.Event}/{line.Member}", phones[line.Member]!, sms.Settings.Summons, new
+        await Parallel.ForEachAsync(
+            letters,
+            new ParallelOptions { MaxDegreeOfParallelism = SmsBeside },
+            async (letter, _) =>
             {
-                time = TimeOf(line), link = new Uri(hub.Value.Url, letter.Card.Path),
-            });
-            await queue.Settle([letter], Way.Sms, now, outcome ?? Outcome.Away);
-            if (outcome is null)
-            {
-                // It never left the hub, so it may go out later.
-                await queue.Next(letter.Lines, clock.Now() + SetAside);
-            }
+                var line = letter.Lines[0];
+                var outcome = await sms.Send(
+                    $"{line.Event}/{line.Member}",
+                    phones[line.Member]!,
+                    sms.Settings.Summons,
+                    new { time = TimeOf(line), link = new Uri(hub.Value.Url, letter.Card.Path) }
+                );
+                await queue.Settle([letter], Way.Sms, now, outcome ?? Outcome.Away);
+                if (outcome is null)
+                {
+                    // It never left the hub, so it may go out later.
+                    await queue.Next(letter.Lines, clock.Now() + SetAside);
+                }
 
-            await health.Note(Way.Sms, 1, outcome == Outcome.Sent ? 0 : 1, why: null);
-        });
+                await health.Note(Way.Sms, 1, outcome == Outcome.Sent ? 0 : 1, why: null);
+            }
+        );
         Tell(grains, lines);
     }
 
     /// <summary>Whoever summoned sees how far the summons has got.</summary>
     private static void Tell(IGrainFactory grains, IEnumerable<DueLine> lines)
     {
-        foreach (var (summoner, gathering) in lines.Where(static line => line.Summoner.Length > 0).Select(static line => (line.Summoner, line.Place)).Distinct())
+        foreach (
+            var (summoner, gathering) in lines
+                .Where(static line => line.Summoner.Length > 0)
+                .Select(static line => (line.Summoner, line.Place))
+                .Distinct()
+        )
         {
             grains.Tell(summoner, new Notice(NoticeKinds.Reached, gathering));
         }
@@ -313,9 +470,17 @@ public sealed partial class Dispatcher(
     /// <summary>What members founded themselves may be muted as a whole, and so may each of its gatherings.</summary>
     private static async Task<List<DueLine>> Muted(IGrainFactory grains, IEnumerable<DueLine> lines)
     {
-        var muted = await Task.WhenAll(lines.Where(static line => line.FoundersToday is not null || line.Urgency == Urgency.Soon).Select(async line =>
-            (line, own: (await grains.Known<IOwnStateGrain>(line.Member).Read()).Muted)));
-        return [.. muted.Where(static it => it.own.Contains(it.line.Place) || it.own.Contains(it.line.Node)).Select(static it => it.line)];
+        var muted = await Task.WhenAll(
+            lines
+                .Where(static line => line.FoundersToday is not null || line.Urgency == Urgency.Soon)
+                .Select(async line => (line, own: (await grains.Known<IOwnStateGrain>(line.Member).Read()).Muted))
+        );
+        return
+        [
+            .. muted
+                .Where(static it => it.own.Contains(it.line.Place) || it.own.Contains(it.line.Node))
+                .Select(static it => it.line),
+        ];
     }
 
     // The time is that of the event: sent again, it is the same card, and a new summons is another.
@@ -323,8 +488,19 @@ public sealed partial class Dispatcher(
     {
         var lines = person.OrderBy(static line => line.Urgency).ThenByDescending(static line => line.At).ToList();
         var count = lines.Count == 1 ? "一" : $" {lines.Count} ";
-        var path = targets.Select(target => target.Link(lines[0].Place, lines[0].Event, lines[0].Urgency)).OfType<string>().FirstOrDefault() ?? "/me/notices";
-        return new MessageCard($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), workingDays)) { About = isNamed ? lines[0].About : null };
+        var path = targets
+            .Select(target => target.Link(lines[0].Place, lines[0].Event, lines[0].Urgency))
+            .OfType<string>()
+            .FirstOrDefault()
+            ?? "/me/notices";
+        return new MessageCard(
+            $"你有{count}条提醒 · {TimeOf(lines[0])}",
+            path,
+            Escalation.LapsesAt(lines[0].Unread([]), workingDays)
+        )
+        {
+            About = isNamed ? lines[0].About : null,
+        };
     }
 
     private string TimeOf(DueLine line) => calendar.TimeOf(Escalation.EventAt(line.Urgency, line.At, workingDays));
@@ -336,5 +512,12 @@ public sealed partial class Dispatcher(
     private sealed record Past(string Member, string Event, Way Channel, Outcome Outcome);
 
     /// <summary>What becomes of a letter after an attempt.</summary>
-    private enum Fate { Reached, Refused, Away, Waits, Silent }
+    private enum Fate
+    {
+        Reached,
+        Refused,
+        Away,
+        Waits,
+        Silent,
+    }
 }

@@ -4,10 +4,29 @@ namespace Grains.Notifications;
 
 [method: ExplicitConstructor]
 internal sealed record DueLine(
-    string Member, string Event, Urgency Urgency, string Place, DateTimeOffset At, DateTimeOffset? RangAt, int? Starts, int? Ends, string Node, string Summoner, bool Ticked, bool IsEmergency,
+    string Member,
+    string Event,
+    Urgency Urgency,
+    string Place,
+    DateTimeOffset At,
+    DateTimeOffset? RangAt,
+    int? Starts,
+    int? Ends,
+    string Node,
+    string Summoner,
+    bool Ticked,
+    bool IsEmergency,
     DateTimeOffset? EndsAt,
-    bool Settled, DateTimeOffset? Behind, int Sent, DateTimeOffset? LastAt, Way? Tried, int? Tries, int? FoundersToday,
-    GatheringType? Type, string? Topic)
+    bool Settled,
+    DateTimeOffset? Behind,
+    int Sent,
+    DateTimeOffset? LastAt,
+    Way? Tried,
+    int? Tries,
+    int? FoundersToday,
+    GatheringType? Type,
+    string? Topic
+)
 {
     /// <summary>How often a day what members founded may call, by the organisation's policy.</summary>
     public int Founded { get; init; }
@@ -19,9 +38,19 @@ internal sealed record DueLine(
 
     public QuietHours Quiet => Starts is { } starts ? QuietHours.Of(starts, Ends!.Value) : QuietHours.Usual;
 
-    public Unread Unread(HashSet<string> online) => new(Urgency, At)
-    {
-        EndsAt = EndsAt, Settled = Settled, Behind = Behind, Connected = online.Contains(Member), RangAt = RangAt, LastAt = LastAt, Sent = Sent, FoundersToday = FoundersToday,
-        FoundersMost = Founded, Sms = Ticked, IsEmergency = IsEmergency,
-    };
+    public Unread Unread(HashSet<string> online) =>
+        new(Urgency, At)
+        {
+            EndsAt = EndsAt,
+            Settled = Settled,
+            Behind = Behind,
+            Connected = online.Contains(Member),
+            RangAt = RangAt,
+            LastAt = LastAt,
+            Sent = Sent,
+            FoundersToday = FoundersToday,
+            FoundersMost = Founded,
+            Sms = Ticked,
+            IsEmergency = IsEmergency,
+        };
 }

@@ -4,7 +4,13 @@ namespace Grains.Notifications;
 internal static class Ways
 {
     /// <summary>Those on which an employer may look on.</summary>
-    public static readonly string[] Employers = [nameof(Way.WeCom), nameof(Way.DingTalk), nameof(Way.Feishu), nameof(Way.Mail)];
+    public static readonly string[] Employers =
+    [
+        nameof(Way.WeCom),
+        nameof(Way.DingTalk),
+        nameof(Way.Feishu),
+        nameof(Way.Mail),
+    ];
 }
 
 /// <summary>What a phone shows: that there is something, never what. Its link alone signs nobody in.</summary>
@@ -12,7 +18,9 @@ internal static class Ways
 /// <param name="Until">From when on it is worth nothing.</param>
 public sealed record MessageCard(string Text, string Path, DateTimeOffset Until)
 {
-    /// <summary>The kind and the topic, for messengers alone and where the organisation's policy lets them name it.</summary>
+    /// <summary>
+    /// The kind and the topic, for messengers alone and where the organisation's policy lets them name it.
+    /// </summary>
     public string? About { get; init; }
 
     /// <summary>Whoever it goes to may have got it before.</summary>
@@ -34,10 +42,13 @@ public enum Miss
 {
     /// <summary>Nobody is known there.</summary>
     Refused,
+
     /// <summary>The provider shows nothing there: they got the same text before, or too much today.</summary>
     Dropped,
+
     /// <summary>The provider takes no messages now.</summary>
     Away,
+
     /// <summary>The provider did not answer: they may have got it.</summary>
     Unsure,
 }
@@ -48,11 +59,13 @@ public enum Miss
 public sealed record Delivery(IReadOnlyDictionary<string, Miss> Missed, DateTimeOffset? Again = null)
 {
     public Delivery(DateTimeOffset? again, params IEnumerable<(Miss Why, IEnumerable<string> Addresses)> missed)
-        : this(missed.SelectMany(static some => some.Addresses.Select(address => (address, some.Why)))
-            .DistinctBy(static one => one.address, StringComparer.OrdinalIgnoreCase)
-            .ToDictionary(static one => one.address, static one => one.Why, StringComparer.OrdinalIgnoreCase), again)
-    {
-    }
+        : this(
+            missed
+                .SelectMany(static some => some.Addresses.Select(address => (address, some.Why)))
+                .DistinctBy(static one => one.address, StringComparer.OrdinalIgnoreCase)
+                .ToDictionary(static one => one.address, static one => one.Why, StringComparer.OrdinalIgnoreCase),
+            again
+        ) { }
 
     public static Delivery ToAll { get; } = new(null, []);
 
@@ -60,7 +73,8 @@ public sealed record Delivery(IReadOnlyDictionary<string, Miss> Missed, DateTime
     public string? Why { get; init; }
 
     /// <summary>Nothing was sent, because the hub is a restored one that nobody has confirmed.</summary>
-    public static Delivery Held(IEnumerable<string> addresses) => new(null, (Miss.Away, addresses)) { Why = RestoreHold.Why };
+    public static Delivery Held(IEnumerable<string> addresses) =>
+        new(null, (Miss.Away, addresses)) { Why = RestoreHold.Why };
 
     public Miss? Of(string address) => Missed.TryGetValue(address, out var why) ? why : null;
 }

@@ -10,7 +10,13 @@ namespace Grains.Notifications;
 /// <param name="Accounts">Where messages find the member, in the order in which that is tried.</param>
 /// <param name="Muted">What members founded and this one has muted.</param>
 /// <param name="Attempts">Those of the last 90 days, the latest first.</param>
-public sealed record OwnPhone(int Starts, int Ends, IReadOnlyList<OwnAccount> Accounts, IReadOnlyList<MutedPlace> Muted, IReadOnlyList<Attempt> Attempts);
+public sealed record OwnPhone(
+    int Starts,
+    int Ends,
+    IReadOnlyList<OwnAccount> Accounts,
+    IReadOnlyList<MutedPlace> Muted,
+    IReadOnlyList<Attempt> Attempts
+);
 
 /// <summary>A virtual branch or a life group that calls a member no more.</summary>
 [method: ExplicitConstructor]
@@ -31,67 +37,112 @@ public sealed record Attempt(DateTimeOffset At, Way Channel, Outcome Outcome, in
 public enum Outcome
 {
     Sent,
+
     /// <summary>The provider does not know the address, or shows nothing there.</summary>
     Refused,
+
     /// <summary>It was handed over, and there is no answer yet.</summary>
     Unknown,
+
     /// <summary>The provider took no messages.</summary>
     Away,
+
     /// <summary>The provider took it and never answered, so the next channel followed.</summary>
     Silent,
 }
 
-/// <summary>What concerns a member, in one place: read on one device, it is read on all, and nothing more leaves the hub.</summary>
+/// <summary>
+/// What concerns a member, in one place: read on one device, it is read on all, and nothing more leaves the hub.
+/// </summary>
 public sealed class InboxService(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
 {
     private const int DayMinutes = 24 * 60;
 
-    /// <summary>After a summons thousands ask within seconds, and a query each would keep every other reader waiting.</summary>
-    private readonly GatheredReads<Unread[]> _unread = new(async members => (await database.Query<Unread>($"""
-        select member, place, min(at) as since from inbox where member in {members.ToArray()} and read_at is null group by member, place
-        """)).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray()))
-    {
-        Patience = TimeSpan.FromMilliseconds(10),
-    };
+    /// <summary>
+    /// After a summons thousands ask within seconds, and a query each would keep every other reader waiting.
+    /// </summary>
+    private readonly GatheredReads<Unread[]> _unread = new(async members => (
+            await database.Query<Unread>(
+                $"""
+                select member, place, min(at) as since from inbox where member in {members.ToArray()}
+                    and read_at is null group by member, place
+                """
+            )
+        ).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray())) { Patience = TimeSpan.FromMilliseconds(10) };
 
     /// <summary>The member wants messages on this channel, although the employer may look on.</summary>
     public Task<Refusal?> Choose(string member, Way channel) =>
-        commands.Run(new Changes().May($"update contact set chosen = 1 where member = {member} and channel = {channel}").Audit(AccountActions.Link, member, channel.ToString()), member);
+        commands.Run(
+            new Changes()
+                .May($"update contact set chosen = 1 where member = {member} and channel = {channel}")
+                .Audit(AccountActions.Link, member, channel.ToString()),
+            member
+        );
 
     public async Task<OwnPhone> Phone(string member, string[] muted, CancellationToken cancellation)
     {
-        var quiet = await database.First<(int Starts, int Ends)?>($"select starts, ends from quiet_hours where member = {member}", cancellation);
+        var quiet = await database.First<(int Starts, int Ends)?>(
+            $"select starts, ends from quiet_hours where member = {member}",
+            cancellation
+        );
         return new OwnPhone(
             quiet?.Starts ?? (int)QuietHours.Usual.From.ToTimeSpan().TotalMinutes,
             quiet?.Ends ?? (int)QuietHours.Usual.Until.ToTimeSpan().TotalMinutes,
-            [.. (await database.Query<OwnAccount>($"""
-                select channel, case when channel = {Way.WebPush} then '' else address end as address,
-                    case when channel in {Ways.Employers} and chosen = 0 and exists (select 1 from privacy p where p.member = contact.member and p.audience = 'Nobody')
-                        then 1 else 0 end as silent
-                from contact where member = {member} and (channel <> {Way.Sms} or {Addresses.IsProven(clock.Now())})
-                """, cancellation)).OrderBy(static own => own.Channel)],
-            await database.Query<MutedPlace>($"select id, name from node where id in {muted} and substr(id, 1, 2) in ('v-', 'l-') order by name, id", cancellation),
+            [
+                .. (
+                    await database.Query<OwnAccount>(
+                        $"""
+                        select channel, case when channel = {Way.WebPush} then '' else address end as address,
+                            case when channel in {Ways.Employers} and chosen = 0 and exists (select 1 from privacy p
+                                where p.member = contact.member and p.audience = 'Nobody')
+                                then 1 else 0 end as silent
+                        from contact where member = {member} and (channel <> {Way.Sms} or {Addresses.IsProven(
+                            clock.Now()
+                        )})
+                        """,
+                        cancellation
+                    )
+                ).OrderBy(static own => own.Channel),
+            ],
+            await database.Query<MutedPlace>(
+                $"select id, name from node where id in {muted} and substr(id, 1, 2) in ('v-', 'l-') order by name, id",
+                cancellation
+            ),
             // One message may have told of several things.
             await database.Query<Attempt>(
                 $"""
-                select r.at, r.channel, r.outcome, max(r.times) as times, max(coalesce(g.topic, q.subject, t.title, n.name, s.title, case when f.member = r.member then f.target_name end, '')) as about from reach r
+                select r.at, r.channel, r.outcome, max(r.times) as times,
+                    max(coalesce(g.topic, q.subject, t.title, n.name, s.title, case when f.member = r.member
+                    then f.target_name end, '')) as about from reach r
                 left join gathering g on g.id = r.place
                 left join consultation q on q.id = r.place and {ThreadAccess.IsInSameHands(member, $"q.opened_at")}
-                left join study_item i on i.id = r.place left join study_text t on t.item = i.id and t.version = i.version
-                left join chat c on c.id = r.place left join node n on n.id = c.node left join transfer f on f.id = r.place left join census s on s.id = r.place
-                where r.member = {member} group by r.at, r.channel, r.outcome order by r.at desc, r.channel limit {Paging.Most}
-                """, cancellation));
+                left join study_item i on i.id = r.place left join study_text t on t.item = i.id
+                    and t.version = i.version
+                left join chat c on c.id = r.place left join node n on n.id = c.node
+                    left join transfer f on f.id = r.place left join census s on s.id = r.place
+                where r.member = {member} group by r.at, r.channel, r.outcome
+                    order by r.at desc, r.channel limit {Paging.Most}
+                """,
+                cancellation
+            )
+        );
     }
 
     /// <summary>From now on the member's phone is silent at these minutes of the day; the same twice: never.</summary>
     public async Task<Refusal?> Silence(string member, int starts, int ends) =>
-        starts is < 0 or >= DayMinutes || ends is < 0 or >= DayMinutes ? Rulebook.Invalid
-        : await commands.Run(new Changes().Must($"""
-            insert into quiet_hours (member, starts, ends) values ({member}, {starts}, {ends})
-            on conflict (member) do update set starts = excluded.starts, ends = excluded.ends
-            """)
-            // What waited for the end of the old hours is looked at again.
-            .May($"update inbox set next_at = {clock.Now()} where member = {member} and next_at is not null"));
+        starts is < 0 or >= DayMinutes || ends is < 0 or >= DayMinutes
+            ? Rulebook.Invalid
+            : await commands.Run(
+                new Changes()
+                    .Must(
+                        $"""
+                        insert into quiet_hours (member, starts, ends) values ({member}, {starts}, {ends})
+                        on conflict (member) do update set starts = excluded.starts, ends = excluded.ends
+                        """
+                    )
+                    // What waited for the end of the old hours is looked at again.
+                    .May($"update inbox set next_at = {clock.Now()} where member = {member} and next_at is not null")
+            );
 
     /// <summary>The member has seen what the inbox says of this place, or was there.</summary>
     /// <param name="until">What came later was not yet there to be seen; null: now.</param>
@@ -99,9 +150,15 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, T
     {
         var seen = until ?? clock.Now();
         // Pages say so whenever they are opened, and mostly nothing waits there.
-        return !Array.Exists(await _unread.OfAsync(member) ?? [], it => it.Place == place && it.Since <= seen) ? null : await commands.Run(new Changes()
-            .May($"update inbox set read_at = {clock.Now()}, turn_at = next_at, next_at = null where member = {member} and place = {place} and read_at is null and at <= {seen}")
-            .Tell(member, NoticeKinds.Inbox, place));
+        return !Array.Exists(await _unread.OfAsync(member) ?? [], it => it.Place == place && it.Since <= seen)
+            ? null
+            : await commands.Run(
+                new Changes()
+                    .May(
+                        $"update inbox set read_at = {clock.Now()}, turn_at = next_at, next_at = null where member = {member} and place = {place} and read_at is null and at <= {seen}"
+                    )
+                    .Tell(member, NoticeKinds.Inbox, place)
+            );
     }
 
     [method: ExplicitConstructor]

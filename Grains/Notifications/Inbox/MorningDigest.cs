@@ -8,8 +8,12 @@ namespace Grains.Notifications;
 /// A hub that was off for that hour makes up for it on the same day.
 /// </summary>
 public sealed class MorningDigest(
-    HubDatabase database, Reasons reasons, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
-    : IFeature, IDueSource
+    HubDatabase database,
+    Reasons reasons,
+    HubCalendar calendar,
+    WorkingDays workingDays,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     internal const string Place = "desk";
     internal const string Path = "/org";
@@ -30,32 +34,49 @@ public sealed class MorningDigest(
         return Task.CompletedTask;
     }
 
-    /// <summary>Asks for the next officers whose phone can ring. False: it is not the time, or everybody has had their turn.</summary>
+    /// <summary>
+    /// Asks for the next officers whose phone can ring. False: it is not the time, or everybody has had their turn.
+    /// </summary>
     internal async Task<bool> Next()
     {
         var now = clock.Now();
         var day = calendar.DateOf(now);
         var begins = calendar.At(day, Begins);
-        if (now < begins || now >= calendar.At(day, Escalation.DigestUntil) || !workingDays.IsWorking(day) || _skipped == day)
+        if (
+            now < begins
+            || now >= calendar.At(day, Escalation.DigestUntil)
+            || !workingDays.IsWorking(day)
+            || _skipped == day
+        )
         {
             return false;
         }
 
         var line = $"{Place}/{day:yyyy-MM-dd}";
         // Not where today's went out before a restart, and not on a hub that has never sent one.
-        if (now >= calendar.At(day, Ends) && _last.Day != day
-            && !(await database.First<long?>($"select max(at) from inbox where place = {Place} and urgency = {Urgency.Digest}") < begins.Ms()))
+        if (
+            now >= calendar.At(day, Ends)
+            && _last.Day != day
+            && !(
+                await database.First<long?>(
+                    $"select max(at) from inbox where place = {Place} and urgency = {Urgency.Digest}"
+                ) < begins.Ms()
+            )
+        )
         {
             _skipped = day;
             return false;
         }
 
         var after = _last.Day == day ? _last.Member : "";
-        var officers = await database.Query<string>($"""
+        var officers = await database.Query<string>(
+            $"""
             select distinct o.member from office o
-            where o.ended_at is null and o.member > {after} and exists (select 1 from contact c where c.member = o.member)
+            where o.ended_at is null and o.member > {after} and exists (select 1 from contact c
+                where c.member = o.member)
             order by o.member limit {Some}
-            """);
+            """
+        );
         foreach (var member in await reasons.WithWork(officers))
         {
             // One moment for all: what reads alike is handed over together.

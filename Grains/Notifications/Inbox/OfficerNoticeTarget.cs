@@ -5,9 +5,16 @@ namespace Grains.Notifications;
 /// <summary>Officers' morning digest, and alarms about the channels.</summary>
 public sealed class OfficerNoticeTarget : IFeature, INoticeTarget
 {
-    public IEnumerable<NoticeCondition> Conditions => [new(MorningDigest.Place, static _ => NoticeCondition.HoldsPost), new("webhook", static _ => WebhookIsPaused)];
+    public IEnumerable<NoticeCondition> Conditions =>
+        [new(MorningDigest.Place, static _ => NoticeCondition.HoldsPost), new("webhook", static _ => WebhookIsPaused)];
 
-    public string? Link(string place, string line, Urgency urgency) => place switch { MorningDigest.Place => MorningDigest.Path, Alarm.Place => Alarm.Path, _ => null };
+    public string? Link(string place, string line, Urgency urgency) =>
+        place switch
+        {
+            MorningDigest.Place => MorningDigest.Path,
+            Alarm.Place => Alarm.Path,
+            _ => null,
+        };
 
     private static Sql WebhookIsPaused => $"exists (select 1 from webhook w where w.paused_at is not null)";
 }

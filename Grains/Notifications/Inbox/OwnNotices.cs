@@ -22,10 +22,18 @@ public sealed class OwnNotices(HubDatabase database, IEnumerable<INoticeSource> 
         // Read last, so that a notice that has just arrived is never shown as read.
         var unread = await Unread(by.Member, cancellation);
         var all = unmarked.Select(notice => notice with { New = unread.Contains(notice.At) }).Concat(marked);
-        return new NoticesView([.. all.OrderByDescending(static notice => notice.At).ThenBy(static notice => notice.Id, StringComparer.Ordinal)]);
+        return new NoticesView([
+            .. all.OrderByDescending(static notice => notice.At)
+                .ThenBy(static notice => notice.Id, StringComparer.Ordinal),
+        ]);
     }
 
     /// <summary>When those happened that the member has not read yet on any device.</summary>
     private async Task<IReadOnlySet<DateTimeOffset>> Unread(string member, CancellationToken cancellation) =>
-        (await database.Query<DateTimeOffset>($"select at from inbox where member = {member} and place = {Word.Place} and read_at is null", cancellation)).ToHashSet();
+        (
+            await database.Query<DateTimeOffset>(
+                $"select at from inbox where member = {member} and place = {Word.Place} and read_at is null",
+                cancellation
+            )
+        ).ToHashSet();
 }

@@ -8,9 +8,16 @@ namespace Grains.Notifications;
 /// A forgotten password is replaced with a code sent to the member's phone. Anybody may ask, so nothing here tells the caller
 /// whether a phone is a member's.
 /// </summary>
-public sealed partial class PhoneResets(HubDatabase database, Addresses addresses, TimeProvider clock, ILogger<PhoneResets> log) : IFeature
+public sealed partial class PhoneResets(
+    HubDatabase database,
+    Addresses addresses,
+    TimeProvider clock,
+    ILogger<PhoneResets> log
+) : IFeature
 {
-    /// <summary>Sends a code if the phone can reset a password and has not had too many. Never throws: no caller waits for it.</summary>
+    /// <summary>
+    /// Sends a code if the phone can reset a password and has not had too many. Never throws: no caller waits for it.
+    /// </summary>
     public async Task Ask(string phone)
     {
         try
@@ -28,12 +35,21 @@ public sealed partial class PhoneResets(HubDatabase database, Addresses addresse
 
     /// <summary>Counts a try. Null unless it is the code that was sent to this phone.</summary>
     public async Task<RightCode?> Try(string phone, string? code) =>
-        await Owner(phone) is { } member && await addresses.Try(member, Way.Sms, code) is { } right && right.Address == phone ? right : null;
+        await Owner(phone) is { } member
+        && await addresses.Try(member, Way.Sms, code) is { } right
+        && right.Address == phone
+            ? right
+            : null;
 
-    private Task<string?> Owner(string phone) => database.First<string>($"""
-        select member from contact where channel = {Way.Sms} and address = {phone} and {Addresses.IsProven(clock.Now())}
-            and (select count(*) from member where phone = {phone}) = 1
-        """);
+    private Task<string?> Owner(string phone) =>
+        database.First<string>(
+            $"""
+            select member from contact where channel = {Way.Sms} and address = {phone} and {Addresses.IsProven(
+                clock.Now()
+            )}
+                and (select count(*) from member where phone = {phone}) = 1
+            """
+        );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A code to reset a password was not sent: {Fault}")]
     private partial void LogUnsent(string fault);

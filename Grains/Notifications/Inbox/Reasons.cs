@@ -6,12 +6,17 @@ namespace Grains.Notifications;
 /// <summary>
 /// Whether what a line asks for is still to be done when its turn comes. A line's event begins with its kind.
 /// </summary>
-public sealed class Reasons(HubDatabase database, IOrganisationStore organisation, DeskService desk, HubCalendar calendar, IEnumerable<INoticeTarget> targets) : IFeature
+public sealed class Reasons(
+    HubDatabase database,
+    IOrganisationStore organisation,
+    DeskService desk,
+    HubCalendar calendar,
+    IEnumerable<INoticeTarget> targets
+) : IFeature
 {
-
-    private readonly Dictionary<string, Func<DateOnly, Sql>> _conditions =
-        targets.SelectMany(static target => target.Conditions).ToDictionary(static condition => condition.Kind, static condition => condition.Holds);
-
+    private readonly Dictionary<string, Func<DateOnly, Sql>> _conditions = targets
+        .SelectMany(static target => target.Conditions)
+        .ToDictionary(static condition => condition.Kind, static condition => condition.Holds);
 
     internal IEnumerable<string> Kinds => _conditions.Keys;
 
@@ -26,11 +31,14 @@ public sealed class Reasons(HubDatabase database, IOrganisationStore organisatio
         }
 
         var left = await database.Query<string>(
-            $"select i.member from inbox i where i.event = {line} and i.member in {members} and ({condition(calendar.DateOf(now))})");
+            $"select i.member from inbox i where i.event = {line} and i.member in {members} and ({condition(calendar.DateOf(now))})"
+        );
         return KindOf(line) == MorningDigest.Place ? await WithWork(left) : left;
     }
 
-    /// <summary>The officers for whom something waits. What was put off, or is somebody else's to do, rings no phone.</summary>
+    /// <summary>
+    /// The officers for whom something waits. What was put off, or is somebody else's to do, rings no phone.
+    /// </summary>
     internal async Task<IReadOnlyList<string>> WithWork(IReadOnlyList<string> officers)
     {
         var busy = new List<string>();
@@ -46,5 +54,6 @@ public sealed class Reasons(HubDatabase database, IOrganisationStore organisatio
     }
 
     // A line about a thread begins with the thread's id, and that with its kind.
-    private static string KindOf(string line) => line.AsSpan().IndexOfAny('/', '-') is > 0 and var end ? line[..end] : line;
+    private static string KindOf(string line) =>
+        line.AsSpan().IndexOfAny('/', '-') is > 0 and var end ? line[..end] : line;
 }

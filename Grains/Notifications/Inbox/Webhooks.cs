@@ -16,7 +16,15 @@ namespace Grains.Notifications;
 /// <param name="Why">Why a waiting call failed: an HTTP status, <c>unreachable</c> or <c>timeout</c>.</param>
 /// <param name="NextAt">When the next one that failed is tried again.</param>
 [method: ExplicitConstructor]
-public sealed record Webhook(string Id, string Url, DateTimeOffset At, DateTimeOffset? PausedAt, long Waiting, string? Why, DateTimeOffset? NextAt);
+public sealed record Webhook(
+    string Id,
+    string Url,
+    DateTimeOffset At,
+    DateTimeOffset? PausedAt,
+    long Waiting,
+    string? Why,
+    DateTimeOffset? NextAt
+);
 
 /// <summary>What signs the calls; shown once.</summary>
 public sealed record WebhookSecret(string Id, string Secret);
@@ -25,34 +33,55 @@ public sealed record WebhookSecret(string Id, string Secret);
 /// Tells programs outside of gatherings, minutes, transfers and memberships, by Standard Webhooks: ids only, signed, at least
 /// once. What is due is written by the database itself, with what it tells of.
 /// </summary>
-public sealed partial class Webhooks(HubDatabase database, CommandRunner commands, Outside outside, RestoreHold hold, TimeProvider clock, ILogger<Webhooks> log)
-    : IFeature, IDueSource, IWatch
+public sealed partial class Webhooks(
+    HubDatabase database,
+    CommandRunner commands,
+    Outside outside,
+    RestoreHold hold,
+    TimeProvider clock,
+    ILogger<Webhooks> log
+) : IFeature, IDueSource, IWatch
 {
     private const int Page = 200;
     private const int Beside = 8;
     private const int SecretBytes = 32;
+
     /// <summary>Before each further try; after the last the webhook is paused.</summary>
     private static readonly TimeSpan[] Pauses =
     [
-        TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(30), TimeSpan.FromHours(2), TimeSpan.FromHours(5), TimeSpan.FromHours(10),
+        TimeSpan.FromSeconds(5),
+        TimeSpan.FromMinutes(5),
+        TimeSpan.FromMinutes(30),
+        TimeSpan.FromHours(2),
+        TimeSpan.FromHours(5),
+        TimeSpan.FromHours(10),
         TimeSpan.FromHours(24),
     ];
 
     private Task _calling = Task.CompletedTask;
 
-    public Task<IReadOnlyList<Webhook>> Read(CancellationToken cancellation) => database.Query<Webhook>($"""
-        select w.id, w.url, w.at, w.paused_at, count(c.id) as waiting, max(case when c.tries > 0 or w.paused_at is not null then w.why end) as why,
-            min(case when c.tries > 0 then c.next_at end) as next_at
-        from webhook w left join webhook_call c on c.webhook = w.id group by w.id, w.url, w.at, w.paused_at order by w.at, w.id
-        """, cancellation);
+    public Task<IReadOnlyList<Webhook>> Read(CancellationToken cancellation) =>
+        database.Query<Webhook>(
+            $"""
+            select w.id, w.url, w.at, w.paused_at, count(c.id) as waiting, max(case when c.tries > 0
+                or w.paused_at is not null then w.why end) as why,
+                min(case when c.tries > 0 then c.next_at end) as next_at
+            from webhook w left join webhook_call c on c.webhook = w.id group by w.id, w.url, w.at, w.paused_at
+                order by w.at, w.id
+            """,
+            cancellation
+        );
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
         from it in await Read(cancellation)
         where it.PausedAt is not null
         let host = new Uri(it.Url).Host
         select new Trouble(
-            $"webhook/{it.Id}/{it.PausedAt:O}", $"发往 {host} 的回调连续失败，已经暂停。对方恢复后，请点“恢复”。",
-            $"The webhook to {host} kept failing and is paused. Resume it once the other side works again.", "/admin/tokens");
+            $"webhook/{it.Id}/{it.PausedAt:O}",
+            $"发往 {host} 的回调连续失败，已经暂停。对方恢复后，请点“恢复”。",
+            $"The webhook to {host} kept failing and is paused. Resume it once the other side works again.",
+            "/admin/tokens"
+        );
 
     public async Task<(Refusal? Refusal, WebhookSecret? Secret)> Add(string by, string? url)
     {
@@ -61,27 +90,42 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
             return (AddressRefusals.OutsideAddress, null);
         }
 
-        var made = new WebhookSecret(Ids.New("w-"), $"whsec_{Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes))}");
+        var made = new WebhookSecret(
+            Ids.New("w-"),
+            $"whsec_{Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes))}"
+        );
         var refusal = await commands.Run(
             new Changes()
-                .Must($"""
-                    insert into webhook (id, url, secret, at) values ({made.Id}, {address.AbsoluteUri}, {made.Secret}, {clock.Now()})
-                    """)
+                .Must(
+                    $"""
+                    insert into webhook (id, url, secret, at) values ({made.Id}, {address.AbsoluteUri}, {made.Secret},
+                        {clock.Now()})
+                    """
+                )
                 .Audit(WebhookActions.Add, made.Id),
-            by);
+            by
+        );
         return (refusal, refusal is null ? made : null);
     }
 
-    public Task<Refusal?> Remove(string by, string id) => commands.Run(
-        new Changes().May($"delete from webhook where id = {id}").May($"delete from webhook_call where webhook = {id}").Audit(WebhookActions.Remove, id), by);
+    public Task<Refusal?> Remove(string by, string id) =>
+        commands.Run(
+            new Changes()
+                .May($"delete from webhook where id = {id}")
+                .May($"delete from webhook_call where webhook = {id}")
+                .Audit(WebhookActions.Remove, id),
+            by
+        );
 
     /// <summary>What failed is tried again at once, and what happens from now on is told.</summary>
-    public Task<Refusal?> Resume(string by, string id) => commands.Run(
-        new Changes()
-            .May($"update webhook set paused_at = null where id = {id}")
-            .May($"update webhook_call set tries = 0, next_at = {clock.Now()} where webhook = {id}")
-            .Audit(WebhookActions.Resume, id),
-        by);
+    public Task<Refusal?> Resume(string by, string id) =>
+        commands.Run(
+            new Changes()
+                .May($"update webhook set paused_at = null where id = {id}")
+                .May($"update webhook_call set tries = 0, next_at = {clock.Now()} where webhook = {id}")
+                .Audit(WebhookActions.Resume, id),
+            by
+        );
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -93,7 +137,9 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
         return Task.CompletedTask;
     }
 
-    /// <summary>Makes all calls that are due, beside each other: one address that hangs delays no other for long.</summary>
+    /// <summary>
+    /// Makes all calls that are due, beside each other: one address that hangs delays no other for long.
+    /// </summary>
     internal async Task Round()
     {
         if (await hold.IsOn())
@@ -101,19 +147,21 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
             return;
         }
 
-        var due = await database.Query<Call>($"""
-            select c.id, c.webhook, c.kind, c.subject, c.at, c.tries, w.url, w.secret from webhook_call c join webhook w on w.id = c.webhook
+        var due = await database.Query<Call>(
+            $"""
+            select c.id, c.webhook, c.kind, c.subject, c.at, c.tries, w.url, w.secret from webhook_call c
+                join webhook w on w.id = c.webhook
             where c.next_at <= {clock.Now()} and w.paused_at is null order by c.next_at, c.id limit {Page}
-            """);
-        await Parallel.ForEachAsync(due, new ParallelOptions { MaxDegreeOfParallelism = Beside }, async (call, _) => await Make(call));
+            """
+        );
+        await Parallel.ForEachAsync(due, new ParallelOptions { MaxDegreeOfParallelism = Beside }, async (call, _) =>
+            await Make(call)
+        );
     }
-
 
     public static Sql PauseAll(DateTimeOffset now) => $"update webhook set paused_at = {now} where paused_at is null";
 
-
     public static Sql ForgetAddresses => $"update webhook set url = 'https://lost.invalid/'";
-
 
     public static Sql Cancel(string subject) => $"delete from webhook_call where subject = {subject}";
 
@@ -131,9 +179,15 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
         var now = clock.Now();
         if (call.Tries < Pauses.Length && !gone)
         {
-            await database.Execute($"update webhook_call set tries = {call.Tries + 1}, next_at = {now + Pauses[call.Tries]} where id = {call.Id}");
+            await database.Execute(
+                $"update webhook_call set tries = {call.Tries + 1}, next_at = {now + Pauses[call.Tries]} where id = {call.Id}"
+            );
         }
-        else if (await database.Execute($"update webhook set paused_at = {now} where id = {call.Webhook} and paused_at is null") == 1)
+        else if (
+            await database.Execute(
+                $"update webhook set paused_at = {now} where id = {call.Webhook} and paused_at is null"
+            ) == 1
+        )
         {
             await database.Execute(Alarm.Line($"webhook/{call.Webhook}/{now.ToUnixTimeMilliseconds()}", now));
         }
@@ -143,7 +197,14 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
     private async Task<(string? Fault, bool Gone)> Post(Call call)
     {
         var now = clock.Now();
-        var body = JsonSerializer.Serialize(new { type = call.Kind, timestamp = call.At, data = new { id = call.Subject } });
+        var body = JsonSerializer.Serialize(
+            new
+            {
+                type = call.Kind,
+                timestamp = call.At,
+                data = new { id = call.Subject },
+            }
+        );
         using var request = new HttpRequestMessage(HttpMethod.Post, call.Url)
         {
             Content = new StringContent(body, Encoding.UTF8, new MediaTypeHeaderValue("application/json")),
@@ -157,7 +218,10 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
         try
         {
             using var answer = await outside.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-            return (answer.IsSuccessStatusCode ? null : $"{(int)answer.StatusCode}", answer.StatusCode == HttpStatusCode.Gone);
+            return (
+                answer.IsSuccessStatusCode ? null : $"{(int)answer.StatusCode}",
+                answer.StatusCode == HttpStatusCode.Gone
+            );
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
         {
@@ -169,7 +233,16 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
     private partial void LogFailed(string webhook, string fault);
 
     [method: ExplicitConstructor]
-    private sealed record Call(string Id, string Webhook, string Kind, string Subject, DateTimeOffset At, int Tries, string Url, string Secret);
+    private sealed record Call(
+        string Id,
+        string Webhook,
+        string Kind,
+        string Subject,
+        DateTimeOffset At,
+        int Tries,
+        string Url,
+        string Secret
+    );
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -21,7 +21,9 @@ public sealed class FeishuOptions : MessengerOptions
 
     public string App { get; set; } = "";
 
-    /// <summary>The company's tenant_key. Without it nobody signs in from 飞书: guests of other companies could.</summary>
+    /// <summary>
+    /// The company's tenant_key. Without it nobody signs in from 飞书: guests of other companies could.
+    /// </summary>
     [Applies(Applies.OnServer)]
     public string Tenant { get; set; } = "";
 
@@ -33,8 +35,13 @@ public sealed class FeishuOptions : MessengerOptions
 /// one together, which it cannot tell from another and of which it says nothing later. Where its answer is lost, people have
 /// a minute to come; who has not then gets a message of their own.
 /// </summary>
-public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOptions> hub, TimeProvider clock, ILogger<Feishu> log, RestoreHold? hold = null)
-    : Messenger(options.Value, hub.Value, hold, clock, log), IFeature
+public sealed class Feishu(
+    IOptions<FeishuOptions> options,
+    IOptions<InboxOptions> hub,
+    TimeProvider clock,
+    ILogger<Feishu> log,
+    RestoreHold? hold = null
+) : Messenger(options.Value, hub.Value, hold, clock, log), IFeature
 {
     private const int Few = 20;
     private readonly FeishuOptions _app = options.Value;
@@ -49,33 +56,77 @@ public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOption
 
     protected override string Browser => "Lark";
 
-    public override Uri Ask(string state) => new(_app.Or(FeishuOptions.Host, "https://accounts.feishu.cn"), $"/open-apis/authen/v1/authorize?client_id={_app.App}"
-        + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&state={state}");
+    public override Uri Ask(string state) =>
+        new(
+            _app.Or(FeishuOptions.Host, "https://accounts.feishu.cn"),
+            $"/open-apis/authen/v1/authorize?client_id={_app.App}"
+                + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&state={state}"
+        );
 
     protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link)
     {
         var shown = new
         {
             header = new { title = new { tag = "plain_text", content = card.Text } },
-            elements = new[] { new { tag = "action", actions = new[] { new { tag = "button", type = "primary", url = link, text = new { tag = "plain_text", content = "点击查看" } } } } },
+            elements = new[]
+            {
+                new
+                {
+                    tag = "action",
+                    actions = new[]
+                    {
+                        new
+                        {
+                            tag = "button",
+                            type = "primary",
+                            url = link,
+                            text = new { tag = "plain_text", content = "点击查看" },
+                        },
+                    },
+                },
+            },
         };
         if (addresses.Count > Few && !card.Again)
         {
-            var reply = await Post("message/v4/batch_send/", new { open_ids = addresses, msg_type = "interactive", card = shown });
-            return new Delivery(null, (Miss.Refused, (reply.Checked().Body["data"]?["invalid_open_ids"] as JsonArray ?? []).Select(static id => (string)id!)));
+            var reply = await Post(
+                "message/v4/batch_send/",
+                new
+                {
+                    open_ids = addresses,
+                    msg_type = "interactive",
+                    card = shown,
+                }
+            );
+            return new Delivery(
+                null,
+                (
+                    Miss.Refused,
+                    (reply.Checked().Body["data"]?["invalid_open_ids"] as JsonArray ?? []).Select(static id =>
+                        (string)id!
+                    )
+                )
+            );
         }
 
         var refused = new List<string>();
         foreach (var (sent, address) in addresses.Index())
         {
-            var once = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{address} {card.Text} {card.Path}")))[..32];
+            var once = Convert.ToHexStringLower(
+                SHA256.HashData(Encoding.UTF8.GetBytes($"{address} {card.Text} {card.Path}"))
+            )[..32];
             Reply reply;
             try
             {
-                reply = await Post("im/v1/messages?receive_id_type=open_id", new
-                {
-                    receive_id = address, msg_type = "interactive", content = JsonSerializer.Serialize(shown), uuid = once,
-                });
+                reply = await Post(
+                    "im/v1/messages?receive_id_type=open_id",
+                    new
+                    {
+                        receive_id = address,
+                        msg_type = "interactive",
+                        content = JsonSerializer.Serialize(shown),
+                        uuid = once,
+                    }
+                );
             }
             catch (Exception fault) when (IsAway(fault))
             {
@@ -98,10 +149,19 @@ public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOption
 
     protected override async Task<OutsidePerson?> Holder(string code)
     {
-        var signed = await Read(Http.PostAsJsonAsync(Of("authen/v2/oauth/token"), new
-        {
-            grant_type = "authorization_code", client_id = _app.App, client_secret = _app.Secret, code, redirect_uri = Back,
-        }));
+        var signed = await Read(
+            Http.PostAsJsonAsync(
+                Of("authen/v2/oauth/token"),
+                new
+                {
+                    grant_type = "authorization_code",
+                    client_id = _app.App,
+                    client_secret = _app.Secret,
+                    code,
+                    redirect_uri = Back,
+                }
+            )
+        );
         if ((string?)signed.Body["access_token"] is not { } theirs)
         {
             return null;
@@ -109,11 +169,23 @@ public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOption
 
         var who = (await Read(Send(HttpMethod.Get, "authen/v1/user_info", theirs))).Body["data"];
         // Its phone numbers are what an administrator entered, and nobody has verified them.
-        return _app.Tenant.Length > 0 && (string?)who?["tenant_key"] == _app.Tenant ? new OutsidePerson((string?)who["open_id"] ?? "", (string?)who["employee_no"]) : null;
+        return _app.Tenant.Length > 0 && (string?)who?["tenant_key"] == _app.Tenant
+            ? new OutsidePerson((string?)who["open_id"] ?? "", (string?)who["employee_no"])
+            : null;
     }
 
-    protected override async Task<string> Token() => (string)(await Read(Http.PostAsJsonAsync(
-        Of("auth/v3/tenant_access_token/internal"), new { app_id = _app.App, app_secret = _app.Secret }))).Checked().Body["tenant_access_token"]!;
+    protected override async Task<string> Token() =>
+        (string)
+            (
+                await Read(
+                    Http.PostAsJsonAsync(
+                        Of("auth/v3/tenant_access_token/internal"),
+                        new { app_id = _app.App, app_secret = _app.Secret }
+                    )
+                )
+            )
+                .Checked()
+                .Body["tenant_access_token"]!;
 
     protected override bool IsStale(int code) => code is 99991661 or 99991663 or 99991677;
 
@@ -121,7 +193,10 @@ public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOption
 
     private async Task<HttpResponseMessage> Send(HttpMethod method, string call, string token, object? body = null)
     {
-        using var request = new HttpRequestMessage(method, Of(call)) { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) } };
+        using var request = new HttpRequestMessage(method, Of(call))
+        {
+            Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
+        };
         request.Content = body is null ? null : JsonContent.Create(body);
         return await Http.SendAsync(request);
     }

@@ -30,8 +30,17 @@ public sealed class MailOptions : IChannelSettings
 
     IEnumerable<string> IChannelSettings.Faults(string name)
     {
-        foreach (var missing in SettingFaults.Missing(name, (nameof(Host), Host.Length > 0), (nameof(From), From.Length > 0))
-            .Concat(SettingFaults.Missing(name, (nameof(User), User.Length > 0), (nameof(Password), Password.Length > 0))))
+        foreach (
+            var missing in SettingFaults
+                .Missing(name, (nameof(Host), Host.Length > 0), (nameof(From), From.Length > 0))
+                .Concat(
+                    SettingFaults.Missing(
+                        name,
+                        (nameof(User), User.Length > 0),
+                        (nameof(Password), Password.Length > 0)
+                    )
+                )
+        )
         {
             yield return missing;
         }
@@ -49,7 +58,13 @@ public sealed class MailOptions : IChannelSettings
 }
 
 /// <summary>Mail through the company's server, to addresses that their owners have confirmed.</summary>
-public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOptions> hub, TimeProvider clock, ILogger<Mail> log, RestoreHold? hold = null) : IChannel, ITriable, IFeature
+public sealed partial class Mail(
+    IOptions<MailOptions> options,
+    IOptions<InboxOptions> hub,
+    TimeProvider clock,
+    ILogger<Mail> log,
+    RestoreHold? hold = null
+) : IChannel, ITriable, IFeature
 {
     private const int ImplicitTls = 465;
     private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
@@ -68,13 +83,21 @@ public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOp
 
     /// <summary>An address that a mail can go to, as it is stored; null: it is none, or more than that.</summary>
     internal static string? Read(string? typed) =>
-        typed is { Length: <= 254 } && typed.All(static sign => sign > ' ') && MailboxAddress.TryParse(typed, out var box) && box.Address == typed
-            && box.Name is null or "" && typed.Split('@') is [_, var domain] && IsName(domain)
-            ? typed.ToLowerInvariant() : null;
+        typed is { Length: <= 254 }
+        && typed.All(static sign => sign > ' ')
+        && MailboxAddress.TryParse(typed, out var box)
+        && box.Address == typed
+        && box.Name is null or ""
+        && typed.Split('@') is [_, var domain]
+        && IsName(domain)
+            ? typed.ToLowerInvariant()
+            : null;
 
     /// <summary>A domain, and not the number of a machine.</summary>
     private static bool IsName(string domain) =>
-        Uri.CheckHostName(domain) == UriHostNameType.Dns && domain.LastIndexOf('.') is > 0 and var dot && domain[(dot + 1)..].Any(char.IsLetter);
+        Uri.CheckHostName(domain) == UriHostNameType.Dns
+        && domain.LastIndexOf('.') is > 0 and var dot
+        && domain[(dot + 1)..].Any(char.IsLetter);
 
     internal async Task<Delivery> Send(IReadOnlyCollection<string> addresses, string subject, string text)
     {
@@ -100,7 +123,8 @@ public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOp
                     handed = true;
                     await Within(end => server.SendAsync(Letter(address, subject, text), end));
                 }
-                catch (SmtpCommandException no) when (no is { ErrorCode: SmtpErrorCode.RecipientNotAccepted, StatusCode: >= (SmtpStatusCode)500 })
+                catch (SmtpCommandException no)
+                    when (no is { ErrorCode: SmtpErrorCode.RecipientNotAccepted, StatusCode: >= (SmtpStatusCode)500 })
                 {
                     refused.Add(address);
                 }
@@ -116,7 +140,12 @@ public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOp
             _until = clock.Now() + Again;
             // What a server has refused by its answer it has not taken.
             var unsure = addresses.Skip(sent).Take(handed && fault is not CommandException ? 1 : 0).ToList();
-            return new Delivery(_until, (Miss.Refused, refused), (Miss.Unsure, unsure), (Miss.Away, addresses.Skip(sent + unsure.Count)));
+            return new Delivery(
+                _until,
+                (Miss.Refused, refused),
+                (Miss.Unsure, unsure),
+                (Miss.Away, addresses.Skip(sent + unsure.Count))
+            );
         }
 
         return new Delivery(null, (Miss.Refused, refused));
@@ -133,40 +162,61 @@ public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOp
         }
         catch (Exception fault) when (IsAway(fault))
         {
-            return $"{options.Value.Host}:{options.Value.Port} " + fault switch
-            {
-                AuthenticationException => "refuses the user or the password",
-                SslHandshakeException => "does not speak TLS at this port, or its certificate is not trusted (SSL_CERT_FILE names the company's own CA)",
-                NotSupportedException => "offers no TLS, or no signing in",
-                _ => "does not answer",
-            };
+            return $"{options.Value.Host}:{options.Value.Port} "
+                + fault switch
+                {
+                    AuthenticationException => "refuses the user or the password",
+                    SslHandshakeException =>
+                        "does not speak TLS at this port, or its certificate is not trusted (SSL_CERT_FILE names the company's own CA)",
+                    NotSupportedException => "offers no TLS, or no signing in",
+                    _ => "does not answer",
+                };
         }
     }
 
     private async Task Open(SmtpClient server)
     {
         var app = options.Value;
-        await Within(end => server.ConnectAsync(
-            app.Host, app.Port, !app.Tls ? SecureSocketOptions.None : app.Port == ImplicitTls ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls, end));
+        await Within(end =>
+            server.ConnectAsync(
+                app.Host,
+                app.Port,
+                !app.Tls ? SecureSocketOptions.None
+                    : app.Port == ImplicitTls ? SecureSocketOptions.SslOnConnect
+                    : SecureSocketOptions.StartTls,
+                end
+            )
+        );
         if (app.User.Length > 0)
         {
             await Within(end => server.AuthenticateAsync(app.User, app.Password, end));
         }
     }
 
-    private static bool IsAway(Exception fault) => fault is IOException or OperationCanceledException or System.Net.Sockets.SocketException or CommandException
-        or ProtocolException or AuthenticationException or SslHandshakeException or ServiceNotConnectedException or NotSupportedException;
+    private static bool IsAway(Exception fault) =>
+        fault
+            is IOException
+                or OperationCanceledException
+                or System.Net.Sockets.SocketException
+                or CommandException
+                or ProtocolException
+                or AuthenticationException
+                or SslHandshakeException
+                or ServiceNotConnectedException
+                or NotSupportedException;
 
-    private MimeMessage Letter(string address, string subject, string text) => new()
-    {
-        From = { MailboxAddress.Parse(options.Value.From) },
-        To = { MailboxAddress.Parse(address) },
-        // A line break would begin a header of its own.
-        Subject = string.Concat(subject.Where(static sign => !char.IsControl(sign))),
-        // Programs that read mail show one of two with the same id.
-        MessageId = $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{address} {subject} {text}")))[..32]}@{hub.Value.Url.Host}",
-        Body = new TextPart("plain") { Text = text },
-    };
+    private MimeMessage Letter(string address, string subject, string text) =>
+        new()
+        {
+            From = { MailboxAddress.Parse(options.Value.From) },
+            To = { MailboxAddress.Parse(address) },
+            // A line break would begin a header of its own.
+            Subject = string.Concat(subject.Where(static sign => !char.IsControl(sign))),
+            // Programs that read mail show one of two with the same id.
+            MessageId =
+                $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{address} {subject} {text}")))[..32]}@{hub.Value.Url.Host}",
+            Body = new TextPart("plain") { Text = text },
+        };
 
     private static async Task Within(Func<CancellationToken, Task> call)
     {

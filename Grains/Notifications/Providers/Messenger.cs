@@ -10,7 +10,9 @@ namespace Grains.Notifications;
 /// <remarks>Which company it is can be said on the server only. With a company of their own, an operator could sign in as any member.</remarks>
 public abstract class MessengerOptions : IChannelSettings
 {
-    /// <summary>Where its interface is; companies that host it themselves have another address. https, or this machine.</summary>
+    /// <summary>
+    /// Where its interface is; companies that host it themselves have another address. https, or this machine.
+    /// </summary>
     public abstract Uri Base { get; set; }
 
     public string Secret { get; set; } = "";
@@ -22,14 +24,16 @@ public abstract class MessengerOptions : IChannelSettings
     private protected virtual bool AwaitsConsole => false;
 
     IEnumerable<string> IChannelSettings.Faults(string name) =>
-    [
-        .. IsSafe ? [] : (string[])[$"{name}:Base has to begin with https://"],
-        .. AwaitsConsole ? [] : SettingFaults.Missing(name, [.. Named, (nameof(Secret), Secret.Length > 0)]),
-    ];
+        [
+            .. IsSafe ? [] : (string[])[$"{name}:Base has to begin with https://"],
+            .. AwaitsConsole ? [] : SettingFaults.Missing(name, [.. Named, (nameof(Secret), Secret.Length > 0)]),
+        ];
 
     internal bool IsSafe => Base.Scheme == Uri.UriSchemeHttps || Base is { IsLoopback: true, Scheme: "http" };
 
-    /// <summary>One of the provider's other addresses. Companies that host it have everything at <see cref="Base"/>.</summary>
+    /// <summary>
+    /// One of the provider's other addresses. Companies that host it have everything at <see cref="Base"/>.
+    /// </summary>
     internal Uri Or(string usual, string other) => Base.Host == usual ? new Uri(other) : Base;
 }
 
@@ -37,7 +41,13 @@ public abstract class MessengerOptions : IChannelSettings
 /// Messages through an app in a company's messenger, which also says who holds a phone. After a refusal of the whole call
 /// nobody asks again before the time is up, so a provider that is away costs a few calls and not one for each hundred people.
 /// </summary>
-public abstract partial class Messenger(MessengerOptions options, InboxOptions hub, RestoreHold? hold, TimeProvider clock, ILogger log) : IChannel, IProvider, ITriable
+public abstract partial class Messenger(
+    MessengerOptions options,
+    InboxOptions hub,
+    RestoreHold? hold,
+    TimeProvider clock,
+    ILogger log
+) : IChannel, IProvider, ITriable
 {
     private static readonly TimeSpan Busy = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Away = TimeSpan.FromSeconds(10);
@@ -59,7 +69,9 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
     /// <summary>Seals what only this app can have said.</summary>
     public string Secret => options.Secret;
 
-    /// <summary>Where links of its messages lead, and with <c>/back</c> where people return to once it has said who they are.</summary>
+    /// <summary>
+    /// Where links of its messages lead, and with <c>/back</c> where people return to once it has said who they are.
+    /// </summary>
     public string Entrance => $"/api/sign-in/{Way}".ToLowerInvariant();
 
     /// <summary>As people know it.</summary>
@@ -84,7 +96,11 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
 
         try
         {
-            return await Deliver(addresses, card.About is { } about ? card with { Text = $"{card.Text} · {about}" } : card, new Uri(hub.Url, card.ForOperator ? card.Path : $"{Entrance}?to={card.Path}"));
+            return await Deliver(
+                addresses,
+                card.About is { } about ? card with { Text = $"{card.Text} · {about}" } : card,
+                new Uri(hub.Url, card.ForOperator ? card.Path : $"{Entrance}?to={card.Path}")
+            );
         }
         catch (RefusedException refused)
         {
@@ -116,7 +132,9 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
         }
         catch (RefusedException refused)
         {
-            return Stranger(refused) is { } address ? $"{Title} does not let this hub in: add {address} to 企业可信IP of the app" : $"{Title} refuses the app with {refused.Code}";
+            return Stranger(refused) is { } address
+                ? $"{Title} does not let this hub in: add {address} to 企业可信IP of the app"
+                : $"{Title} refuses the app with {refused.Code}";
         }
         catch (Exception fault) when (IsAway(fault))
         {
@@ -126,14 +144,17 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
 
     public bool IsOwnApp(string browser) => browser.Contains(Browser, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Whether a browser can say who holds the phone. The simulator's phones are tabs of any browser.</summary>
+    /// <summary>
+    /// Whether a browser can say who holds the phone. The simulator's phones are tabs of any browser.
+    /// </summary>
     public bool Holds(string browser) => options.Base.IsLoopback || IsOwnApp(browser);
 
     /// <summary>Where the app says who holds the phone, and comes back from with a code.</summary>
     /// <param name="state">Letters and digits.</param>
     public abstract Uri Ask(string state);
 
-    Task<Uri?> IProvider.Ask(string state, string verifier, bool inApp) => Task.FromResult<Uri?>(inApp ? Ask(state) : Scan(state));
+    Task<Uri?> IProvider.Ask(string state, string verifier, bool inApp) =>
+        Task.FromResult<Uri?>(inApp ? Ask(state) : Scan(state));
 
     public async Task<OutsidePerson?> Who(string code, string verifier)
     {
@@ -153,7 +174,12 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
 
     /// <param name="asked">Whom the call was for.</param>
     /// <param name="left">Who would have come after them.</param>
-    protected Delivery Unanswered(Exception fault, IReadOnlyCollection<string> asked, IEnumerable<string> left, IEnumerable<string> refused)
+    protected Delivery Unanswered(
+        Exception fault,
+        IReadOnlyCollection<string> asked,
+        IEnumerable<string> left,
+        IEnumerable<string> refused
+    )
     {
         LogAway(Title, fault.GetType().Name);
         (_until, _why) = (clock.Now() + Away, null);
@@ -214,17 +240,30 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
         var body = JsonNode.Parse(await answer.Content.ReadAsStringAsync()) as JsonObject ?? throw new JsonException();
         var wait = answer.Headers.TryGetValues("x-ogw-ratelimit-reset", out var reset) ? reset.First() : null;
         return new Reply(
-            (int?)(body["errcode"] ?? body["code"]) ?? (answer.IsSuccessStatusCode ? 0 : (int)answer.StatusCode), body,
-            wait is null ? null : TimeSpan.FromSeconds(double.Parse(wait, CultureInfo.InvariantCulture)));
+            (int?)(body["errcode"] ?? body["code"]) ?? (answer.IsSuccessStatusCode ? 0 : (int)answer.StatusCode),
+            body,
+            wait is null ? null : TimeSpan.FromSeconds(double.Parse(wait, CultureInfo.InvariantCulture))
+        );
     }
 
     protected static bool IsAway(Exception fault) =>
-        fault is HttpRequestException or OperationCanceledException or JsonException or InvalidOperationException or FormatException;
+        fault
+            is HttpRequestException
+                or OperationCanceledException
+                or JsonException
+                or InvalidOperationException
+                or FormatException;
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "{Title} does not let this hub in: add {Address} to 企业可信IP of the app")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "{Title} does not let this hub in: add {Address} to 企业可信IP of the app"
+    )]
     private partial void LogStranger(string title, string address);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Title} refuses messages with {Code}; they are sent again later")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Title} refuses messages with {Code}; they are sent again later"
+    )]
     private partial void LogRefused(string title, int code);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Title} does not answer: {Fault}")]

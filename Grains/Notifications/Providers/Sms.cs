@@ -32,11 +32,21 @@ public sealed class SmsOptions : IChannelSettings
     /// <summary>So many go out on one day, unless the organisation has decided otherwise.</summary>
     public int Daily { get; set; } = 1_000;
 
-    internal bool IsSafe => Gateway is null or { IsAbsoluteUri: true, Scheme: "https" } or { IsAbsoluteUri: true, IsLoopback: true, Scheme: "http" };
+    internal bool IsSafe =>
+        Gateway
+            is null
+                or { IsAbsoluteUri: true, Scheme: "https" }
+                or { IsAbsoluteUri: true, IsLoopback: true, Scheme: "http" };
 
     IEnumerable<string> IChannelSettings.Faults(string name)
     {
-        foreach (var missing in SettingFaults.Missing(name, (nameof(Gateway), Gateway is not null), (nameof(Secret), Secret.Length > 0)))
+        foreach (
+            var missing in SettingFaults.Missing(
+                name,
+                (nameof(Gateway), Gateway is not null),
+                (nameof(Secret), Secret.Length > 0)
+            )
+        )
         {
             yield return missing;
         }
@@ -65,7 +75,15 @@ public sealed class SmsOptions : IChannelSettings
 }
 
 /// <summary>SMS, each sent at most once: what has no clear answer is not repeated.</summary>
-public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase database, MessagePolicies policies, RestoreHold hold, HubCalendar calendar, TimeProvider clock, ILogger<Sms> log) : IFeature
+public sealed partial class Sms(
+    IOptions<SmsOptions> options,
+    HubDatabase database,
+    MessagePolicies policies,
+    RestoreHold hold,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ILogger<Sms> log
+) : IFeature
 {
     private const int WarnPercent = 80;
     private static readonly HttpClient Http = ProviderCalls.Create(statusOnly: true);
@@ -76,10 +94,15 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
 
     public SmsOptions Settings => options.Value;
 
-    /// <summary>A mobile number as the gateway takes it, however it was typed: with +86, spaces or full-width digits. Null: it is none.</summary>
+    /// <summary>
+    /// A mobile number as the gateway takes it, however it was typed: with +86, spaces or full-width digits. Null: it
+    /// is none.
+    /// </summary>
     internal static string? Read(string? typed)
     {
-        var digits = string.Concat((typed ?? "").Where(char.IsDigit).Select(static digit => (char)('0' + (int)char.GetNumericValue(digit))));
+        var digits = string.Concat(
+            (typed ?? "").Where(char.IsDigit).Select(static digit => (char)('0' + (int)char.GetNumericValue(digit)))
+        );
         digits = digits is ['8', '6', .. { Length: 11 } own] ? own : digits;
         return digits is ['1', _, _, _, _, _, _, _, _, _, _] ? digits : null;
     }
@@ -89,10 +112,13 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
     {
         var day = calendar.DateOf(clock.Now());
         var today = calendar.At(day, TimeOnly.MinValue);
-        var used = await database.First<int>($"""
-            select (select count(*) from (select distinct member, at from reach where at >= {today} and channel = {Way.Sms} and outcome in ('Sent', 'Unknown')) sent)
+        var used = await database.First<int>(
+            $"""
+            select (select count(*) from (select distinct member, at from reach where at >= {today}
+                and channel = {Way.Sms} and outcome in ('Sent', 'Unknown')) sent)
                 + (select count(*) from address_code where at >= {today} and channel = {Way.Sms})
-            """);
+            """
+        );
         var daily = (await policies.Now()).Sms ?? Settings.Daily;
         if (IsNearlySpent(used, daily) && _warned != day)
         {
@@ -113,7 +139,15 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
             return null;
         }
 
-        var body = JsonSerializer.Serialize(new { id, phone, template, values });
+        var body = JsonSerializer.Serialize(
+            new
+            {
+                id,
+                phone,
+                template,
+                values,
+            }
+        );
         var now = clock.Now();
         using var call = new HttpRequestMessage(HttpMethod.Post, Settings.Gateway)
         {
@@ -133,7 +167,9 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
                 LogRefused((int)answer.StatusCode);
             }
 
-            return answer.IsSuccessStatusCode ? Outcome.Sent : (int)answer.StatusCode < 500 ? Outcome.Refused : Outcome.Unknown;
+            return answer.IsSuccessStatusCode ? Outcome.Sent
+                : (int)answer.StatusCode < 500 ? Outcome.Refused
+                : Outcome.Unknown;
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
         {
@@ -148,6 +184,9 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
     [LoggerMessage(Level = LogLevel.Warning, Message = "The SMS gateway refuses a message with {Status}")]
     private partial void LogRefused(int status);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The SMS gateway does not answer, and nothing is sent twice: {Fault}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The SMS gateway does not answer, and nothing is sent twice: {Fault}"
+    )]
     private partial void LogAway(string fault);
 }

@@ -20,18 +20,26 @@ public sealed class WeComOptions : MessengerOptions
 
     public long Agent { get; set; }
 
-    /// <summary>The company gives everybody their 工号 as user id (账号), so nobody needs the password for the first link.</summary>
+    /// <summary>
+    /// The company gives everybody their 工号 as user id (账号), so nobody needs the password for the first link.
+    /// </summary>
     [Applies(Applies.OnServer)]
     public bool UserIsStaffNumber { get; set; }
 
-    private protected override (string Setting, bool IsSet)[] Named => [(nameof(Corp), Corp.Length > 0), (nameof(Agent), Agent != 0)];
+    private protected override (string Setting, bool IsSet)[] Named =>
+        [(nameof(Corp), Corp.Length > 0), (nameof(Agent), Agent != 0)];
 
     private protected override bool AwaitsConsole => Agent == 0 && Secret.Length == 0;
 }
 
 /// <summary>企业微信. Addresses are user ids.</summary>
-public sealed partial class WeCom(IOptions<WeComOptions> options, IOptions<InboxOptions> hub, TimeProvider clock, ILogger<WeCom> log, RestoreHold? hold = null)
-    : Messenger(options.Value, hub.Value, hold, clock, log), IFeature
+public sealed partial class WeCom(
+    IOptions<WeComOptions> options,
+    IOptions<InboxOptions> hub,
+    TimeProvider clock,
+    ILogger<WeCom> log,
+    RestoreHold? hold = null
+) : Messenger(options.Value, hub.Value, hold, clock, log), IFeature
 {
     private const int TitleBytes = 128;
     private readonly WeComOptions _app = options.Value;
@@ -44,11 +52,19 @@ public sealed partial class WeCom(IOptions<WeComOptions> options, IOptions<Inbox
 
     protected override string Browser => "wxwork";
 
-    public override Uri Ask(string state) => new(_app.Or(WeComOptions.Host, "https://open.weixin.qq.com"), $"/connect/oauth2/authorize?appid={_app.Corp}"
-        + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&scope=snsapi_base&state={state}&agentid={_app.Agent}#wechat_redirect");
+    public override Uri Ask(string state) =>
+        new(
+            _app.Or(WeComOptions.Host, "https://open.weixin.qq.com"),
+            $"/connect/oauth2/authorize?appid={_app.Corp}"
+                + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&scope=snsapi_base&state={state}&agentid={_app.Agent}#wechat_redirect"
+        );
 
-    protected override Uri Scan(string state) => new(_app.Or(WeComOptions.Host, "https://login.work.weixin.qq.com"), $"/wwlogin/sso/login?login_type=CorpApp"
-        + $"&appid={_app.Corp}&agentid={_app.Agent}&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&state={state}");
+    protected override Uri Scan(string state) =>
+        new(
+            _app.Or(WeComOptions.Host, "https://login.work.weixin.qq.com"),
+            $"/wwlogin/sso/login?login_type=CorpApp"
+                + $"&appid={_app.Corp}&agentid={_app.Agent}&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&state={state}"
+        );
 
     protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link)
     {
@@ -57,28 +73,59 @@ public sealed partial class WeCom(IOptions<WeComOptions> options, IOptions<Inbox
             touser = string.Join('|', addresses),
             msgtype = "textcard",
             agentid = _app.Agent,
-            textcard = new { title = MessageCard.Cut(card.Text, TitleBytes), description = "点击查看", url = link },
+            textcard = new
+            {
+                title = MessageCard.Cut(card.Text, TitleBytes),
+                description = "点击查看",
+                url = link,
+            },
             enable_duplicate_check = 1,
         };
         var reply = await Call(token => Http.PostAsJsonAsync(Of($"message/send?access_token={token}"), message));
         // 81013: it knows none of them.
-        return new Delivery(null, (Miss.Refused, reply.Code == 81013 ? addresses
-            : ((string?)reply.Checked().Body["invaliduser"] ?? "").Split('|', StringSplitOptions.RemoveEmptyEntries)));
+        return new Delivery(
+            null,
+            (
+                Miss.Refused,
+                reply.Code == 81013
+                    ? addresses
+                    : ((string?)reply.Checked().Body["invaliduser"] ?? "").Split(
+                        '|',
+                        StringSplitOptions.RemoveEmptyEntries
+                    )
+            )
+        );
     }
 
     /// <summary>Outsiders have another kind of id, or one that names their company.</summary>
     protected override async Task<OutsidePerson?> Holder(string code)
     {
-        var reply = await Call(token => Http.GetAsync(Of($"auth/getuserinfo?access_token={token}&code={Uri.EscapeDataString(code)}")));
-        return reply.Code == 0 && (string?)reply.Body["userid"] is { } user && !user.Contains('/') ? new OutsidePerson(user, _app.UserIsStaffNumber ? user : null) : null;
+        var reply = await Call(token =>
+            Http.GetAsync(Of($"auth/getuserinfo?access_token={token}&code={Uri.EscapeDataString(code)}"))
+        );
+        return reply.Code == 0 && (string?)reply.Body["userid"] is { } user && !user.Contains('/')
+            ? new OutsidePerson(user, _app.UserIsStaffNumber ? user : null)
+            : null;
     }
 
-    protected override async Task<string> Token() => (string)(await Read(Http.GetAsync(Of(
-        $"gettoken?corpid={Uri.EscapeDataString(_app.Corp)}&corpsecret={Uri.EscapeDataString(_app.Secret)}")))).Checked().Body["access_token"]!;
+    protected override async Task<string> Token() =>
+        (string)
+            (
+                await Read(
+                    Http.GetAsync(
+                        Of(
+                            $"gettoken?corpid={Uri.EscapeDataString(_app.Corp)}&corpsecret={Uri.EscapeDataString(_app.Secret)}"
+                        )
+                    )
+                )
+            )
+                .Checked()
+                .Body["access_token"]!;
 
     protected override bool IsStale(int code) => code is 40014 or 42001;
 
-    protected override string? Stranger(RefusedException refused) => refused.Code == 60020 ? Address().Match(refused.Message).Value : null;
+    protected override string? Stranger(RefusedException refused) =>
+        refused.Code == 60020 ? Address().Match(refused.Message).Value : null;
 
     private Uri Of(string call) => new(_app.Base, $"/cgi-bin/{call}");
 

@@ -28,26 +28,47 @@ public sealed record PushBrowser(string? Endpoint, string? P256dh, string? Auth)
 /// that shows the message is enough. Their services read nothing of it.
 /// </summary>
 public sealed partial class WebPush(
-    HubDatabase database, CommandRunner commands, Outside outside, IOptions<InboxOptions> hub, RestoreHold hold, TimeProvider clock, ILogger<WebPush> log) : IChannel, IFeature, IDisposable
+    HubDatabase database,
+    CommandRunner commands,
+    Outside outside,
+    IOptions<InboxOptions> hub,
+    RestoreHold hold,
+    TimeProvider clock,
+    ILogger<WebPush> log
+) : IChannel, IFeature, IDisposable
 {
     private const int BrowsersMost = 10;
     private const int Beside = 16;
-    /// <summary>Of a crowd, each of those beside each other takes about so long: sealing thousands of messages at once would slow the rooms down.</summary>
+
+    /// <summary>
+    /// Of a crowd, each of those beside each other takes about so long: sealing thousands of messages at once would
+    /// slow the rooms down.
+    /// </summary>
     private const int PaceMs = 200;
     private const int PointBytes = 65;
     private const int SecretBytes = 16;
+
     /// <summary>Push services take 3 KB, the link included.</summary>
     private const int TextBytes = 2_000;
-    private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Plain = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
+
     /// <summary>However long a service asks to be left alone.</summary>
     private static readonly TimeSpan AwayMost = TimeSpan.FromHours(1);
+
     /// <summary>So many people's browsers in a row have to fail before it is the service that does.</summary>
     private const int SilentMost = 3;
+
     /// <summary>Until when a push service is left alone, by its address with the port.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _away = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Whose browsers a service has failed since it last took a message.</summary>
-    private readonly ConcurrentDictionary<string, ImmutableHashSet<string>> _failed = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, ImmutableHashSet<string>> _failed = new(
+        StringComparer.OrdinalIgnoreCase
+    );
     private readonly PushServiceClient _service = new(outside.Http) { AutoRetryAfter = false };
     private VapidAuthentication? _hub;
 
@@ -72,21 +93,35 @@ public sealed partial class WebPush(
         return await commands.Run(
             new Changes()
                 // Whose only browser it was has none now.
-                .May($"""
-                    delete from contact where channel = {Way} and member <> {member} and member in (select member from push_browser where endpoint = {browser.Endpoint})
-                        and not exists (select 1 from push_browser o where o.member = contact.member and o.endpoint <> {browser.Endpoint})
-                    """)
-                .Must($"""
-                    insert into push_browser (endpoint, member, p256dh, auth, at) values ({browser.Endpoint}, {member}, {browser.P256dh}, {browser.Auth}, {clock.Now()})
-                    on conflict (endpoint) do update set member = excluded.member, p256dh = excluded.p256dh, auth = excluded.auth, at = excluded.at
-                    """)
-                .May($"""
+                .May(
+                    $"""
+                    delete from contact where channel = {Way} and member <> {member} and member in (select member
+                        from push_browser where endpoint = {browser.Endpoint})
+                        and not exists (select 1 from push_browser o where o.member = contact.member
+                            and o.endpoint <> {browser.Endpoint})
+                    """
+                )
+                .Must(
+                    $"""
+                    insert into push_browser (endpoint, member, p256dh, auth, at)
+                        values ({browser.Endpoint}, {member}, {browser.P256dh}, {browser.Auth}, {clock.Now()})
+                    on conflict (endpoint) do update set member = excluded.member, p256dh = excluded.p256dh,
+                        auth = excluded.auth, at = excluded.at
+                    """
+                )
+                .May(
+                    $"""
                     delete from push_browser where member = {member} and endpoint not in (
-                        select endpoint from push_browser where member = {member} order by at desc, endpoint limit {BrowsersMost})
-                    """)
-                .May($"insert into contact (channel, address, member) values ({Way}, {member}, {member}) on conflict do nothing")
+                        select endpoint from push_browser where member = {member}
+                            order by at desc, endpoint limit {BrowsersMost})
+                    """
+                )
+                .May(
+                    $"insert into contact (channel, address, member) values ({Way}, {member}, {member}) on conflict do nothing"
+                )
                 .Audit(AccountActions.Link, member, Way.ToString()),
-            member);
+            member
+        );
     }
 
     public async Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card)
@@ -97,30 +132,42 @@ public sealed partial class WebPush(
         }
 
         var known = await Hub();
-        var browsers = (await database.Query<Owned>($"select member, endpoint, p256dh, auth from push_browser where member in {addresses}"))
-            .ToLookup(static browser => browser.Member);
+        var browsers = (
+            await database.Query<Owned>(
+                $"select member, endpoint, p256dh, auth from push_browser where member in {addresses}"
+            )
+        ).ToLookup(static browser => browser.Member);
         var missed = new ConcurrentDictionary<string, Miss>(StringComparer.OrdinalIgnoreCase);
-        await Parallel.ForEachAsync(addresses, new ParallelOptions { MaxDegreeOfParallelism = Beside }, async (member, _) =>
-        {
-            var pace = addresses.Count > Beside ? Task.Delay(Random.Shared.Next(PaceMs / 2, PaceMs * 3 / 2), CancellationToken.None) : Task.CompletedTask;
-            // Side by side: somebody with ten browsers that hang keeps nobody waiting for longer than one.
-            var fates = await Task.WhenAll(browsers[member].Select(browser => Show(browser, card, known)));
-            if (!fates.Contains(null))
+        await Parallel.ForEachAsync(
+            addresses,
+            new ParallelOptions { MaxDegreeOfParallelism = Beside },
+            async (member, _) =>
             {
-                missed[member] = fates.Max() ?? Miss.Refused;
-            }
+                var pace =
+                    addresses.Count > Beside
+                        ? Task.Delay(Random.Shared.Next(PaceMs / 2, PaceMs * 3 / 2), CancellationToken.None)
+                        : Task.CompletedTask;
+                // Side by side: somebody with ten browsers that hang keeps nobody waiting for longer than one.
+                var fates = await Task.WhenAll(browsers[member].Select(browser => Show(browser, card, known)));
+                if (!fates.Contains(null))
+                {
+                    missed[member] = fates.Max() ?? Miss.Refused;
+                }
 
-            await pace;
-        });
+                await pace;
+            }
+        );
         return new Delivery(missed, clock.Now() + Again);
     }
 
     /// <summary>Sends one message to a browser that is not kept. Null: it was sent.</summary>
     public async Task<Miss?> Try(PushBrowser browser, MessageCard card) =>
-        await hold.IsOn() ? Miss.Away : IsSound(browser) ? await Show(new Owned("", browser.Endpoint!, browser.P256dh!, browser.Auth!), card, await Hub()) : Miss.Refused;
+        await hold.IsOn() ? Miss.Away
+        : IsSound(browser)
+            ? await Show(new Owned("", browser.Endpoint!, browser.P256dh!, browser.Auth!), card, await Hub())
+        : Miss.Refused;
 
     public void Dispose() => _hub?.Dispose();
-
 
     /// <summary>Without its keys, the hub can reach none of the browsers.</summary>
     public static Sql[] ForgetAll()
@@ -136,7 +183,9 @@ public sealed partial class WebPush(
         var subscription = new PushSubscription { Endpoint = browser.Endpoint };
         subscription.SetKey(PushEncryptionKeyName.P256DH, browser.P256dh);
         subscription.SetKey(PushEncryptionKeyName.Auth, browser.Auth);
-        var message = new PushMessage(JsonSerializer.Serialize(new { text = MessageCard.Cut(card.Text, TextBytes), path = card.Path }, Plain))
+        var message = new PushMessage(
+            JsonSerializer.Serialize(new { text = MessageCard.Cut(card.Text, TextBytes), path = card.Path }, Plain)
+        )
         {
             // A newer one about the same gathering takes its place; after its end it is not shown at all.
             Topic = card.Path.Split('/') is [_, _, var place, ..] ? place : card.Path[1..],
@@ -158,9 +207,12 @@ public sealed partial class WebPush(
         catch (PushServiceClientException gone) when (gone.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Gone)
         {
             await database.Execute($"delete from push_browser where endpoint = {browser.Endpoint}");
-            await database.Execute($"""
-                delete from contact where channel = {Way} and member = {browser.Member} and not exists (select 1 from push_browser where member = {browser.Member})
-                """);
+            await database.Execute(
+                $"""
+                delete from contact where channel = {Way} and member = {browser.Member} and not exists (select 1
+                    from push_browser where member = {browser.Member})
+                """
+            );
             return Miss.Refused;
         }
         catch (CryptographicException)
@@ -170,7 +222,10 @@ public sealed partial class WebPush(
         catch (PushServiceClientException refused)
         {
             LogRefused(service, (int)refused.StatusCode);
-            if (refused.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable && Wait(refused.Headers?.RetryAfter) is { } wait)
+            if (
+                refused.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+                && Wait(refused.Headers?.RetryAfter) is { } wait
+            )
             {
                 _away[service] = clock.Now() + (wait < AwayMost ? wait : AwayMost);
                 return Miss.Away;
@@ -192,7 +247,8 @@ public sealed partial class WebPush(
         }
     }
 
-    private bool IsSound(PushBrowser browser) => outside.ReadUsual(browser.Endpoint) is not null && IsPoint(browser.P256dh) && IsKey(browser.Auth, SecretBytes);
+    private bool IsSound(PushBrowser browser) =>
+        outside.ReadUsual(browser.Endpoint) is not null && IsPoint(browser.P256dh) && IsKey(browser.Auth, SecretBytes);
 
     private TimeSpan? Wait(RetryConditionHeaderValue? after) => after?.Delta ?? (after?.Date - clock.Now());
 
@@ -220,11 +276,21 @@ public sealed partial class WebPush(
         using var made = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var pair = made.ExportParameters(includePrivateParameters: true);
         byte[] point = [4, .. pair.Q.X!, .. pair.Q.Y!];
-        await database.Execute($"""
-            insert into push_key (id, public_key, private_key) values (1, {Base64Url.EncodeToString(point)}, {Base64Url.EncodeToString(pair.D)}) on conflict do nothing
-            """);
-        var (publicKey, privateKey) = await database.First<(string, string)>($"select public_key, private_key from push_key");
-        return _hub = new VapidAuthentication(publicKey, privateKey) { Subject = hub.Value.Url.Scheme == "https" ? hub.Value.Url.AbsoluteUri : "mailto:hub@example.invalid", TokenCache = new Tokens(clock) };
+        await database.Execute(
+            $"""
+            insert into push_key (id, public_key, private_key) values (1, {Base64Url.EncodeToString(
+                point
+            )}, {Base64Url.EncodeToString(pair.D)}) on conflict do nothing
+            """
+        );
+        var (publicKey, privateKey) = await database.First<(string, string)>(
+            $"select public_key, private_key from push_key"
+        );
+        return _hub = new VapidAuthentication(publicKey, privateKey)
+        {
+            Subject = hub.Value.Url.Scheme == "https" ? hub.Value.Url.AbsoluteUri : "mailto:hub@example.invalid",
+            TokenCache = new Tokens(clock),
+        };
     }
 
     /// <summary>Nothing can be sealed for a point that is not on the curve.</summary>
@@ -237,7 +303,13 @@ public sealed partial class WebPush(
 
         try
         {
-            using var key = ECDiffieHellman.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = new ECPoint { X = point[1..33], Y = point[33..] } });
+            using var key = ECDiffieHellman.Create(
+                new ECParameters
+                {
+                    Curve = ECCurve.NamedCurves.nistP256,
+                    Q = new ECPoint { X = point[1..33], Y = point[33..] },
+                }
+            );
             return true;
         }
         catch (CryptographicException)
@@ -246,16 +318,21 @@ public sealed partial class WebPush(
         }
     }
 
-    private static bool IsKey(string? text, int bytes) => text is not null && Base64Url.IsValid(text, out var length) && length == bytes;
+    private static bool IsKey(string? text, int bytes) =>
+        text is not null && Base64Url.IsValid(text, out var length) && length == bytes;
 
     /// <summary>One token a push service: thousands of messages need no more.</summary>
     private sealed class Tokens(TimeProvider clock) : IVapidTokenCache
     {
-        private readonly ConcurrentDictionary<string, (DateTimeOffset Ends, string Token)> _all = new(StringComparer.Ordinal);
+        private readonly ConcurrentDictionary<string, (DateTimeOffset Ends, string Token)> _all = new(
+            StringComparer.Ordinal
+        );
 
-        public string? Get(string audience) => _all.TryGetValue(audience, out var kept) && kept.Ends > clock.Now().AddMinutes(1) ? kept.Token : null;
+        public string? Get(string audience) =>
+            _all.TryGetValue(audience, out var kept) && kept.Ends > clock.Now().AddMinutes(1) ? kept.Token : null;
 
-        public void Put(string audience, DateTimeOffset expiration, string token) => _all[audience] = (expiration, token);
+        public void Put(string audience, DateTimeOffset expiration, string token) =>
+            _all[audience] = (expiration, token);
     }
 
     [method: ExplicitConstructor]

@@ -11,7 +11,17 @@ public sealed class AccountExpiry(HubDatabase database, RetentionPolicies polici
         Sql oldest = $"select min(expires_at) from session where expires_at < {now}";
         return
         [
-            Expiry.Rows(database, DataKind.Sessions, sessions, "session", "expires_at", $"expires_at < {sessions.Before(now)}") with { Oldest = oldest },
+            Expiry.Rows(
+                database,
+                DataKind.Sessions,
+                sessions,
+                "session",
+                "expires_at",
+                $"expires_at < {sessions.Before(now)}"
+            ) with
+            {
+                Oldest = oldest,
+            },
             Expiry.Notices(database, "account_claim", now, $"until < {now}"),
         ];
     }

@@ -2,57 +2,190 @@ namespace Grains.Organisation;
 
 public static class AccountRefusals
 {
-    public static readonly Refusal SignInWrong = new("sign-in.wrong", "号码或密码不正确。", "The number or the password is wrong.", 401);
+    public static readonly Refusal SignInWrong = new(
+        "sign-in.wrong",
+        "号码或密码不正确。",
+        "The number or the password is wrong.",
+        401
+    );
 
-    public static readonly Refusal SignInShape = new("sign-in.shape", "请输入 11 位手机号或 19 位登记号码。", "Enter your phone number (11 digits) or your registration number (19 digits).", 400);
+    public static readonly Refusal SignInShape = new(
+        "sign-in.shape",
+        "请输入 11 位手机号或 19 位登记号码。",
+        "Enter your phone number (11 digits) or your registration number (19 digits).",
+        400
+    );
 
-    public static readonly Refusal SignInCodeExpired = new("sign-in.code-expired", "登录码已失效：超过了 7 天，或你此后担任了新职务。请再要一个。", "This sign-in code has expired: it is more than 7 days old, or you have taken a new office since. Ask for a new one.", 403);
+    public static readonly Refusal SignInCodeExpired = new(
+        "sign-in.code-expired",
+        "登录码已失效：超过了 7 天，或你此后担任了新职务。请再要一个。",
+        "This sign-in code has expired: it is more than 7 days old, or you have taken a new office since. Ask for a new one.",
+        403
+    );
 
-    public static readonly Refusal SignInTooMany = new("sign-in.too-many", "尝试次数过多，请稍后再试。", "Too many attempts. Please wait a while.", 429);
+    public static readonly Refusal SignInTooMany = new(
+        "sign-in.too-many",
+        "尝试次数过多，请稍后再试。",
+        "Too many attempts. Please wait a while.",
+        429
+    );
 
-    public static readonly Refusal PasswordMustChange = new("password.must-change", "请先设置新密码。", "Please set a new password first.", 403);
+    public static readonly Refusal PasswordMustChange = new(
+        "password.must-change",
+        "请先设置新密码。",
+        "Please set a new password first.",
+        403
+    );
 
-    public static readonly Refusal PasswordWeak = new("password.weak", "这个密码太容易被猜到。", "This password is too easy to guess.", 400);
+    public static readonly Refusal PasswordWeak = new(
+        "password.weak",
+        "这个密码太容易被猜到。",
+        "This password is too easy to guess.",
+        400
+    );
 
-    public static readonly Refusal PasswordLength = new("password.length", "请用 10 到 128 个字符。", "Please use 10 to 128 characters.", 400);
+    public static readonly Refusal PasswordLength = new(
+        "password.length",
+        "请用 10 到 128 个字符。",
+        "Please use 10 to 128 characters.",
+        400
+    );
 
-    public static readonly Refusal PasswordSame = new("password.same", "请换一个与原密码不同的密码。", "Please choose a password that differs from the old one.", 400);
+    public static readonly Refusal PasswordSame = new(
+        "password.same",
+        "请换一个与原密码不同的密码。",
+        "Please choose a password that differs from the old one.",
+        400
+    );
 
-    public static readonly Refusal PasswordPersonal = new("password.personal", "里面有你的姓名、电话、登记号码或单位，熟人会先试这些。请换成三四个互不相关的词。", "It contains your name, phone number, registration number or unit. People who know you would try these first. Use three or four unrelated words instead.", 400);
+    public static readonly Refusal PasswordPersonal = new(
+        "password.personal",
+        "里面有你的姓名、电话、登记号码或单位，熟人会先试这些。请换成三四个互不相关的词。",
+        "It contains your name, phone number, registration number or unit. People who know you would try these first. Use three or four unrelated words instead.",
+        400
+    );
 
-    public static readonly Refusal PasswordPattern = new("password.pattern", "重复、连续或键盘上相邻的字符和日期很容易猜。请换成三四个互不相关的词。", "Repeated or neighbouring keys and dates are easy to guess. Use three or four unrelated words instead.", 400);
+    public static readonly Refusal PasswordPattern = new(
+        "password.pattern",
+        "重复、连续或键盘上相邻的字符和日期很容易猜。请换成三四个互不相关的词。",
+        "Repeated or neighbouring keys and dates are easy to guess. Use three or four unrelated words instead.",
+        400
+    );
 
-    public static readonly Refusal PasswordCommon = new("password.common", "常见的词加几个数字很容易猜。请再加一两个不相关的词。", "Common words with a few digits are easy to guess. Add one or two unrelated words.", 400);
+    public static readonly Refusal PasswordCommon = new(
+        "password.common",
+        "常见的词加几个数字很容易猜。请再加一两个不相关的词。",
+        "Common words with a few digits are easy to guess. Add one or two unrelated words.",
+        400
+    );
 
-    public static readonly Refusal OnlyWay = new("account.only-way", "请先设一个密码，否则解除以后就登录不了。", "Set a password first, or you won't be able to sign in afterwards.");
+    public static readonly Refusal OnlyWay = new(
+        "account.only-way",
+        "请先设一个密码，否则解除以后就登录不了。",
+        "Set a password first, or you won't be able to sign in afterwards."
+    );
 
-    public static readonly Refusal Own = new("account.own", "自己的密码请在“修改密码”中更改；忘记了请联系上级组织。", "Change your own password under “Change password”; if you have forgotten it, ask the organisation above.", 403);
+    public static readonly Refusal Own = new(
+        "account.own",
+        "自己的密码请在“修改密码”中更改；忘记了请联系上级组织。",
+        "Change your own password under “Change password”; if you have forgotten it, ask the organisation above.",
+        403
+    );
 
-    public static readonly Refusal Above = new("account.above", "此人担任职务，登录码须由其全部任职组织的上级签发；最上级组织的任职者由该组织的另一位负责人或系统管理员签发。", "This person holds an office. Only an officer above all organisations they serve in can issue a code; for officers of the top organisation, another of its leaders or the operator does.", 403);
+    public static readonly Refusal Above = new(
+        "account.above",
+        "此人担任职务，登录码须由其全部任职组织的上级签发；最上级组织的任职者由该组织的另一位负责人或系统管理员签发。",
+        "This person holds an office. Only an officer above all organisations they serve in can issue a code; for officers of the top organisation, another of its leaders or the operator does.",
+        403
+    );
 
-    public static readonly Refusal StaffNumberShape = new("staff-number.shape", "工号只能有字母、数字和 - _ . /，最多 32 位。", "A staff number has at most 32 characters: letters, digits, and hyphens, underscores, dots or slashes.", 400);
+    public static readonly Refusal StaffNumberShape = new(
+        "staff-number.shape",
+        "工号只能有字母、数字和 - _ . /，最多 32 位。",
+        "A staff number has at most 32 characters: letters, digits, and hyphens, underscores, dots or slashes.",
+        400
+    );
 
-    public static readonly Refusal StaffNumberAbove = new("staff-number.above", "凭工号可以登录，所以自己的工号和任职者的工号须由上级填写。", "A staff number lets somebody sign in, so your own and that of an officer are entered by the level above.", 403);
+    public static readonly Refusal StaffNumberAbove = new(
+        "staff-number.above",
+        "凭工号可以登录，所以自己的工号和任职者的工号须由上级填写。",
+        "A staff number lets somebody sign in, so your own and that of an officer are entered by the level above.",
+        403
+    );
 
-    public static readonly Refusal SignInSecondStep = new("sign-in.second-step", "还需要第二步验证。", "The second step is still needed.", 401);
+    public static readonly Refusal SignInSecondStep = new(
+        "sign-in.second-step",
+        "还需要第二步验证。",
+        "The second step is still needed.",
+        401
+    );
 
-    public static readonly Refusal SignInAgain = new("sign-in.again", "这次登录已经超时，请重新登录。", "This sign-in has timed out. Please start again.", 401);
+    public static readonly Refusal SignInAgain = new(
+        "sign-in.again",
+        "这次登录已经超时，请重新登录。",
+        "This sign-in has timed out. Please start again.",
+        401
+    );
 
-    public static readonly Refusal FactorWrong = new("factor.wrong", "验证码不对，或者已经用过。", "The code is wrong, or has been used already.", 400);
+    public static readonly Refusal FactorWrong = new(
+        "factor.wrong",
+        "验证码不对，或者已经用过。",
+        "The code is wrong, or has been used already.",
+        400
+    );
 
-    public static readonly Refusal FactorPasskey = new("factor.passkey", "这个通行密钥没能通过验证。请重试，或换一种方式。", "This passkey was not accepted. Try again, or choose another way.", 400);
+    public static readonly Refusal FactorPasskey = new(
+        "factor.passkey",
+        "这个通行密钥没能通过验证。请重试，或换一种方式。",
+        "This passkey was not accepted. Try again, or choose another way.",
+        400
+    );
 
-    public static readonly Refusal FactorConfirm = new("factor.confirm", "请再输一次密码。", "Please enter your password again.", 403);
+    public static readonly Refusal FactorConfirm = new(
+        "factor.confirm",
+        "请再输一次密码。",
+        "Please enter your password again.",
+        403
+    );
 
-    public static readonly Refusal FactorRequired = new("factor.required", "你的职务要求两步验证，请先设置。", "Your office requires two-step verification. Please set it up first.", 403);
+    public static readonly Refusal FactorRequired = new(
+        "factor.required",
+        "你的职务要求两步验证，请先设置。",
+        "Your office requires two-step verification. Please set it up first.",
+        403
+    );
 
-    public static readonly Refusal FactorNone = new("factor.none", "这个账号没有开启两步验证。", "This account has no two-step verification.");
+    public static readonly Refusal FactorNone = new(
+        "factor.none",
+        "这个账号没有开启两步验证。",
+        "This account has no two-step verification."
+    );
 
-    public static readonly Refusal PasswordWrong = new("password.wrong", "当前密码不正确。", "The current password is wrong.", 400);
+    public static readonly Refusal PasswordWrong = new(
+        "password.wrong",
+        "当前密码不正确。",
+        "The current password is wrong.",
+        400
+    );
 
-    public static readonly Refusal Unknown = new("account.unknown", "没有这个登记号码。", "Nobody has this registration number.", 404);
+    public static readonly Refusal Unknown = new(
+        "account.unknown",
+        "没有这个登记号码。",
+        "Nobody has this registration number.",
+        404
+    );
 
-    public static readonly Refusal Locked = new("account.locked", "账号已被系统管理员锁定，请联系本单位的信息部门。", "This account has been locked by an operator. Please contact your IT department.", 403);
+    public static readonly Refusal Locked = new(
+        "account.locked",
+        "账号已被系统管理员锁定，请联系本单位的信息部门。",
+        "This account has been locked by an operator. Please contact your IT department.",
+        403
+    );
 
-    public static readonly Refusal AddressCode = new("address.code", "验证码不对或已失效。", "The code is wrong or no longer valid.", 400);
+    public static readonly Refusal AddressCode = new(
+        "address.code",
+        "验证码不对或已失效。",
+        "The code is wrong or no longer valid.",
+        400
+    );
 }

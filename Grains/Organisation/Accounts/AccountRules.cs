@@ -12,8 +12,11 @@ public static class AccountRules
     public static Refusal? AskCode(Actor by, Actor member) =>
         by.Member == member.Member ? AccountRefusals.Own
         : Rights.AskPersonnel(by, member.Path) is not null ? Rulebook.NotFound
-        : member.Offices.All(office => OutsideTree.IsOutside(office.Path) || Rights.AskSuperior(by, office.Path) is null
-            || (Rights.IsRoot(office.Path) && Rights.AskPersonnel(by, office.Path) is null))
+        : member.Offices.All(office =>
+            OutsideTree.IsOutside(office.Path)
+            || Rights.AskSuperior(by, office.Path) is null
+            || (Rights.IsRoot(office.Path) && Rights.AskPersonnel(by, office.Path) is null)
+        )
             ? null
-            : AccountRefusals.Above;
+        : AccountRefusals.Above;
 }

@@ -6,10 +6,16 @@ namespace Grains.Organisation;
 /// Officers who are responsible for many members must have a second factor. Their 14 days begin when the hub first sees that,
 /// so neither an upgrade nor a new policy shuts anybody out at once.
 /// </summary>
-public sealed class FactorDuty(HubDatabase database, CommandRunner commands, MessagePolicies policies, TimeProvider clock) : IFeature, IDueSource
+public sealed class FactorDuty(
+    HubDatabase database,
+    CommandRunner commands,
+    MessagePolicies policies,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     public static readonly TimeSpan Grace = TimeSpan.FromDays(14);
     private static readonly TimeSpan Every = TimeSpan.FromHours(1);
+
     /// <summary>A hub that has just started has more urgent work.</summary>
     private DateTimeOffset _next = clock.Now().AddMinutes(5);
 
@@ -31,8 +37,11 @@ public sealed class FactorDuty(HubDatabase database, CommandRunner commands, Mes
     {
         var (now, over) = (clock.Now(), (await policies.Now()).FactorOver);
         var sizes = new Dictionary<string, long>(StringComparer.Ordinal);
-        foreach (var (path, members) in await database.Query<(string, long)>(
-            $"select n.path, m.members from (select node, count(*) as members from member group by node) m join node n on n.id = m.node"))
+        foreach (
+            var (path, members) in await database.Query<(string, long)>(
+                $"select n.path, m.members from (select node, count(*) as members from member group by node) m join node n on n.id = m.node"
+            )
+        )
         {
             foreach (var node in path.Split('/', StringSplitOptions.RemoveEmptyEntries))
             {
@@ -42,7 +51,9 @@ public sealed class FactorDuty(HubDatabase database, CommandRunner commands, Mes
 
         string[] large = [.. sizes.Where(it => it.Value > over).Select(static it => it.Key)];
         string[] roles = [.. Enum.GetValues<Role>().Where(Rights.IsOfficer).Select(static role => role.ToString())];
-        var officers = await database.Query<string>($"select distinct member from office where node in {large} and role in {roles} and ended_at is null");
+        var officers = await database.Query<string>(
+            $"select distinct member from office where node in {large} and role in {roles} and ended_at is null"
+        );
         var bound = await database.Query<string>($"select member from factor_duty");
         var changes = new Changes();
         foreach (var member in bound.Except(officers))
@@ -52,8 +63,15 @@ public sealed class FactorDuty(HubDatabase database, CommandRunner commands, Mes
 
         foreach (var member in officers.Except(bound))
         {
-            changes.May($"insert into factor_duty (member, due_at) values ({member}, {now + Grace}) on conflict do nothing");
-            if (await database.First<string>($"select m.id from member m where m.id = {member} and not {SecondFactors.Has($"m.id")}") is not null)
+            changes.May(
+                $"insert into factor_duty (member, due_at) values ({member}, {now + Grace}) on conflict do nothing"
+            );
+            if (
+                await database.First<string>(
+                    $"select m.id from member m where m.id = {member} and not {SecondFactors.Has($"m.id")}"
+                )
+                is not null
+            )
             {
                 changes.May(new Word(member, Urgency.Soon, now, FactorNoticeTarget.Kind).Line);
             }

@@ -17,14 +17,19 @@ public sealed class HalfSignIns(HubDatabase database, TimeProvider clock) : IFea
     public async Task Keep(string id, Entrant it)
     {
         await database.Execute($"delete from half_sign_in where until <= {clock.Now()}");
-        await database.Execute($"""
+        await database.Execute(
+            $"""
             insert into half_sign_in (id, member, hash, device, is_known, provider, links, until)
-            values ({id}, {it.Member}, {it.Hash}, {it.Device}, {it.IsKnown}, {it.Provider}, {it.Links}, {clock.Now() + Life})
-            """);
+            values ({id}, {it.Member}, {it.Hash}, {it.Device}, {it.IsKnown}, {it.Provider}, {it.Links}, {clock.Now()
+                + Life})
+            """
+        );
     }
 
     public Task<Entrant?> Find(string id) =>
-        database.First<Entrant>($"select member, hash, device, is_known, provider, links from half_sign_in where id = {id} and until > {clock.Now()}");
+        database.First<Entrant>(
+            $"select member, hash, device, is_known, provider, links from half_sign_in where id = {id} and until > {clock.Now()}"
+        );
 
     /// <summary>True only the first time.</summary>
     public async Task<bool> Spend(string id) => await database.Execute($"delete from half_sign_in where id = {id}") > 0;

@@ -20,7 +20,13 @@ internal static class IdentityLock
     public static Sql IsReset => $"(c.code_until is not null or m.phone_by is not null or m.staff_at > m.created_at)";
 
     /// <summary>Part of the transaction that stores the codes.</summary>
-    public static async Task AfterNewCodes(HubDatabase database, DbTransaction transaction, string[] members, string officer, DateTimeOffset now)
+    public static async Task AfterNewCodes(
+        HubDatabase database,
+        DbTransaction transaction,
+        string[] members,
+        string officer,
+        DateTimeOffset now
+    )
     {
         await Run(Close($"{members}", now));
         await Run(Open($"{members}", officer, now));
@@ -32,7 +38,9 @@ internal static class IdentityLock
         }
     }
 
-    /// <summary>The same for an account that was opened by an officer's slip, or by a claim that an officer confirmed.</summary>
+    /// <summary>
+    /// The same for an account that was opened by an officer's slip, or by a claim that an officer confirmed.
+    /// </summary>
     /// <remarks>
     /// Not where the hub's first secretary invites the first roster. The set-up link stands for the command line, whose codes lock
     /// nothing, and there would be no second officer with an open account to confirm anybody.
@@ -46,11 +54,14 @@ internal static class IdentityLock
         return new Changes().May(Close(members, now)).May(Open(members, officer, now));
     }
 
-    /// <summary>Anybody can hand in a declaration, so an officer who accepts one and gives its author a post may be that author.</summary>
+    /// <summary>
+    /// Anybody can hand in a declaration, so an officer who accepts one and gives its author a post may be that author.
+    /// </summary>
     public static Changes AfterAppointment(string member, string officer, DateTimeOffset now)
     {
         Sql members = $"""
-            (select subject from organisation_change where subject = {member} and version = 0 and cause = 'declared' and actor = {officer}
+            (select subject from organisation_change where subject = {member} and version = 0 and cause = 'declared'
+                and actor = {officer}
                 and not exists (select 1 from dues_request where member = {member} and kind = 'Identity'))
             """;
         return new Changes().May(Open(members, officer, now));
@@ -60,21 +71,23 @@ internal static class IdentityLock
         $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";
 
     // If the issuer's own account is locked, it may be in the hands of whoever issued its code. That is who must not confirm.
-    private static Sql Open(Sql members, string officer, DateTimeOffset now) => $"""
-        insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at)
-        select {Ids.New("d-")} || m.id, m.id, 'Identity', 'Pending', case when n.kind = 'Group' then n.parent else n.id end,
-            {new HubCalendar().DateOf(now).FirstOfMonth()}, 0,
-            coalesce((select max(barred) from dues_request where member = o.id and {Locks}), o.id), '', '', {now}
-        from member m join node n on n.id = m.node join member o on o.id = {officer} where m.id in {members}
-        """;
+    private static Sql Open(Sql members, string officer, DateTimeOffset now) =>
+        $"""
+            insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at)
+            select {Ids.New(
+                "d-"
+            )} || m.id, m.id, 'Identity', 'Pending', case when n.kind = 'Group' then n.parent else n.id end,
+                {new HubCalendar().DateOf(now).FirstOfMonth()}, 0,
+                coalesce((select max(barred) from dues_request where member = o.id and {Locks}), o.id), '', '', {now}
+            from member m join node n on n.id = m.node join member o on o.id = {officer} where m.id in {members}
+            """;
 
     /// <summary>Selects the officer who may still have the member's account; nobody once that is confirmed.</summary>
-    public static Sql Issuer(string member) => $"(select max(barred) from dues_request where member = {member} and {Locks})";
+    public static Sql Issuer(string member) =>
+        $"(select max(barred) from dues_request where member = {member} and {Locks})";
 
     public static async Task<bool> IsOn(HubDatabase database, string member) =>
         await database.First<string>($"select id from dues_request where member = {member} and {Locks}") is not null;
-
-    
 
     /// <summary>
     /// The checks at one desk. Each waits until the code has been used, because the issuer could still use it afterwards.
@@ -82,14 +95,17 @@ internal static class IdentityLock
     /// A reset also locks earlier consultations and cases, so it is listed without books too, at the branch and one level up.
     /// </summary>
     /// <param name="branches">Those whose members the desk looks after.</param>
-    public static Sql Checks(string desk, string path, string[] branches) => $"""
-        select r.*, m.name from dues_request r join member m on m.id = r.member join credential c on c.member = r.member join node n on n.id = r.desk
-        where r.decided_at is null and r.kind = 'Identity' and c.must_change = 0 and (
-            (r.desk in {branches} and m.category in ('Full', 'Probationary', 'Disciplined'))
-            or ({desk} in (n.id, n.parent) and {IsReset})
-            or (replace(n.path, {path}, '') <> n.path and exists (
-                select 1 from office o where o.member = r.member and substr(o.node, 1, 2) = 'b-' and o.ended_at is null
-                    and o.role not in ('Operations', 'Publicist', 'Instructor'))))
-        order by r.at limit {Paging.Most}
-        """;
+    public static Sql Checks(string desk, string path, string[] branches) =>
+        $"""
+            select r.*, m.name from dues_request r join member m on m.id = r.member
+                join credential c on c.member = r.member join node n on n.id = r.desk
+            where r.decided_at is null and r.kind = 'Identity' and c.must_change = 0 and (
+                (r.desk in {branches} and m.category in ('Full', 'Probationary', 'Disciplined'))
+                or ({desk} in (n.id, n.parent) and {IsReset})
+                or (replace(n.path, {path}, '') <> n.path and exists (
+                    select 1 from office o where o.member = r.member and substr(o.node, 1, 2) = 'b-'
+                        and o.ended_at is null
+                        and o.role not in ('Operations', 'Publicist', 'Instructor'))))
+            order by r.at limit {Paging.Most}
+            """;
 }

@@ -14,14 +14,35 @@ namespace Grains.Organisation;
 /// <param name="Source">The decision or document that it follows.</param>
 [method: ExplicitConstructor]
 public sealed record MessagePolicy(
-    long Version, bool Topic, int Founded, int? Sms, int ProofMonths, int OutsideDays, int FactorOver, string Reason, string Source, DateTimeOffset Since)
+    long Version,
+    bool Topic,
+    int Founded,
+    int? Sms,
+    int ProofMonths,
+    int OutsideDays,
+    int FactorOver,
+    string Reason,
+    string Source,
+    DateTimeOffset Since
+)
 {
     public const int TextCodePoints = 200;
     public const int UsualFounded = 2;
     public const int FoundedMost = 10;
     public const int ProofMonthsMost = 36;
     public const int OutsideDaysMost = 30;
-    public static readonly MessagePolicy Usual = new(0, Topic: false, UsualFounded, Sms: null, ProofMonths: 12, OutsideDays: 7, FactorOver: 1_000, "", "", DateTimeOffset.UnixEpoch);
+    public static readonly MessagePolicy Usual = new(
+        0,
+        Topic: false,
+        UsualFounded,
+        Sms: null,
+        ProofMonths: 12,
+        OutsideDays: 7,
+        FactorOver: 1_000,
+        "",
+        "",
+        DateTimeOffset.UnixEpoch
+    );
 }
 
 /// <summary>Decides what messages may do from a moment on.</summary>
@@ -31,39 +52,75 @@ public sealed record MessagePolicy(
 /// <param name="OutsideDays">If left out, it stays as it is.</param>
 /// <param name="FactorOver">If left out, it stays as it is.</param>
 public sealed record SetMessagePolicy(
-    string? RequestId, long Version, bool Topic, int Founded, [Optional] int? Sms, [Optional] int? ProofMonths, [Optional] int? OutsideDays,
-    [Optional] int? FactorOver, string? Reason, string? Source, long Since);
+    string? RequestId,
+    long Version,
+    bool Topic,
+    int Founded,
+    [Optional] int? Sms,
+    [Optional] int? ProofMonths,
+    [Optional] int? OutsideDays,
+    [Optional] int? FactorOver,
+    string? Reason,
+    string? Source,
+    long Since
+);
 
 /// <summary>The policy of the whole organisation, which the root's secretary sets.</summary>
 public sealed class MessagePolicies(HubDatabase database, CommandRunner commands, TimeProvider clock) : IFeature
 {
-    private static readonly Sql Columns = $"select version, topic, founded, sms, proof_months, outside_days, factor_over, reason, source, since from message_policy";
+    private static readonly Sql Columns =
+        $"select version, topic, founded, sms, proof_months, outside_days, factor_over, reason, source, since from message_policy";
 
     /// <summary>The one that holds now.</summary>
     public async Task<MessagePolicy> Now(CancellationToken cancellation = default) =>
-        await database.First<MessagePolicy>($"{Columns} where since <= {clock.Now()} order by version desc limit 1", cancellation) ?? MessagePolicy.Usual;
+        await database.First<MessagePolicy>(
+            $"{Columns} where since <= {clock.Now()} order by version desc limit 1",
+            cancellation
+        ) ?? MessagePolicy.Usual;
 
     /// <summary>The one that was decided last, which may be still to come.</summary>
     public async Task<MessagePolicy> Latest(CancellationToken cancellation = default) =>
-        await database.First<MessagePolicy>($"{Columns} order by version desc limit 1", cancellation) ?? MessagePolicy.Usual;
+        await database.First<MessagePolicy>($"{Columns} order by version desc limit 1", cancellation)
+        ?? MessagePolicy.Usual;
 
-    public Task<Refusal?> Set(Actor by, SetMessagePolicy asked) => commands.Run(by.Member, asked.RequestId, $"message-policy/{asked.Version}", async now =>
-    {
-        var (reason, source, last) = (PlainText.Clean(asked.Reason ?? ""), PlainText.Clean(asked.Source ?? ""), await Latest());
-        var refusal = Rights.AskPolicy(by)
-            ?? (PlainText.CodePoints(reason) is 0 or > MessagePolicy.TextCodePoints || PlainText.CodePoints(source) is 0 or > MessagePolicy.TextCodePoints ? Rulebook.PolicyReason
-            : asked.Founded is < 0 or > MessagePolicy.FoundedMost || asked.Sms < 0 || asked.ProofMonths is < 1 or > MessagePolicy.ProofMonthsMost
-                || asked.OutsideDays is < 1 or > MessagePolicy.OutsideDaysMost || asked.FactorOver < 0 || !Moments.Is(asked.Since) ? Rulebook.Invalid
-            : asked.Version != last.Version ? OfficeRefusals.VotePolicyVersion
-            : null);
-        return refusal is not null ? refusal : new Changes()
-            .Must($"""
-                insert into message_policy (version, topic, founded, sms, proof_months, outside_days, factor_over, reason, source, since, decided_by, at)
-                values ({last.Version + 1}, {asked.Topic}, {asked.Founded}, {asked.Sms}, {asked.ProofMonths ?? last.ProofMonths}, {asked.OutsideDays ?? last.OutsideDays},
-                    {asked.FactorOver ?? last.FactorOver}, {reason}, {source}, {asked.Since}, {by.Member}, {now})
-                """)
-            .Audit(MessagePolicyActions.Set, "message-policy", $"version {last.Version + 1}");
-    });
+    public Task<Refusal?> Set(Actor by, SetMessagePolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"message-policy/{asked.Version}", async now =>
+        {
+            var (reason, source, last) = (
+                PlainText.Clean(asked.Reason ?? ""),
+                PlainText.Clean(asked.Source ?? ""),
+                await Latest()
+            );
+            var refusal = Rights.AskPolicy(by)
+                ?? (
+                    PlainText.CodePoints(reason) is 0 or > MessagePolicy.TextCodePoints
+                    || PlainText.CodePoints(source) is 0 or > MessagePolicy.TextCodePoints
+                        ? Rulebook.PolicyReason
+                    : asked.Founded is < 0 or > MessagePolicy.FoundedMost
+                    || asked.Sms < 0
+                    || asked.ProofMonths is < 1 or > MessagePolicy.ProofMonthsMost
+                    || asked.OutsideDays is < 1 or > MessagePolicy.OutsideDaysMost
+                    || asked.FactorOver < 0
+                    || !Moments.Is(asked.Since)
+                        ? Rulebook.Invalid
+                    : asked.Version != last.Version ? OfficeRefusals.VotePolicyVersion
+                    : null
+                );
+            return refusal is not null
+                ? refusal
+                : new Changes()
+                    .Must(
+                        $"""
+                        insert into message_policy (version, topic, founded, sms, proof_months, outside_days,
+                            factor_over, reason, source, since, decided_by, at)
+                        values ({last.Version + 1}, {asked.Topic}, {asked.Founded}, {asked.Sms}, {asked.ProofMonths
+                            ?? last.ProofMonths}, {asked.OutsideDays ?? last.OutsideDays},
+                            {asked.FactorOver
+                            ?? last.FactorOver}, {reason}, {source}, {asked.Since}, {by.Member}, {now})
+                        """
+                    )
+                    .Audit(MessagePolicyActions.Set, "message-policy", $"version {last.Version + 1}");
+        });
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

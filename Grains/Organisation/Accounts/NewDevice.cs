@@ -3,7 +3,9 @@ using Storage;
 
 namespace Grains.Organisation;
 
-/// <summary>Somebody who has signed in before did so on another device: the member is told everywhere, at any hour.</summary>
+/// <summary>
+/// Somebody who has signed in before did so on another device: the member is told everywhere, at any hour.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record NewDevice(string Event, DateTimeOffset At)
 {
@@ -20,7 +22,9 @@ public sealed record NewDevice(string Event, DateTimeOffset At)
         return InboxLines.Add(members, line, Urgency.Security, Word.Place, session.At);
     }
 
-    internal static Sql Of(string member, DateTimeOffset since) => $"""
-        select event, at from inbox where member = {member} and place = {Word.Place} and event like {Kind + "%"} and at > {since} order by at desc
-        """;
+    internal static Sql Of(string member, DateTimeOffset since) =>
+        $"""
+            select event, at from inbox where member = {member} and place = {Word.Place} and event like {Kind
+                + "%"} and at > {since} order by at desc
+            """;
 }

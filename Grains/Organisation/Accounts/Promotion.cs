@@ -2,17 +2,26 @@ using Storage;
 
 namespace Grains.Organisation;
 
-/// <summary>A reset never goes upwards, and neither does a way in that an officer prepared before the member rose above them.</summary>
+/// <summary>
+/// A reset never goes upwards, and neither does a way in that an officer prepared before the member rose above them.
+/// </summary>
 internal static class Promotion
 {
     /// <summary>Part of the commit in which the member takes an office at this node.</summary>
     public static Changes Of(string member, string node, Role role)
     {
         // A 工号 or a phone may be the officer's own. What rests on it lets nobody in until the member has used the password.
-        var entered = Identities.Doubt(member, Below($"entered_by", orBeside: true)).May($"""
-            update contact set proven_until = null
-            where member = {member} and channel = {Way.Sms} and exists (select 1 from member m where m.id = {member} and {Below($"m.phone_by", orBeside: true)})
-            """);
+        var entered = Identities
+            .Doubt(member, Below($"entered_by", orBeside: true))
+            .May(
+                $"""
+                update contact set proven_until = null
+                where member = {member} and channel = {Way.Sms} and exists (select 1 from member m where m.id = {member} and {Below(
+                    $"m.phone_by",
+                    orBeside: true
+                )})
+                """
+            );
 
         // So may the password, where nobody has confirmed who used the officer's code. It takes a new code, which now comes from above.
         // A post of work beside that officer opens nothing that they don't have; dues stay locked anyway.
@@ -31,10 +40,12 @@ internal static class Promotion
             .May($"delete from calendar_address where member = {member} and {doubtful}");
 
         // Nobody is above the root, so its own officers count as that.
-        Sql Below(Sql officer, bool orBeside) => $"""
-            ({officer} is not null and not exists (
-                select 1 from office o join node a on a.id = o.node join node n on n.id = {node}
-                where o.member = {officer} and o.ended_at is null and substr(n.path, 1, length(a.path)) = a.path and (a.id <> n.id or a.parent is null or {orBeside} = 0)))
-            """;
+        Sql Below(Sql officer, bool orBeside) =>
+            $"""
+                ({officer} is not null and not exists (
+                    select 1 from office o join node a on a.id = o.node join node n on n.id = {node}
+                    where o.member = {officer} and o.ended_at is null and substr(n.path, 1, length(a.path)) = a.path
+                        and (a.id <> n.id or a.parent is null or {orBeside} = 0)))
+                """;
     }
 }

@@ -44,7 +44,8 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
         _timer ??= this.RegisterGrainTimer(
             static (grain, _) => grain.Tell(),
             this,
-            new GrainTimerCreationOptions(TellEvery, TellEvery) { KeepAlive = true });
+            new GrainTimerCreationOptions(TellEvery, TellEvery) { KeepAlive = true }
+        );
         // Whoever looks at the page is told of its figures too.
         GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
         var live = Live();
@@ -74,7 +75,8 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
 
     public Task<int> Count() => Task.FromResult(Counted());
 
-    public Task<CommandOutcome> Submit(Actor by, VirtualCommand command) => virtuals.Submit(this.GetPrimaryKeyString(), by, command);
+    public Task<CommandOutcome> Submit(Actor by, VirtualCommand command) =>
+        virtuals.Submit(this.GetPrimaryKeyString(), by, command);
 
     public Task<bool> HasVoted(string member) => virtuals.HasVoted(this.GetPrimaryKeyString(), member);
 
@@ -126,7 +128,9 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
 
     private void Expire<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)
     {
-        foreach (var node in leases.Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease).Select(l => l.Key).ToList())
+        foreach (
+            var node in leases.Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease).Select(l => l.Key).ToList()
+        )
         {
             leases.Remove(node);
             _count = null;

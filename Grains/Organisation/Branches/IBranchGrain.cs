@@ -9,11 +9,17 @@ namespace Grains.Organisation;
 [Alias("branch")]
 public interface IBranchGrain : IGrainWithStringKey
 {
-    /// <summary>A web node's connected members of this node's subtree, as a whole (lease 30 s): repeating it heals what was lost.</summary>
+    /// <summary>
+    /// A web node's connected members of this node's subtree, as a whole (lease 30 s): repeating it heals what was
+    /// lost.
+    /// </summary>
     [Alias("report"), AlwaysInterleave]
     Task Report(string node, string[] online);
 
-    /// <summary>Renews a report with who has come and gone since. False where that does not leave <paramref name="online"/> members: then the whole is due.</summary>
+    /// <summary>
+    /// Renews a report with who has come and gone since. False where that does not leave <paramref name="online"/>
+    /// members: then the whole is due.
+    /// </summary>
     [Alias("amend"), AlwaysInterleave]
     Task<bool> Amend(string node, string[] came, string[] gone, int online);
 
@@ -42,15 +48,22 @@ public interface IBranchGrain : IGrainWithStringKey
     [Alias("submit")]
     Task<CommandOutcome> Submit(Actor by, VirtualCommand command);
 
-    /// <summary>In the running election. It is asked here because the key of the tally changes with each ballot.</summary>
+    /// <summary>
+    /// In the running election. It is asked here because the key of the tally changes with each ballot.
+    /// </summary>
     [Alias("has-voted")]
     Task<bool> HasVoted(string member);
 
-    /// <summary>The secretary looked at the page: a sign of life, written down at most every <see cref="VirtualBranchLimits.SeenEvery"/>.</summary>
+    /// <summary>
+    /// The secretary looked at the page: a sign of life, written down at most every
+    /// <see cref="VirtualBranchLimits.SeenEvery"/>.
+    /// </summary>
     [Alias("seen")]
     Task Seen(Actor by);
 
-    /// <summary>Opens an election after a long silence and closes elections that have run out. Called by the scheduler.</summary>
+    /// <summary>
+    /// Opens an election after a long silence and closes elections that have run out. Called by the scheduler.
+    /// </summary>
     [Alias("tick")]
     Task Tick();
 }
@@ -71,7 +84,8 @@ public interface IBranchObserver : IGrainObserver
 public sealed record BranchLive(
     [property: Id(0)] string Node,
     [property: Id(1)] int Online,
-    [property: Id(2)] DateTimeOffset At);
+    [property: Id(2)] DateTimeOffset At
+);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class OnlineActions

@@ -8,8 +8,13 @@ namespace Grains.Organisation;
 /// the audit, the tree's changes and the books of duties. A hub without a very large tree has no districts, and counts nothing.
 /// </summary>
 public sealed partial class DistrictKeeper(
-    CommandRunner commands, HubDatabase database, IEnumerable<ITallies> features, HubCalendar calendar, TimeProvider clock, ILogger<DistrictKeeper> log)
-    : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    IEnumerable<ITallies> features,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ILogger<DistrictKeeper> log
+) : IFeature, IDueSource
 {
     /// <summary>However busy a district is, it is counted at most this often.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMinutes(5);
@@ -18,7 +23,9 @@ public sealed partial class DistrictKeeper(
     /// <summary>Some counts change with the date alone, such as who has not been seen for six months.</summary>
     private static readonly TimeSpan Oldest = TimeSpan.FromDays(1);
 
-    /// <summary>A settled count waits this long, unless somebody looks at it or its district gains or loses an organisation.</summary>
+    /// <summary>
+    /// A settled count waits this long, unless somebody looks at it or its district gains or loses an organisation.
+    /// </summary>
     private static readonly TimeSpan SettledRest = TimeSpan.FromDays(30);
 
     private Task _running = Task.CompletedTask;
@@ -43,26 +50,46 @@ public sealed partial class DistrictKeeper(
     {
         await Follow();
         var now = clock.Now();
-        var districts = await database.Query<(string Path, bool Alone)>($"select path, alone from district order by path");
+        var districts = await database.Query<(string Path, bool Alone)>(
+            $"select path, alone from district order by path"
+        );
         if (districts.Count == 0)
         {
             return 0;
         }
 
-        var tallies = features.SelectMany(it => it.Ready(calendar.DateOf(now))).DistinctBy(static it => it.Name).ToArray();
+        var tallies = features
+            .SelectMany(it => it.Ready(calendar.DateOf(now)))
+            .DistinctBy(static it => it.Name)
+            .ToArray();
         var names = tallies.ToLookup(static it => it.Settled, static it => it.Name);
-        var good = (await database.Query<(string, string)>($"""
-            select t.path, t.name from district d join district_tally t on t.path = d.path
-            where t.due = 0 and (t.name in {names[false].ToArray()} and t.at > {now - Oldest} and (t.at > d.touched_at or t.at > {now - Rest})
-                or t.name in {names[true].ToArray()} and (t.at > d.touched_at or t.at > {now - SettledRest}))
-            """)).ToHashSet();
+        var good = (
+            await database.Query<(string, string)>(
+                $"""
+                select t.path, t.name from district d join district_tally t on t.path = d.path
+                where t.due = 0 and (t.name in {names[false].ToArray()} and t.at > {now
+                    - Oldest} and (t.at > d.touched_at or t.at > {now - Rest})
+                    or t.name in {names[true].ToArray()} and (t.at > d.touched_at or t.at > {now - SettledRest}))
+                """
+            )
+        ).ToHashSet();
         var counted = 0;
-        foreach (var (path, alone) in districts.Where(district => tallies.Any(it => !good.Contains((district.Path, it.Name)))))
+        foreach (
+            var (path, alone) in districts.Where(district =>
+                tallies.Any(it => !good.Contains((district.Path, it.Name)))
+            )
+        )
         {
             var (started, at, changes) = (clock.GetTimestamp(), clock.Now(), new Changes());
             foreach (var tally in tallies.Where(it => !good.Contains((path, it.Name))))
             {
-                changes.Then(DistrictTotals.Store(tally, [(path, await tally.Body(DistrictTotals.StretchOf(path, alone), at))], at));
+                changes.Then(
+                    DistrictTotals.Store(
+                        tally,
+                        [(path, await tally.Body(DistrictTotals.StretchOf(path, alone), at))],
+                        at
+                    )
+                );
             }
 
             counted += await commands.Run(changes) is null ? 1 : 0;
@@ -70,7 +97,9 @@ public sealed partial class DistrictKeeper(
         }
 
         // What no page offers is not renewed, so it is not kept either.
-        await database.Execute($"delete from district_tally where at < {now - Rest} and not (name in {Array.ConvertAll(tallies, static it => it.Name)})");
+        await database.Execute(
+            $"delete from district_tally where at < {now - Rest} and not (name in {Array.ConvertAll(tallies, static it => it.Name)})"
+        );
         return counted;
     }
 
@@ -95,7 +124,8 @@ public sealed partial class DistrictKeeper(
         var (was, entry, seq) = (
             await database.First<(long Entry, long Seq, DateTimeOffset At)>($"select entry, seq, at from district_run"),
             await database.First<long>($"select id from audit_head"),
-            await database.First<long>($"select coalesce(max(seq), 0) from organisation_change"));
+            await database.First<long>($"select coalesce(max(seq), 0) from organisation_change")
+        );
         Sql changed = $"from organisation_change where seq > {was.Seq} and seq <= {seq}";
         var kinds = was.Seq < 0 ? ["Recount"] : await database.Query<string>($"select distinct kind {changed}");
         var stored = (await database.Query<(string, bool)>($"select path, alone from district")).ToDictionary();
@@ -107,35 +137,79 @@ public sealed partial class DistrictKeeper(
 
         // An import says nothing of single nodes. A book may be committed a moment after its time.
         Sql entered = $"from audit where id > {was.Entry} and id <= {entry}";
-        var touched = kinds.Contains("Recount") || cut.Count == 0 ? [.. cut.Keys] : await database.Query<string>($"""
-            select path from node where id in (
-                select place {entered} union select node from enterprise where id in (select subject {entered})
-                union select from_node {changed} union select to_node {changed} union select subject {changed}
-                union select node from duty_book where reckoned_at >= {was.At - Round})
-            """);
-        var reshaped = kinds.Contains("Recount") || cut.Count == 0 ? [.. cut.Keys] : await database.Query<string>($"""
-            select path from node where id in (
-                select from_node {changed} and kind = 'Node' union select to_node {changed} and kind = 'Node' union select subject {changed} and kind = 'Node')
-            """);
+        var touched =
+            kinds.Contains("Recount") || cut.Count == 0
+                ? [.. cut.Keys]
+                : await database.Query<string>(
+                    $"""
+                    select path from node where id in (
+                        select place {entered} union select node from enterprise where id in (select subject {entered})
+                        union select from_node {changed} union select to_node {changed} union select subject {changed}
+                        union select node from duty_book where reckoned_at >= {was.At - Round})
+                    """
+                );
+        var reshaped =
+            kinds.Contains("Recount") || cut.Count == 0
+                ? [.. cut.Keys]
+                : await database.Query<string>(
+                    $"""
+                    select path from node where id in (
+                        select from_node {changed} and kind = 'Node' union select to_node {changed} and kind = 'Node'
+                            union select subject {changed} and kind = 'Node')
+                    """
+                );
         string[] gone = [.. stored.Except(cut).Select(static it => it.Key)];
-        await commands.Run(new Changes()
-            .Must($"update district_run set entry = {entry}, seq = {seq}, at = {now} where at = {was.At} and seq = {was.Seq}")
-            .Then(gone.Aggregate(new Changes(), static (all, path) => all.May($"delete from district where path = {path}").May($"delete from district_tally where path = {path}")))
-            .Then(reshaped.Select(DistrictOf).OfType<string>().Distinct().Aggregate(new Changes(), static (all, path) => all.May($"update district_tally set due = 1 where path = {path}")))
-            .Insert(
-                $"district (path, alone, touched_at)", touched.Select(DistrictOf).OfType<string>().Union(cut.Except(stored).Select(static it => it.Key)),
-                path => $"{path}, {cut[path]}, {now}", $"on conflict (path) do update set touched_at = excluded.touched_at"));
+        await commands.Run(
+            new Changes()
+                .Must(
+                    $"update district_run set entry = {entry}, seq = {seq}, at = {now} where at = {was.At} and seq = {was.Seq}"
+                )
+                .Then(
+                    gone.Aggregate(new Changes(), static (all, path) =>
+                        all.May($"delete from district where path = {path}")
+                            .May($"delete from district_tally where path = {path}")
+                    )
+                )
+                .Then(
+                    reshaped
+                        .Select(DistrictOf)
+                        .OfType<string>()
+                        .Distinct()
+                        .Aggregate(new Changes(), static (all, path) =>
+                            all.May($"update district_tally set due = 1 where path = {path}")
+                        )
+                )
+                .Insert(
+                    $"district (path, alone, touched_at)",
+                    touched.Select(DistrictOf).OfType<string>().Union(cut.Except(stored).Select(static it => it.Key)),
+                    path => $"{path}, {cut[path]}, {now}",
+                    $"on conflict (path) do update set touched_at = excluded.touched_at"
+                )
+        );
 
-        string? DistrictOf(string? path) => path is null || cut.ContainsKey(path) ? path : DistrictOf(NodePaths.Above(path));
+        string? DistrictOf(string? path) =>
+            path is null || cut.ContainsKey(path) ? path : DistrictOf(NodePaths.Above(path));
     }
 
-    /// <summary>Each node with a very large subtree is a district by itself; each other node right below it is one with its subtree.</summary>
+    /// <summary>
+    /// Each node with a very large subtree is a district by itself; each other node right below it is one with its
+    /// subtree.
+    /// </summary>
     private async Task<Dictionary<string, bool>> Cut()
     {
         // Dissolved nodes stay in their district, because past periods count them.
         var paths = await database.Query<string>($"select path from node order by path");
-        var wide = paths.Where((path, at) => WideFrom <= paths.Count - at && paths[at + WideFrom - 1].StartsWith(path, StringComparison.Ordinal)).ToHashSet();
-        return paths.Where(path => wide.Contains(path) || (wide.Count > 0 && NodePaths.Above(path) is { } above && wide.Contains(above))).ToDictionary(static it => it, wide.Contains);
+        var wide = paths
+            .Where(
+                (path, at) =>
+                    WideFrom <= paths.Count - at && paths[at + WideFrom - 1].StartsWith(path, StringComparison.Ordinal)
+            )
+            .ToHashSet();
+        return paths
+            .Where(path =>
+                wide.Contains(path) || (wide.Count > 0 && NodePaths.Above(path) is { } above && wide.Contains(above))
+            )
+            .ToDictionary(static it => it, wide.Contains);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Counting districts was cut off and goes on: {Fault}")]

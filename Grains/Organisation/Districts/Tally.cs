@@ -13,7 +13,9 @@ public readonly record struct Stretch(string From, string To)
 
     public static Stretch FromString(string path) => new(path, Paths.End(path));
 
-    /// <summary>No id begins with anything that sorts before this mark, so the paths below the node are left out.</summary>
+    /// <summary>
+    /// No id begins with anything that sorts before this mark, so the paths below the node are left out.
+    /// </summary>
     internal static Stretch Alone(string path) => new(path, path + '!');
 }
 
@@ -29,10 +31,14 @@ public abstract record Tally(string Name)
 
 public sealed record Tally<T>(string Name, Func<Stretch, DateTimeOffset, Task<T>> Count) : Tally(Name)
 {
-    internal override async Task<string> Body(Stretch stretch, DateTimeOffset now) => JsonSerializer.Serialize(await Count(stretch, now));
+    internal override async Task<string> Body(Stretch stretch, DateTimeOffset now) =>
+        JsonSerializer.Serialize(await Count(stretch, now));
 }
 
-/// <summary>The counts of a subtree's districts, in tree order. They hold everything that happened before <paramref name="AsOf"/>.</summary>
+/// <summary>
+/// The counts of a subtree's districts, in tree order. They hold everything that happened before
+/// <paramref name="AsOf"/>.
+/// </summary>
 public sealed record Tallied<T>(DateTimeOffset AsOf, (Stretch Stretch, T Count)[] Parts)
 {
     public IEnumerable<T> Counts => Parts.Select(static it => it.Count);

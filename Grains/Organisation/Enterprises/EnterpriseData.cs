@@ -4,8 +4,14 @@ public sealed class EnterpriseData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Declared];
 
-    private static MyDataPart Declared => new("declared", "单位申报", ["enterprise_member"], """
-        select e.name as enterprise, d.name, d.category, d.at, d.ended_at
-        from enterprise_member d join enterprise e on e.id = d.enterprise where d.member = @Member order by d.at
-        """);
+    private static MyDataPart Declared =>
+        new(
+            "declared",
+            "单位申报",
+            ["enterprise_member"],
+            """
+            select e.name as enterprise, d.name, d.category, d.at, d.ended_at
+            from enterprise_member d join enterprise e on e.id = d.enterprise where d.member = @Member order by d.at
+            """
+        );
 }

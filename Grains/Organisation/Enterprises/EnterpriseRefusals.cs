@@ -2,33 +2,95 @@ namespace Grains.Organisation;
 
 public static class EnterpriseRefusals
 {
-    public static readonly Refusal Id = new("enterprise.id", "企业编号格式有误。", "The enterprise's id is malformed.", 400);
+    public static readonly Refusal Id = new(
+        "enterprise.id",
+        "企业编号格式有误。",
+        "The enterprise's id is malformed.",
+        400
+    );
 
-    public static readonly Refusal Name = new("enterprise.name", "请填写企业名称，最多 60 个字。", "An enterprise needs a name, at most 60 characters.", 400);
+    public static readonly Refusal Name = new(
+        "enterprise.name",
+        "请填写企业名称，最多 60 个字。",
+        "An enterprise needs a name, at most 60 characters.",
+        400
+    );
 
-    public static readonly Refusal Fields = new("enterprise.fields", "地区和行业最多 30 个字，职工人数为 0 到 1000 万。", "Region and industry have at most 30 characters, staff is 0 to 10 million.", 400);
+    public static readonly Refusal Fields = new(
+        "enterprise.fields",
+        "地区和行业最多 30 个字，职工人数为 0 到 1000 万。",
+        "Region and industry have at most 30 characters, staff is 0 to 10 million.",
+        400
+    );
 
-    public static readonly Refusal Ended = new("enterprise.ended", "该企业已经合并或注销。", "The enterprise was merged or closed.");
+    public static readonly Refusal Ended = new(
+        "enterprise.ended",
+        "该企业已经合并或注销。",
+        "The enterprise was merged or closed."
+    );
 
-    public static readonly Refusal HasBranch = new("enterprise.has-branch", "该企业已有自己的党组织。", "The enterprise has an organisation of its own.");
+    public static readonly Refusal HasBranch = new(
+        "enterprise.has-branch",
+        "该企业已有自己的党组织。",
+        "The enterprise has an organisation of its own."
+    );
 
-    public static readonly Refusal Cover = new("enterprise.cover", "请选择党委、党总支、党支部、联合党支部、集群或网格来覆盖该企业。", "Choose a committee, general branch, branch, joint branch, cluster or grid to cover the enterprise.", 400);
+    public static readonly Refusal Cover = new(
+        "enterprise.cover",
+        "请选择党委、党总支、党支部、联合党支部、集群或网格来覆盖该企业。",
+        "Choose a committee, general branch, branch, joint branch, cluster or grid to cover the enterprise.",
+        400
+    );
 
-    public static readonly Refusal Member = new("enterprise.member", "登记号码与姓名不符，或者没有此人。", "The number and the name do not match, or there is no such person.", 400);
+    public static readonly Refusal Member = new(
+        "enterprise.member",
+        "登记号码与姓名不符，或者没有此人。",
+        "The number and the name do not match, or there is no such person.",
+        400
+    );
 
-    public static readonly Refusal Declared = new("enterprise.declared", "此人已在申报名单中。", "This person has already been declared.");
+    public static readonly Refusal Declared = new(
+        "enterprise.declared",
+        "此人已在申报名单中。",
+        "This person has already been declared."
+    );
 
-    public static readonly Refusal DeclaredMost = new("enterprise.declared-most", "申报名单最多 500 人。", "At most 500 people can be declared.");
+    public static readonly Refusal DeclaredMost = new(
+        "enterprise.declared-most",
+        "申报名单最多 500 人。",
+        "At most 500 people can be declared."
+    );
 
-    public static readonly Refusal Full = new("enterprise.full-members", "正式党员不足 3 人，不能单独成立党支部，可加入联合党支部。", "An enterprise needs three full members for a branch of its own. Until then they can join a joint branch.");
+    public static readonly Refusal Full = new(
+        "enterprise.full-members",
+        "正式党员不足 3 人，不能单独成立党支部，可加入联合党支部。",
+        "An enterprise needs three full members for a branch of its own. Until then they can join a joint branch."
+    );
 
-    public static readonly Refusal SeatTaken = new("seat.taken", "该企业已有席位代表，请先撤销。", "The enterprise already has a seat holder. Please end that seat first.");
+    public static readonly Refusal SeatTaken = new(
+        "seat.taken",
+        "该企业已有席位代表，请先撤销。",
+        "The enterprise already has a seat holder. Please end that seat first."
+    );
 
-    public static readonly Refusal SeatMember = new("seat.member", "此人是该组织的党员，不需要席位。", "This person is a member there and needs no seat.");
+    public static readonly Refusal SeatMember = new(
+        "seat.member",
+        "此人是该组织的党员，不需要席位。",
+        "This person is a member there and needs no seat."
+    );
 
     public static readonly Refusal SeatNone = new("seat.none", "该企业没有席位。", "The enterprise has no seat.");
 
-    public static readonly Refusal MassFounded = new("mass.founded", "请选择工会、共青团或妇联，成立日期不能晚于今天。", "Choose a union, youth league or women’s federation, founded no later than today.", 400);
+    public static readonly Refusal MassFounded = new(
+        "mass.founded",
+        "请选择工会、共青团或妇联，成立日期不能晚于今天。",
+        "Choose a union, youth league or women’s federation, founded no later than today.",
+        400
+    );
 
-    public static readonly Refusal MassEntered = new("mass.entered", "这家企业已经登记了这类组织。日期有误的，请先撤回再登记。", "The enterprise has one of this kind already. If its date is wrong, withdraw it first.");
+    public static readonly Refusal MassEntered = new(
+        "mass.entered",
+        "这家企业已经登记了这类组织。日期有误的，请先撤回再登记。",
+        "The enterprise has one of this kind already. If its date is wrong, withdraw it first."
+    );
 }

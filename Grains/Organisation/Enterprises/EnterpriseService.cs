@@ -6,11 +6,27 @@ namespace Grains.Organisation;
 /// <summary>A new enterprise. The client chooses its id (<c>e-…</c>).</summary>
 /// <param name="Node">The regional node that covers it until it has something better.</param>
 public sealed record RegisterEnterprise(
-    string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node, UnitKind? Kind = null, bool? Large = null);
+    string? RequestId,
+    string? Id,
+    string? Name,
+    string? Region,
+    string? Industry,
+    int? Staff,
+    string? Node,
+    UnitKind? Kind = null,
+    bool? Large = null
+);
 
 /// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
 public sealed record AmendEnterprise(
-    string? RequestId, string? Name, string? Region, string? Industry, int? Staff, UnitKind? Kind = null, bool? Large = null);
+    string? RequestId,
+    string? Name,
+    string? Region,
+    string? Industry,
+    int? Staff,
+    UnitKind? Kind = null,
+    bool? Large = null
+);
 
 /// <summary>Another node covers it: a joint branch, or a regional one. Its own is founded with <see cref="FoundNode"/>.</summary>
 public sealed record CoverEnterprise(string? RequestId, string? Node);
@@ -33,10 +49,18 @@ public sealed record EndSeat(string? RequestId);
 /// <param name="To">Where the members of its own organisation go, which then ends; without it the organisation stays as it is.</param>
 public sealed record EndEnterprise(string? RequestId, [Optional] string? Into, [Optional] string? To);
 
-/// <summary>Changes of the registry of enterprises, by officers of the node that covers an enterprise, or above.</summary>
+/// <summary>
+/// Changes of the registry of enterprises, by officers of the node that covers an enterprise, or above.
+/// </summary>
 public sealed class EnterpriseService(
-    TreeService tree, TreeQueries nodes, EnterpriseRegistry registry, HubDatabase database, IOrganisationStore organisation, IOptions<UnitPolicy> policy, IOfficeGuard guard)
-    : IFeature
+    TreeService tree,
+    TreeQueries nodes,
+    EnterpriseRegistry registry,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    IOptions<UnitPolicy> policy,
+    IOfficeGuard guard
+) : IFeature
 {
     private const int IdLength = 24;
     internal const int FieldMost = 30;
@@ -45,108 +69,190 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise asked)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
-        return tree.Run(by, asked.RequestId, EnterpriseActions.Register, $"register {asked.Id} {asked.Node} {fields}", async change =>
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with
         {
-            if (!RequestId.IsValid(asked.Id))
+            Kind = asked.Kind,
+            Large = asked.Large,
+        };
+        return tree.Run(
+            by,
+            asked.RequestId,
+            EnterpriseActions.Register,
+            $"register {asked.Id} {asked.Node} {fields}",
+            async change =>
             {
-                return Rulebook.Invalid;
-            }
+                if (!RequestId.IsValid(asked.Id))
+                {
+                    return Rulebook.Invalid;
+                }
 
-            if (await nodes.Seen(by, asked.Node) is not { } node)
-            {
-                return Rulebook.NotFound;
-            }
+                if (await nodes.Seen(by, asked.Node) is not { } node)
+                {
+                    return Rulebook.NotFound;
+                }
 
-            var id = asked.Id!;
-            var refusal = TreeRules.AskBelow(by, node.Path)
-                ?? (id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal) ? EnterpriseRefusals.Id : fields.Ask())
-                ?? (!Covers(node.Kind) ? EnterpriseRefusals.Cover : await registry.One(id) is not null ? Rulebook.Conflict : null);
-            return refusal is not null ? refusal : TreeService.Touch(node.Id)
-                .Must($"""
-                    insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at, kind, large)
-                    values ({id}, {fields.Name}, {fields.Region}, {fields.Industry}, {fields.Staff}, 'Active', {node.Id}, {CoverOf(node.Kind)}, {change.At},
-                        {fields.Kind ?? UnitKind.Company}, {fields.Large ?? false})
-                    """)
-                .Must(Note(id, "registered", change))
-                .Answer(OrganisationAnswer.Text(id));
-        });
+                var id = asked.Id!;
+                var refusal = TreeRules.AskBelow(by, node.Path)
+                    ?? (
+                        id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal)
+                            ? EnterpriseRefusals.Id
+                            : fields.Ask()
+                    )
+                    ?? (
+                        !Covers(node.Kind) ? EnterpriseRefusals.Cover
+                        : await registry.One(id) is not null ? Rulebook.Conflict
+                        : null
+                    );
+                return refusal is not null
+                    ? refusal
+                    : TreeService
+                        .Touch(node.Id)
+                        .Must(
+                            $"""
+                            insert into enterprise (id, name, region, industry, staff, state, node, cover,
+                                registered_at, kind, large)
+                            values ({id}, {fields.Name}, {fields.Region}, {fields.Industry}, {fields.Staff}, 'Active', {node.Id}, {CoverOf(
+                                node.Kind
+                            )}, {change.At},
+                                {fields.Kind ?? UnitKind.Company}, {fields.Large ?? false})
+                            """
+                        )
+                        .Must(Note(id, "registered", change))
+                        .Answer(OrganisationAnswer.Text(id));
+            }
+        );
     }
 
     public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise asked)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
-        return Change(by, id, asked.RequestId, EnterpriseActions.Amend, $"amend {id} {fields}", async (enterprise, change) =>
-            fields.Ask() is { } refusal ? refusal : TreeService.Touch(enterprise.Node)
-                .Must(Note(id, "amended", change))
-                .Must($"""
-                    update enterprise set name = {fields.Name}, region = {fields.Region}, industry = {fields.Industry}, staff = {fields.Staff},
-                        kind = {fields.Kind ?? enterprise.Kind}, large = {fields.Large ?? enterprise.Large}
-                    where id = {id}
-                    """)
-                .Answer(OrganisationAnswer.Text(id)));
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with
+        {
+            Kind = asked.Kind,
+            Large = asked.Large,
+        };
+        return Change(
+            by,
+            id,
+            asked.RequestId,
+            EnterpriseActions.Amend,
+            $"amend {id} {fields}",
+            async (enterprise, change) =>
+                fields.Ask() is { } refusal
+                    ? refusal
+                    : TreeService
+                        .Touch(enterprise.Node)
+                        .Must(Note(id, "amended", change))
+                        .Must(
+                            $"""
+                            update enterprise set name = {fields.Name}, region = {fields.Region},
+                                industry = {fields.Industry}, staff = {fields.Staff},
+                                kind = {fields.Kind ?? enterprise.Kind}, large = {fields.Large ?? enterprise.Large}
+                            where id = {id}
+                            """
+                        )
+                        .Answer(OrganisationAnswer.Text(id))
+        );
     }
 
     public Task<OrganisationAnswer> Cover(Actor by, string id, CoverEnterprise asked) =>
-        Change(by, id, asked.RequestId, EnterpriseActions.Cover, $"cover {id} {asked.Node}", async (enterprise, change) =>
-        {
-            if (await nodes.One(asked.Node) is not { } node)
+        Change(
+            by,
+            id,
+            asked.RequestId,
+            EnterpriseActions.Cover,
+            $"cover {id} {asked.Node}",
+            async (enterprise, change) =>
             {
-                return Rulebook.NotFound;
-            }
+                if (await nodes.One(asked.Node) is not { } node)
+                {
+                    return Rulebook.NotFound;
+                }
 
-            var refusal = TreeRules.AskBelow(by, node.Path)
-                ?? (node.Id == enterprise.Node ? TreeRefusals.Same : !Covers(node.Kind) ? EnterpriseRefusals.Cover : null);
-            if (refusal is not null)
-            {
-                return refusal;
-            }
+                var refusal = TreeRules.AskBelow(by, node.Path)
+                    ?? (
+                        node.Id == enterprise.Node ? TreeRefusals.Same
+                        : !Covers(node.Kind) ? EnterpriseRefusals.Cover
+                        : null
+                    );
+                if (refusal is not null)
+                {
+                    return refusal;
+                }
 
-            var most = policy.Value.JointUnitsMost;
-            var crowded = node.Kind == NodeKind.JointBranch && most > 0 && await registry.Units(node.Id) >= most;
-            return Cover(TreeService.Touch(enterprise.Node, node.Id), id, node.Id, CoverOf(node.Kind), change)
-                .Answer(OrganisationAnswer.Text(id, warning: crowded ? TreeWarning.JointUnits : null));
-        });
+                var most = policy.Value.JointUnitsMost;
+                var crowded = node.Kind == NodeKind.JointBranch && most > 0 && await registry.Units(node.Id) >= most;
+                return Cover(TreeService.Touch(enterprise.Node, node.Id), id, node.Id, CoverOf(node.Kind), change)
+                    .Answer(OrganisationAnswer.Text(id, warning: crowded ? TreeWarning.JointUnits : null));
+            }
+        );
 
     public Task<OrganisationAnswer> Declare(Actor by, string id, DeclareMember asked)
     {
         var name = PlainText.Clean(asked.Name);
-        return Change(by, id, asked.RequestId, EnterpriseActions.Declare, $"declare {id} {asked.Category} {name}", async (enterprise, change) =>
-        {
-            if (PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || asked.Category is not { } category || !Enum.IsDefined(category)
-                || category is Category.SeatHolder or Category.Guest or Category.Instructor)
+        return Change(
+            by,
+            id,
+            asked.RequestId,
+            EnterpriseActions.Declare,
+            $"declare {id} {asked.Category} {name}",
+            async (enterprise, change) =>
             {
-                return Rulebook.Invalid;
-            }
+                if (
+                    PlainText.CodePoints(name) is 0 or > RosterPath.NameMost
+                    || asked.Category is not { } category
+                    || !Enum.IsDefined(category)
+                    || category is Category.SeatHolder or Category.Guest or Category.Instructor
+                )
+                {
+                    return Rulebook.Invalid;
+                }
 
-            var (member, refusal) = await Person(asked.Number, name);
-            if (refusal is not null)
-            {
-                return refusal;
-            }
+                var (member, refusal) = await Person(asked.Number, name);
+                if (refusal is not null)
+                {
+                    return refusal;
+                }
 
-            var declared = await registry.Declared(id);
-            if (declared.Any(d => member is null ? d.Member is null && d.Name == name : d.Member == member))
-            {
-                return EnterpriseRefusals.Declared;
-            }
+                var declared = await registry.Declared(id);
+                if (declared.Any(d => member is null ? d.Member is null && d.Name == name : d.Member == member))
+                {
+                    return EnterpriseRefusals.Declared;
+                }
 
-            var declaration = Ids.New("d-");
-            return declared.Count >= DeclaredMost ? EnterpriseRefusals.DeclaredMost : TreeService.Touch(enterprise.Node)
-                .Must($"""
-                    insert into enterprise_member (id, enterprise, name, category, member, at)
-                    values ({declaration}, {id}, {name}, {category}, nullif({member ?? ""}, ''), {change.At})
-                    """)
-                .Answer(OrganisationAnswer.Text(declaration));
-        });
+                var declaration = Ids.New("d-");
+                return declared.Count >= DeclaredMost
+                    ? EnterpriseRefusals.DeclaredMost
+                    : TreeService
+                        .Touch(enterprise.Node)
+                        .Must(
+                            $"""
+                            insert into enterprise_member (id, enterprise, name, category, member, at)
+                            values ({declaration}, {id}, {name}, {category}, nullif({member ?? ""}, ''), {change.At})
+                            """
+                        )
+                        .Answer(OrganisationAnswer.Text(declaration));
+            }
+        );
     }
 
     public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember asked) =>
-        Change(by, id, asked.RequestId, EnterpriseActions.Withdraw, $"withdraw {id} {asked.Id}", async (enterprise, change) =>
-            (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared ? Rulebook.NotFound : TreeService.Touch(enterprise.Node)
-                .Must($"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null")
-                .Answer(OrganisationAnswer.Text(asked.Id!))
-                .Then(await guard.BeforeEnd(declared.Member, asked.OtherCause)));
+        Change(
+            by,
+            id,
+            asked.RequestId,
+            EnterpriseActions.Withdraw,
+            $"withdraw {id} {asked.Id}",
+            async (enterprise, change) =>
+                (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared
+                    ? Rulebook.NotFound
+                    : TreeService
+                        .Touch(enterprise.Node)
+                        .Must(
+                            $"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null"
+                        )
+                        .Answer(OrganisationAnswer.Text(asked.Id!))
+                        .Then(await guard.BeforeEnd(declared.Member, asked.OtherCause))
+        );
 
     public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat asked)
     {
@@ -165,112 +271,179 @@ public sealed class EnterpriseService(
             }
 
             var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
-            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category) ? EnterpriseRefusals.SeatMember : TreeService.Touch(node, member)
-                .Must(Note(id, "seated", change))
-                .Must($"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null")
-                .May($"""
-                    insert into membership (member, node, since, kind) select {member}, {node}, {change.At}, 'Seat'
-                    where not exists (select 1 from membership where member = {member} and node = {node} and kind = 'Seat' and until is null)
-                    """)
-                .Answer(OrganisationAnswer.Text(id));
+            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category)
+                ? EnterpriseRefusals.SeatMember
+                : TreeService
+                    .Touch(node, member)
+                    .Must(Note(id, "seated", change))
+                    .Must($"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null")
+                    .May(
+                        $"""
+                        insert into membership (member, node, since, kind) select {member}, {node}, {change.At}, 'Seat'
+                        where not exists (select 1 from membership where member = {member} and node = {node}
+                            and kind = 'Seat' and until is null)
+                        """
+                    )
+                    .Answer(OrganisationAnswer.Text(id));
         });
     }
 
     public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat asked) =>
         Change(by, id, asked.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
-            enterprise.HolderId is null ? EnterpriseRefusals.SeatNone
-            : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change).Answer(OrganisationAnswer.Text(id)));
+            enterprise.HolderId is null
+                ? EnterpriseRefusals.SeatNone
+                : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change)
+                    .Answer(OrganisationAnswer.Text(id))
+        );
 
     public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise asked) =>
-        Change(by, id, asked.RequestId, EnterpriseActions.End, $"end {id} {asked.Into} {asked.To}", async (enterprise, change) =>
-        {
-            var merged = !string.IsNullOrEmpty(asked.Into);
-            if (merged)
+        Change(
+            by,
+            id,
+            asked.RequestId,
+            EnterpriseActions.End,
+            $"end {id} {asked.Into} {asked.To}",
+            async (enterprise, change) =>
             {
-                if (asked.Into == id || await registry.One(asked.Into) is not { } into || TreeRules.AskBelow(by, into.NodePath) is not null)
+                var merged = !string.IsNullOrEmpty(asked.Into);
+                if (merged)
                 {
-                    return Rulebook.NotFound;
+                    if (
+                        asked.Into == id
+                        || await registry.One(asked.Into) is not { } into
+                        || TreeRules.AskBelow(by, into.NodePath) is not null
+                    )
+                    {
+                        return Rulebook.NotFound;
+                    }
+
+                    if (into.State != EnterpriseState.Active)
+                    {
+                        return EnterpriseRefusals.Ended;
+                    }
                 }
 
-                if (into.State != EnterpriseState.Active)
+                // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
+                var fold =
+                    string.IsNullOrEmpty(asked.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
+                    : enterprise.Cover != UnitCover.Own ? TreeRefusals.Target
+                    : await tree.Fold(by, enterprise.Node, asked.To, "merged", change);
+                if (fold.Refusal is not null)
                 {
-                    return EnterpriseRefusals.Ended;
+                    return fold;
                 }
-            }
 
-            // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
-            var fold = string.IsNullOrEmpty(asked.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
-                : enterprise.Cover != UnitCover.Own ? TreeRefusals.Target
-                : await tree.Fold(by, enterprise.Node, asked.To, "merged", change);
-            if (fold.Refusal is not null)
-            {
-                return fold;
-            }
+                var changes = Vacate(TreeService.Touch(enterprise.Node), enterprise, change)
+                    .Must(Note(id, merged ? "merged" : "closed", change))
+                    .Must(
+                        $"""
+                        update enterprise set state = {(
+                            merged ? EnterpriseState.Merged : EnterpriseState.Closed
+                        )}, merged_into = nullif({asked.Into ?? ""}, '')
+                        where id = {id}
+                        """
+                    );
+                if (merged)
+                {
+                    changes.May(
+                        $"""
+                        update enterprise_member set enterprise = {asked.Into}
+                        where enterprise = {id} and ended_at is null and not exists (
+                            select 1 from enterprise_member d
+                            where d.enterprise = {asked.Into} and d.ended_at is null and d.member is not null
+                                and d.member = enterprise_member.member)
+                        """
+                    );
+                }
 
-            var changes = Vacate(TreeService.Touch(enterprise.Node), enterprise, change)
-                .Must(Note(id, merged ? "merged" : "closed", change))
-                .Must($"""
-                    update enterprise set state = {(merged ? EnterpriseState.Merged : EnterpriseState.Closed)}, merged_into = nullif({asked.Into ?? ""}, '')
-                    where id = {id}
-                    """);
-            if (merged)
-            {
-                changes.May($"""
-                    update enterprise_member set enterprise = {asked.Into}
-                    where enterprise = {id} and ended_at is null and not exists (
-                        select 1 from enterprise_member d
-                        where d.enterprise = {asked.Into} and d.ended_at is null and d.member is not null and d.member = enterprise_member.member)
-                    """);
+                var moved = OrganisationAnswer.Parse(fold.Result);
+                return changes.Then(fold).Answer(OrganisationAnswer.Text(id, moved.Nodes, moved.Members));
             }
-
-            var moved = OrganisationAnswer.Parse(fold.Result);
-            return changes.Then(fold).Answer(OrganisationAnswer.Text(id, moved.Nodes, moved.Members));
-        });
+        );
 
     /// <summary>
     /// Founds the organisation of an enterprise in one commit: the node, the cover, those of its people whom the officer may
     /// place, and the end of the seat.
     /// </summary>
     public Task<OrganisationAnswer> Found(Actor by, FoundNode asked) => tree.Found(by, asked, async (node, change) =>
-    {
-        if (await registry.One(asked.Enterprise) is not { } enterprise)
         {
-            return Rulebook.NotFound;
-        }
+            if (await registry.One(asked.Enterprise) is not { } enterprise)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var cover = asked.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
-        var refusal = TreeRules.AskBelow(by, enterprise.NodePath)
-            ?? (enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : asked.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee) ? TreeRefusals.Kind
-            : enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch
-            : cover == UnitCover.Own && enterprise.Full < policy.Value.FullForBranch ? EnterpriseRefusals.Full
-            : null);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
+            var cover = asked.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
+            var refusal = TreeRules.AskBelow(by, enterprise.NodePath)
+                ?? (
+                    enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+                    : asked.Kind
+                        is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee)
+                        ? TreeRefusals.Kind
+                    : enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch
+                    : cover == UnitCover.Own && enterprise.Full < policy.Value.FullForBranch ? EnterpriseRefusals.Full
+                    : null
+                );
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var movers = await Movers(by, enterprise, cover);
-        var changes = Cover(TreeService.Touch([enterprise.Node, .. movers.Select(static m => m.Member)]), enterprise.Id, node, cover, change)
-            .Write(movers.Select(m => new StandingChange(
-                m.Member, m.Version, node, m.Category, m.Relation, change.At, "founded", enterprise.Id, change.Actor)));
-        return (cover == UnitCover.Own ? Vacate(changes, enterprise, change) : changes)
-            .Answer(OrganisationAnswer.Text(node, 1, movers.Count, enterprise.Party > movers.Count ? TreeWarning.TransferNeeded : null));
-    });
+            var movers = await Movers(by, enterprise, cover);
+            var changes = Cover(
+                    TreeService.Touch([enterprise.Node, .. movers.Select(static m => m.Member)]),
+                    enterprise.Id,
+                    node,
+                    cover,
+                    change
+                )
+                .Write(
+                    movers.Select(m => new StandingChange(
+                        m.Member,
+                        m.Version,
+                        node,
+                        m.Category,
+                        m.Relation,
+                        change.At,
+                        "founded",
+                        enterprise.Id,
+                        change.Actor
+                    ))
+                );
+            return (cover == UnitCover.Own ? Vacate(changes, enterprise, change) : changes).Answer(
+                OrganisationAnswer.Text(
+                    node,
+                    1,
+                    movers.Count,
+                    enterprise.Party > movers.Count ? TreeWarning.TransferNeeded : null
+                )
+            );
+        });
 
     // Those on the roster of the node that covered the enterprise go along, and the seat's holder where the officer may place
     // a member there. Everyone else has a branch that has to let them go first: a transfer (rules §7).
     private async Task<List<Standing>> Movers(Actor by, Enterprise enterprise, UnitCover cover)
     {
-        List<Standing> movers = [.. await database.Query<Standing>($"""
-            select m.id as member, m.version, m.node, m.category, m.relation from member m
-            where m.node = {enterprise.Node} and m.category in ('Full', 'Probationary', 'Disciplined')
-                and m.id in (select d.member from enterprise_member d where d.enterprise = {enterprise.Id} and d.ended_at is null)
-            order by m.id
-            """)];
-        if (cover == UnitCover.Own && enterprise.HolderId is { } holder && movers.All(m => m.Member != holder)
-            && await organisation.Standing(holder, default) is { } head && Rights.IsPartyMember(head.Category)
-            && await organisation.Actor(holder, default) is { } there && TreeRules.AskBelow(by, there.Path) is null)
+        List<Standing> movers =
+        [
+            .. await database.Query<Standing>(
+                $"""
+                select m.id as member, m.version, m.node, m.category, m.relation from member m
+                where m.node = {enterprise.Node} and m.category in ('Full', 'Probationary', 'Disciplined')
+                    and m.id in (select d.member from enterprise_member d where d.enterprise = {enterprise.Id}
+                        and d.ended_at is null)
+                order by m.id
+                """
+            ),
+        ];
+        if (
+            cover == UnitCover.Own
+            && enterprise.HolderId is { } holder
+            && movers.All(m => m.Member != holder)
+            && await organisation.Standing(holder, default) is { } head
+            && Rights.IsPartyMember(head.Category)
+            && await organisation.Actor(holder, default) is { } there
+            && TreeRules.AskBelow(by, there.Path) is null
+        )
         {
             movers.Add(head);
         }
@@ -279,32 +452,49 @@ public sealed class EnterpriseService(
     }
 
     private Task<OrganisationAnswer> Change(
-        Actor by, string id, string? request, string action, string subject, Func<Enterprise, TreeEvent, Task<Changes>> decide) =>
-        tree.Run(by, request, action, subject, async change =>
-            await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.NotFound
+        Actor by,
+        string id,
+        string? request,
+        string action,
+        string subject,
+        Func<Enterprise, TreeEvent, Task<Changes>> decide
+    ) => tree.Run(by, request, action, subject, async change => await registry.One(id) is not { } enterprise
+            || !Rights.IsOfficerOf(by, enterprise.NodePath)
+                ? Rulebook.NotFound
             : TreeRules.AskBelow(by, enterprise.NodePath) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : await decide(enterprise, change));
 
-    private static Changes Cover(Changes changes, string id, string node, UnitCover cover, TreeEvent change) => changes
-        .Must(Note(id, "covered", change))
-        .Must($"update enterprise set node = {node}, cover = {cover} where id = {id}");
+    private static Changes Cover(Changes changes, string id, string node, UnitCover cover, TreeEvent change) =>
+        changes
+            .Must(Note(id, "covered", change))
+            .Must($"update enterprise set node = {node}, cover = {cover} where id = {id}");
 
-    private static Changes Vacate(Changes changes, Enterprise enterprise, TreeEvent change) => enterprise.HolderId is not { } holder ? changes : changes
-        .Must(Note(enterprise.Id, "unseated", change))
-        .Must($"update enterprise set holder = null, seat = null where id = {enterprise.Id} and holder = {holder}")
-        // The same person may hold the seat of another enterprise on the same node.
-        .May($"""
-            update membership set until = {change.At}
-            where member = {holder} and node = {enterprise.Seat} and kind = 'Seat' and until is null
-                and not exists (select 1 from enterprise where holder = {holder} and seat = {enterprise.Seat} and state = 'Active')
-            """);
+    private static Changes Vacate(Changes changes, Enterprise enterprise, TreeEvent change) =>
+        enterprise.HolderId is not { } holder
+            ? changes
+            : changes
+                .Must(Note(enterprise.Id, "unseated", change))
+                .Must(
+                    $"update enterprise set holder = null, seat = null where id = {enterprise.Id} and holder = {holder}"
+                )
+                // The same person may hold the seat of another enterprise on the same node.
+                .May(
+                    $"""
+                    update membership set until = {change.At}
+                    where member = {holder} and node = {enterprise.Seat} and kind = 'Seat' and until is null
+                        and not exists (select 1 from enterprise where holder = {holder} and seat = {enterprise.Seat}
+                            and state = 'Active')
+                    """
+                );
 
     /// <summary>Notes a change while the row still says what was.</summary>
-    private static Sql Note(string id, string cause, TreeEvent change) => $"""
-        insert into enterprise_change (enterprise, version, at, cause, actor, name, node)
-        select id, {change.Version}, {change.At}, {cause}, {change.Actor}, name, node from enterprise where id = {id} and state = 'Active'
-        """;
+    private static Sql Note(string id, string cause, TreeEvent change) =>
+        $"""
+            insert into enterprise_change (enterprise, version, at, cause, actor, name, node)
+            select id, {change.Version}, {change.At}, {cause}, {change.Actor}, name, node from enterprise
+                where id = {id} and state = 'Active'
+            """;
 
     private async Task<(string? Member, Refusal? Refusal)> Person(string? typed, string name)
     {
@@ -314,13 +504,17 @@ public sealed class EnterpriseService(
         }
 
         return RegistrationNumber.Parse(typed, out var number) is { } refusal ? (null, refusal)
-            : await database.First<string>($"select id from member where number = {number} and name = {name}") is { } member ? (member, null)
+            : await database.First<string>($"select id from member where number = {number} and name = {name}")
+                is { } member
+                ? (member, null)
             : (null, EnterpriseRefusals.Member);
     }
 
-    internal static bool Covers(NodeKind kind) => TreeRules.InTree(kind) && kind is not (NodeKind.Group or NodeKind.Alliance);
+    internal static bool Covers(NodeKind kind) =>
+        TreeRules.InTree(kind) && kind is not (NodeKind.Group or NodeKind.Alliance);
 
-    internal static UnitCover CoverOf(NodeKind kind) => kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Regional;
+    internal static UnitCover CoverOf(NodeKind kind) =>
+        kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Regional;
 
     /// <summary>What is typed about an enterprise.</summary>
     private sealed record Fields(string Name, string Region, string Industry, int Staff)
@@ -335,7 +529,10 @@ public sealed class EnterpriseService(
         public Refusal? Ask() =>
             !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
             : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? EnterpriseRefusals.Name
-            : PlainText.CodePoints(Region) > FieldMost || PlainText.CodePoints(Industry) > FieldMost || Staff is < 0 or > StaffMost ? EnterpriseRefusals.Fields
+            : PlainText.CodePoints(Region) > FieldMost
+            || PlainText.CodePoints(Industry) > FieldMost
+            || Staff is < 0 or > StaffMost
+                ? EnterpriseRefusals.Fields
             : null;
 
         public override string ToString() => $"{Staff}{Kind}{Large} {Region} {Industry} {Name}";

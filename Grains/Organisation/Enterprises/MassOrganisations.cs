@@ -4,7 +4,12 @@ using Storage;
 namespace Grains.Organisation;
 
 /// <summary>工会, 共青团, 妇联. The names are stored; never rename one.</summary>
-public enum MassKind { Union, Youth, Women }
+public enum MassKind
+{
+    Union,
+    Youth,
+    Women,
+}
 
 /// <summary>Records a founding. Without <paramref name="FoundedOn"/> it withdraws one that was entered by mistake.</summary>
 public sealed record SetMassOrganisation(string? RequestId, MassKind? Kind, [Optional] DateOnly? FoundedOn);
@@ -13,27 +18,46 @@ public sealed record SetMassOrganisation(string? RequestId, MassKind? Kind, [Opt
 public sealed record MassOrganisation(MassKind Kind, DateOnly FoundedOn);
 
 /// <summary>The unions, youth leagues and women's federations of enterprises, which can come before a branch.</summary>
-public sealed class MassOrganisations(CommandRunner commands, HubDatabase database, EnterpriseRegistry registry, HubCalendar calendar) : IFeature
+public sealed class MassOrganisations(
+    CommandRunner commands,
+    HubDatabase database,
+    EnterpriseRegistry registry,
+    HubCalendar calendar
+) : IFeature
 {
     private static readonly DateOnly Earliest = new(1921, 1, 1);
 
-    public Task<Refusal?> Set(Actor by, string id, SetMassOrganisation asked) => commands.Run(by.Member, asked.RequestId, $"mass {id} {asked.Kind} {asked.FoundedOn:O}", async now =>
-    {
-        if (await registry.One(id) is not { } enterprise || Rights.AskPersonnel(by, enterprise.NodePath) is not null)
+    public Task<Refusal?> Set(Actor by, string id, SetMassOrganisation asked) =>
+        commands.Run(by.Member, asked.RequestId, $"mass {id} {asked.Kind} {asked.FoundedOn:O}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await registry.One(id) is not { } enterprise
+                || Rights.AskPersonnel(by, enterprise.NodePath) is not null
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var changes = new Changes().Audit(EnterpriseActions.Mass, id, $"{asked.Kind} {asked.FoundedOn:O}").TellPage(enterprise.Node, "coverage", id);
-        return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : asked.Kind is not { } kind || !Enum.IsDefined(kind) || asked.FoundedOn < Earliest || asked.FoundedOn > calendar.DateOf(now) ? EnterpriseRefusals.MassFounded
-            : asked.FoundedOn is not { } day ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
-            : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
-            : changes.Must(Founded(id, kind, day, by.Member, now));
-    });
+            var changes = new Changes()
+                .Audit(EnterpriseActions.Mass, id, $"{asked.Kind} {asked.FoundedOn:O}")
+                .TellPage(enterprise.Node, "coverage", id);
+            return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+                : asked.Kind is not { } kind
+                || !Enum.IsDefined(kind)
+                || asked.FoundedOn < Earliest
+                || asked.FoundedOn > calendar.DateOf(now)
+                    ? EnterpriseRefusals.MassFounded
+                : asked.FoundedOn is not { } day
+                    ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
+                : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
+                : changes.Must(Founded(id, kind, day, by.Member, now));
+        });
 
     public Task<IReadOnlyList<MassOrganisation>> Of(string enterprise, CancellationToken cancellation = default) =>
-        database.Query<MassOrganisation>($"select kind, founded_on from mass_organisation where enterprise = {enterprise} order by founded_on, kind", cancellation);
+        database.Query<MassOrganisation>(
+            $"select kind, founded_on from mass_organisation where enterprise = {enterprise} order by founded_on, kind",
+            cancellation
+        );
 
     public static Sql Founded(string enterprise, MassKind kind, DateOnly day, string by, DateTimeOffset at) =>
         $"insert into mass_organisation (enterprise, kind, founded_on, entered_by, at) values ({enterprise}, {kind}, {day}, {by}, {at})";

@@ -31,12 +31,16 @@ public enum UnitAdvice
 {
     /// <summary>As it is.</summary>
     Keep,
+
     /// <summary>Found a branch of its own.</summary>
     OwnBranch,
+
     /// <summary>Join a joint branch that has room.</summary>
     JoinJoint,
+
     /// <summary>Found a joint branch with others nearby.</summary>
     FoundJoint,
+
     /// <summary>A regional organisation looks after it.</summary>
     Regional,
 }
@@ -48,15 +52,24 @@ public enum UnitHint
     BranchCommittee,
     GeneralBranch,
     Committee,
+
     /// <summary>No organisation of its own: a seat brings its head to the table.</summary>
     Seat,
 }
 
 /// <summary>What the advice is made of.</summary>
 /// <param name="Party">Declared members of the Party; <paramref name="Full"/>: the full ones among them.</param>
-/// <param name="Neighbours">Other enterprises of the region that have members and neither a branch nor a joint branch.</param>
+/// <param name="Neighbours">
+/// Other enterprises of the region that have members and neither a branch nor a joint branch.
+/// </param>
 public sealed record UnitFacts(
-    int Party, int Full, UnitCover Cover, bool Seated, JointCandidate? Joint, int Neighbours);
+    int Party,
+    int Full,
+    UnitCover Cover,
+    bool Seated,
+    JointCandidate? Joint,
+    int Neighbours
+);
 
 /// <summary>The joint branch of the region with most room.</summary>
 [method: ExplicitConstructor]
@@ -74,11 +87,19 @@ public sealed record UnitSuggestion(UnitAdvice Advice, string Rule, string? Node
             UnitHint?[] hints =
             [
                 policy.CommitteeFrom > 0 && facts.Party >= policy.CommitteeFrom ? UnitHint.Committee
-                    : policy.GeneralBranchAbove > 0 && facts.Party > policy.GeneralBranchAbove ? UnitHint.GeneralBranch : null,
-                policy.FullForBranchCommittee > 0 && facts.Full >= policy.FullForBranchCommittee ? UnitHint.BranchCommittee : null,
+                : policy.GeneralBranchAbove > 0 && facts.Party > policy.GeneralBranchAbove ? UnitHint.GeneralBranch
+                : null,
+                policy.FullForBranchCommittee > 0 && facts.Full >= policy.FullForBranchCommittee
+                    ? UnitHint.BranchCommittee
+                    : null,
             ];
             return new(
-                facts.Cover == UnitCover.Own ? UnitAdvice.Keep : UnitAdvice.OwnBranch, "unit.own-branch", null, null, [.. hints.OfType<UnitHint>()]);
+                facts.Cover == UnitCover.Own ? UnitAdvice.Keep : UnitAdvice.OwnBranch,
+                "unit.own-branch",
+                null,
+                null,
+                [.. hints.OfType<UnitHint>()]
+            );
         }
 
         if (facts.Cover == UnitCover.Own)

@@ -5,22 +5,40 @@ namespace Grains.Organisation;
 /// <summary>A claim as an officer sees it: what was typed, and what the roster says to it.</summary>
 /// <param name="Branch">Of the person whom it means.</param>
 public sealed record ClaimLine(
-    string Id, string Name, string Phone, string Digits, DateTimeOffset At, ClaimVerdict Verdict, string? Branch);
+    string Id,
+    string Name,
+    string Phone,
+    string Digits,
+    DateTimeOffset At,
+    ClaimVerdict Verdict,
+    string? Branch
+);
 
 /// <summary>Confirms claims, or turns them down: all of them or none.</summary>
 public sealed record DecideClaims(string? RequestId, string[]? Claims, bool? Confirm);
 
-/// <summary>The officers' side of claims. They are compared with the roster whenever they are read or decided.</summary>
-public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, PrivacyService privacy, InvitationNews news) : IFeature, IDesk
+/// <summary>
+/// The officers' side of claims. They are compared with the roster whenever they are read or decided.
+/// </summary>
+public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, PrivacyService privacy, InvitationNews news)
+    : IFeature,
+        IDesk
 {
     public const int AtOnce = 200;
 
     /// <summary>What waits for an officer who keeps the files of the node at this path, the oldest first.</summary>
     public async Task<ClaimLine[]> Waiting(Actor by, string path, DateTimeOffset now) =>
-    [
-        .. (await Judged(by, path, now)).Select(static it =>
-            new ClaimLine(it.Claim.Id, it.Claim.Name, it.Claim.Phone, it.Claim.Digits, it.Claim.At, it.Verdict, it.Person?.Branch)),
-    ];
+        [
+            .. (await Judged(by, path, now)).Select(static it => new ClaimLine(
+                it.Claim.Id,
+                it.Claim.Name,
+                it.Claim.Phone,
+                it.Claim.Digits,
+                it.Claim.At,
+                it.Verdict,
+                it.Person?.Branch
+            )),
+        ];
 
     /// <param name="node">One whose files the officer keeps.</param>
     public Task<Refusal?> Decide(Actor by, NodeRow node, DecideClaims asked) =>
@@ -32,42 +50,64 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
             }
 
             var chosen = (await Judged(by, node.Path, now)).FindAll(it => asked.Claims.Contains(it.Claim.Id));
-            return chosen.Count < asked.Claims.Distinct().Count() || (confirm && !chosen.TrueForAll(static it => it.MayBeConfirmed))
+            return
+                chosen.Count < asked.Claims.Distinct().Count()
+                || (confirm && !chosen.TrueForAll(static it => it.MayBeConfirmed))
                 ? InvitationRefusals.Claim
-                : chosen.Aggregate(await news.Around(node.Path), (all, it) => all.Then(confirm ? Confirm(by, it, now) : Refuse(node, it)));
+                : chosen.Aggregate(await news.Around(node.Path), (all, it) =>
+                    all.Then(confirm ? Confirm(by, it, now) : Refuse(node, it))
+                );
         });
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         await DeskScope.Read<Matter>(DeskScope.PathsOf(officer), async path =>
-        [
-            .. (await Judged(officer, path, now)).Select(it => new Matter(MatterKind.Claim, it.Claim.Id, it.Claim.Name, it.Claim.At, null)
-            {
-                To = $"/org/invite?node={NodePaths.Upwards(path)[0]}",
-            }),
-        ]);
+            [
+                .. (await Judged(officer, path, now)).Select(it => new Matter(
+                    MatterKind.Claim,
+                    it.Claim.Id,
+                    it.Claim.Name,
+                    it.Claim.At,
+                    null
+                )
+                {
+                    To = $"/org/invite?node={NodePaths.Upwards(path)[0]}",
+                }),
+            ]
+        );
 
     private static Changes Confirm(Actor by, JudgedClaim it, DateTimeOffset now)
     {
         var (claim, member) = (it.Claim, it.Person!.Id);
         return new Changes()
-            .Must($"""
+            .Must(
+                $"""
                 update account_claim set state = 'Confirmed', member = {member}
-                where id = {claim.Id} and state = 'Waiting' and not {HasPost($"{member}", now)} and not {IsReserved($"{member}")}
-                """)
+                where id = {claim.Id} and state = 'Waiting' and not {HasPost($"{member}", now)} and not {IsReserved(
+                    $"{member}"
+                )}
+                """
+            )
             .Then(Joining.Open(member, claim.Hash, by.Member, now, isClaim: true))
             // Without a phone on the roster they could not sign in a second time: they do not know their number.
-            .May($"""
+            .May(
+                $"""
                 update member set phone = {claim.Phone}, phone_by = {by.Member}, phone_at = {now}
-                where id = {member} and coalesce(phone, '') = '' and not exists (select 1 from member o where o.phone = {claim.Phone})
-                """)
+                where id = {member} and coalesce(phone, '') = '' and not exists (select 1 from member o
+                    where o.phone = {claim.Phone})
+                """
+            )
             .Audit(InvitationActions.Confirm, member);
     }
 
-    private static Changes Refuse(NodeRow node, JudgedClaim it) => new Changes()
-        .Must($"""
-            update account_claim set state = 'Refused', name = '', phone = '', hash = '' where id = {it.Claim.Id} and state = 'Waiting'
-            """)
-        .Audit(InvitationActions.Refuse, node.Id);
+    private static Changes Refuse(NodeRow node, JudgedClaim it) =>
+        new Changes()
+            .Must(
+                $"""
+                update account_claim set state = 'Refused', name = '', phone = '', hash = '' where id = {it.Claim.Id}
+                    and state = 'Waiting'
+                """
+            )
+            .Audit(InvitationActions.Refuse, node.Id);
 
     private static Sql HasPost(Sql member, DateTimeOffset now) =>
         $"exists (select 1 from office o where o.member = {member} and o.ended_at is null and (o.until is null or o.until > {now}))";
@@ -79,14 +119,16 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
     // A member of the node may have scanned the code of any organisation on their line, so all of those are judged together.
     private async Task<List<JudgedClaim>> Judged(Actor by, string path, DateTimeOffset now)
     {
-        var claims = await database.Query<WaitingClaim>($"""
+        var claims = await database.Query<WaitingClaim>(
+            $"""
             select c.id, n.path, c.name, c.phone, c.hash, c.digits, c.at,
                 case when exists (select 1 from member m where m.phone = c.phone) then 1 else 0 end as is_phone_known
             from account_claim c join node n on n.id = c.node
             where c.state = 'Waiting' and c.until > {now}
                 and (n.id in {NodePaths.Upwards(path)} or (n.path > {path} and n.path < {Paths.End(path)}))
             order by c.at, c.id
-            """);
+            """
+        );
         if (claims.Count == 0)
         {
             return [];
@@ -94,8 +136,13 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
 
         var people = await Meant(claims, now);
         var settings = await privacy.OfAsync([.. people.Select(static it => it.Id)], default);
-        return ClaimRules.Judge(claims, people)
-            .ConvertAll(it => it.Person is not { } person || IsShown(person) ? it : new JudgedClaim(it.Claim, null, ClaimVerdict.Unknown))
+        return ClaimRules
+            .Judge(claims, people)
+            .ConvertAll(it =>
+                it.Person is not { } person || IsShown(person)
+                    ? it
+                    : new JudgedClaim(it.Claim, null, ClaimVerdict.Unknown)
+            )
             .FindAll(it => (it.Person?.Path ?? it.Claim.Path).StartsWith(path, StringComparison.Ordinal));
 
         // Otherwise an officer could find out, by a claim of their own, about somebody who hides from them.
@@ -106,13 +153,23 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
     private Task<IReadOnlyList<Claimable>> Meant(IReadOnlyList<WaitingClaim> claims, DateTimeOffset now)
     {
         var top = claims.MinBy(static it => it.Path.Length)!.Path;
-        top = claims.All(it => it.Path.StartsWith(top, StringComparison.Ordinal)) ? top : $"/{NodePaths.Upwards(top)[^1]}/";
-        string[] names = [.. claims.Select(static it => it.Name).Distinct()], phones = [.. claims.Select(static it => it.Phone).Distinct()];
-        return database.Query<Claimable>($"""
-            select m.id, m.name, m.phone, n.path, n.name as branch, case when {HasPost($"m.id", now)} then 1 else 0 end as has_post,
+        top = claims.All(it => it.Path.StartsWith(top, StringComparison.Ordinal))
+            ? top
+            : $"/{NodePaths.Upwards(top)[^1]}/";
+        string[] names = [.. claims.Select(static it => it.Name).Distinct()],
+            phones = [.. claims.Select(static it => it.Phone).Distinct()];
+        return database.Query<Claimable>(
+            $"""
+            select m.id, m.name, m.phone, n.path, n.name as branch, case when {HasPost(
+                $"m.id",
+                now
+            )} then 1 else 0 end as has_post,
                 case when {SignedIn.Ever($"m.id")} or {IsReserved($"m.id")} then 1 else 0 end as is_active
             from member m join node n on n.id = m.node
-            where n.path >= {top} and n.path < {Paths.End(top)} and n.dissolved_at is null and (m.name in {names} or m.phone in {phones})
-            """);
+            where n.path >= {top} and n.path < {Paths.End(
+                top
+            )} and n.dissolved_at is null and (m.name in {names} or m.phone in {phones})
+            """
+        );
     }
 }

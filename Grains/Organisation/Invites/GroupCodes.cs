@@ -10,7 +10,9 @@ public sealed record GroupCode(string Secret, DateTimeOffset Until)
     public override string ToString() => nameof(GroupCode);
 }
 
-/// <summary>One code for everybody in an organisation and below it. It opens no account: it lets people ask for theirs.</summary>
+/// <summary>
+/// One code for everybody in an organisation and below it. It opens no account: it lets people ask for theirs.
+/// </summary>
 public sealed class GroupCodes(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>The node's code, valid for the full time from now on.</summary>
@@ -21,18 +23,25 @@ public sealed class GroupCodes(CommandRunner commands, HubDatabase database, Tim
         var refusal = await commands.Run(
             new Changes()
                 .May($"delete from group_code where node = {node} and (until <= {now} or {renew} = 1)")
-                .May($"""
-                    insert into group_code (node, secret, until) values ({node}, {Ids.New("")}, {now + AccountLimits.CodeLife})
+                .May(
+                    $"""
+                    insert into group_code (node, secret, until) values ({node}, {Ids.New("")}, {now
+                        + AccountLimits.CodeLife})
                     on conflict (node) do update set until = excluded.until
-                    """)
+                    """
+                )
                 .Audit(InvitationActions.GroupCode, node),
-            by.Member);
+            by.Member
+        );
         return (refusal, await database.First<GroupCode>($"select secret, until from group_code where node = {node}"));
     }
 
     /// <summary>The organisation whose code it is; null where it is unknown, replaced or expired.</summary>
-    public Task<NodeRow?> Find(string? secret) => database.First<NodeRow>($"""
-        select n.id, n.parent, n.kind, n.name, n.path from group_code c join node n on n.id = c.node
-        where c.secret = {secret ?? ""} and c.until > {clock.Now()} and n.dissolved_at is null
-        """);
+    public Task<NodeRow?> Find(string? secret) =>
+        database.First<NodeRow>(
+            $"""
+            select n.id, n.parent, n.kind, n.name, n.path from group_code c join node n on n.id = c.node
+            where c.secret = {secret ?? ""} and c.until > {clock.Now()} and n.dissolved_at is null
+            """
+        );
 }

@@ -11,16 +11,22 @@ internal static class Joining
     /// the one who chose it, so dues stay locked as after a sign-in code.
     /// </summary>
     /// <param name="officer">Null for the first secretary, for whom the set-up link vouches.</param>
-    /// <param name="isClaim">Its owner is not there to be signed in. Until they are, a slip can still replace the password.</param>
+    /// <param name="isClaim">
+    /// Its owner is not there to be signed in. Until they are, a slip can still replace the password.
+    /// </param>
     public static Changes Open(string member, string hash, string? officer, DateTimeOffset now, bool isClaim = false)
     {
         var changes = new Changes()
-            .May($"insert into credential (member, hash, must_change, failures) values ({member}, '', 1, 0) on conflict do nothing")
-            .Must($"""
+            .May(
+                $"insert into credential (member, hash, must_change, failures) values ({member}, '', 1, 0) on conflict do nothing"
+            )
+            .Must(
+                $"""
                 update credential set hash = {hash}, must_change = 0, code_until = null, claimed = {isClaim}
                 where member = {member} and locked_at is null and (must_change = 1 or hash = '' or claimed = 1)
                     and not {SignedIn.Ever($"{member}")}
-                """)
+                """
+            )
             .May($"delete from slip where member = {member}");
         return officer is null ? changes : changes.Then(IdentityLock.AfterInvitation(member, officer, now));
     }

@@ -11,39 +11,62 @@ public sealed record SlipHolder(string Slip, Actor Member, string Branch, string
 /// sign-in code may give a slip, and that is asked again when it is used. A new slip replaces the old one, and nothing else.
 /// </summary>
 public sealed class Slips(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, InvitationNews news, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    InvitationNews news,
+    TimeProvider clock
+) : IFeature
 {
     public const int AtOnce = 500;
 
     /// <summary>Gives all of the slips or none. Answers until when they are valid.</summary>
     /// <param name="codes">The code for each member; only its hash is kept.</param>
-    public async Task<(Refusal? Refusal, DateTimeOffset Until)> Issue(Actor by, NodeRow node, IReadOnlyDictionary<string, string> codes)
+    public async Task<(Refusal? Refusal, DateTimeOffset Until)> Issue(
+        Actor by,
+        NodeRow node,
+        IReadOnlyDictionary<string, string> codes
+    )
     {
         string[] ids = [.. codes.Keys];
         var (members, until) = (await organisation.Actors(ids, default), clock.Now() + AccountLimits.CodeLife);
-        var refusal = ids.Select(id => members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
-            ? AccountRules.AskCode(by, it) : Rulebook.NotFound).FirstOrDefault(static it => it is not null);
+        var refusal = ids.Select(id =>
+                members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
+                    ? AccountRules.AskCode(by, it)
+                    : Rulebook.NotFound
+            )
+            .FirstOrDefault(static it => it is not null);
         if ((refusal ?? (await AnyJoined(ids) ? InvitationRefusals.Joined : null)) is { } refused)
         {
             return (refused, until);
         }
 
-        var changes = ids.Aggregate(new Changes(), static (all, id) => all.Audit(InvitationActions.Slip, id)).Insert(
-            $"slip (member, id, issued_by, until)", codes, it => $"{it.Key}, {IdOf(it.Value)}, {by.Member}, {until}",
-            $"on conflict (member) do update set id = excluded.id, issued_by = excluded.issued_by, until = excluded.until");
+        var changes = ids.Aggregate(new Changes(), static (all, id) => all.Audit(InvitationActions.Slip, id))
+            .Insert(
+                $"slip (member, id, issued_by, until)",
+                codes,
+                it => $"{it.Key}, {IdOf(it.Value)}, {by.Member}, {until}",
+                $"on conflict (member) do update set id = excluded.id, issued_by = excluded.issued_by, until = excluded.until"
+            );
         return (await commands.Run(changes, by.Member), until);
     }
 
     /// <summary>Null where the code is unknown, used or expired, or its issuer could no longer give it.</summary>
     public async Task<SlipHolder?> Find(string code)
     {
-        var slip = await database.First<SlipRow>($"""
-            select s.id, s.member, s.issued_by, n.name as branch from slip s join member m on m.id = s.member join node n on n.id = m.node
+        var slip = await database.First<SlipRow>(
+            $"""
+            select s.id, s.member, s.issued_by, n.name as branch from slip s join member m on m.id = s.member
+                join node n on n.id = m.node
             where s.id = {IdOf(code)} and s.until > {clock.Now()} and not {SignedIn.Ever($"s.member")}
                 and not exists (select 1 from credential c where c.member = s.member and c.locked_at is not null)
-            """);
-        return slip is not null && await organisation.Actor(slip.Member, default) is { } member
-            && await organisation.Actor(slip.IssuedBy, default) is { } issuer && AccountRules.AskCode(issuer, member) is null
+            """
+        );
+        return
+            slip is not null
+            && await organisation.Actor(slip.Member, default) is { } member
+            && await organisation.Actor(slip.IssuedBy, default) is { } issuer
+            && AccountRules.AskCode(issuer, member) is null
             ? new SlipHolder(slip.Id, member, slip.Branch, issuer.Member)
             : null;
     }
@@ -62,10 +85,13 @@ public sealed class Slips(
     }
 
     // Case, spaces and dashes do not matter, as in a sign-in code.
-    private static string IdOf(string code) => SessionToken.IdOf(string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant());
+    private static string IdOf(string code) =>
+        SessionToken.IdOf(string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant());
 
     private async Task<bool> AnyJoined(string[] members) =>
-        await database.First<long>($"select count(*) from member m where m.id in {members} and {SignedIn.Ever($"m.id")}") > 0;
+        await database.First<long>(
+            $"select count(*) from member m where m.id in {members} and {SignedIn.Ever($"m.id")}"
+        ) > 0;
 
     [method: ExplicitConstructor]
     private sealed record SlipRow(string Id, string Member, string IssuedBy, string Branch);

@@ -12,7 +12,10 @@ public interface IMemberGrain : IGrainWithStringKey
     [Alias("award")]
     Task<PointsPush[]> Award(Award[] awards);
 
-    /// <summary>Pushes that a device missed: entries after <paramref name="seq"/>, at most <see cref="MemberLimits.ReplayMost"/>.</summary>
+    /// <summary>
+    /// Pushes that a device missed: entries after <paramref name="seq"/>, at most
+    /// <see cref="MemberLimits.ReplayMost"/>.
+    /// </summary>
     [Alias("replay")]
     Task<PointsPush[]> Replay(long seq);
 }

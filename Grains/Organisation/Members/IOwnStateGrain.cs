@@ -14,7 +14,9 @@ public interface IOwnStateGrain : IGrainWithStringKey
     [Alias("draft")]
     Task<Refusal?> Draft(string place, string text);
 
-    /// <summary>Mutes a gathering, a virtual branch, a life group or a chat, or ends it. The formal branch is always heard.</summary>
+    /// <summary>
+    /// Mutes a gathering, a virtual branch, a life group or a chat, or ends it. The formal branch is always heard.
+    /// </summary>
     [Alias("mute")]
     Task<Refusal?> Mute(string place, bool muted);
 

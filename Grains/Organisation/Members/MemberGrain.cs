@@ -6,7 +6,9 @@ namespace Grains.Organisation;
 /// Serialises a member's awards, so that caps are exact, and tells the member's devices after the commit. A commit that is
 /// not done leaves the award due: the gathering's next tick brings it again.
 /// </summary>
-internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProvider clock, HubCalendar calendar) : Grain, IMemberGrain
+internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProvider clock, HubCalendar calendar)
+    : Grain,
+        IMemberGrain
 {
     private Ledger? _ledger;
 
@@ -18,7 +20,10 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         var visit = $"{PointRules.Visit}/{calendar.DateOf(now):yyyy-MM-dd}";
         if ((await store.BySource(Id, PointRules.Visit, visit, CancellationToken.None)).Count == 0)
         {
-            await Enter([new Award(Id, PointRules.Visit, visit, now)], [new ParticipationFact(Id, "login", visit, now)]);
+            await Enter(
+                [new Award(Id, PointRules.Visit, visit, now)],
+                [new ParticipationFact(Id, "login", visit, now)]
+            );
         }
 
         // Thousands come in at once, and most of them earn nothing more for a while.
@@ -67,12 +72,14 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         return [];
     }
 
-    private async Task<Ledger> Open() => _ledger ??= new Ledger(
-        Id,
-        await store.Head(Id, CancellationToken.None),
-        await store.Rules(CancellationToken.None),
-        store,
-        calendar);
+    private async Task<Ledger> Open() =>
+        _ledger ??= new Ledger(
+            Id,
+            await store.Head(Id, CancellationToken.None),
+            await store.Rules(CancellationToken.None),
+            store,
+            calendar
+        );
 
     private void Push(PointsPush[] pushes)
     {

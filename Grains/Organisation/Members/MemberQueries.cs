@@ -9,7 +9,17 @@ namespace Grains.Organisation;
 /// <param name="Number">Shown to its owner only.</param>
 [method: ExplicitConstructor]
 public sealed record Profile(
-    string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, DateOnly? JoinedOn, string Locale, string Node, string Path)
+    string Id,
+    string Number,
+    string Name,
+    Category Category,
+    Relation Relation,
+    string? Phone,
+    DateOnly? JoinedOn,
+    string Locale,
+    string Node,
+    string Path
+)
 {
     /// <summary>From the root to the member's node.</summary>
     public IReadOnlyList<TreeStep> Line { get; init; } = [];
@@ -18,55 +28,108 @@ public sealed record Profile(
 /// <summary>A member on a list; what the person is to the Party only for who keeps the node's files.</summary>
 [method: ExplicitConstructor]
 public sealed record MemberLine(
-    string Member, string Name, Category? Category, Relation? Relation, string Node, string NodeName, [property: JsonIgnore] string Path);
+    string Member,
+    string Name,
+    Category? Category,
+    Relation? Relation,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path
+);
 
 /// <summary>Reads members one by one and by name. Throws where the database is away.</summary>
 public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFeature
 {
     /// <summary>Null where there is no such member.</summary>
     public async Task<Profile?> Profile(string member, CancellationToken cancellation = default) =>
-        await database.First<Profile>($"""
+        await database.First<Profile>(
+            $"""
             select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, m.locale, m.node, n.path
             from member m join node n on n.id = m.node where m.id = {member}
-            """, cancellation) is { } profile
-            ? profile with { Line = await tree.Line(profile.Path, cancellation) }
+            """,
+            cancellation
+        )
+            is { } profile
+            ? profile with
+            {
+                Line = await tree.Line(profile.Path, cancellation),
+            }
             : null;
 
     /// <summary>A page of the node's own roster by name, after a member of the page before.</summary>
     /// <param name="search">A part of the name; empty for everybody.</param>
     public Task<IReadOnlyList<MemberLine>> OfNode(
-        string node, string search = "", string? after = null, int? count = null, CancellationToken cancellation = default) =>
-        Page($"m.node = {node}", search, after, count, cancellation);
+        string node,
+        string search = "",
+        string? after = null,
+        int? count = null,
+        CancellationToken cancellation = default
+    ) => Page($"m.node = {node}", search, after, count, cancellation);
 
     /// <summary>The same over the node at <paramref name="path"/> and everything below it.</summary>
     public Task<IReadOnlyList<MemberLine>> OfSubtree(
-        string path, string search = "", string? after = null, int? count = null, CancellationToken cancellation = default) =>
-        Page(Below(path), search, after, count, cancellation);
+        string path,
+        string search = "",
+        string? after = null,
+        int? count = null,
+        CancellationToken cancellation = default
+    ) => Page(Below(path), search, after, count, cancellation);
 
-    /// <summary>Those of the subtree whose phone number somebody else has too, anywhere in the hub. It signs neither of them in.</summary>
-    public Task<IReadOnlyList<MemberLine>> SharingPhones(string path, string search, string? after, int count, CancellationToken cancellation) =>
-        Page($"{Below(path)} and {SharesPhone}", search, after, count, cancellation);
+    /// <summary>
+    /// Those of the subtree whose phone number somebody else has too, anywhere in the hub. It signs neither of them in.
+    /// </summary>
+    public Task<IReadOnlyList<MemberLine>> SharingPhones(
+        string path,
+        string search,
+        string? after,
+        int count,
+        CancellationToken cancellation
+    ) => Page($"{Below(path)} and {SharesPhone}", search, after, count, cancellation);
 
     /// <summary>Those of the subtree who have never signed in.</summary>
     public Task<IReadOnlyList<MemberLine>> NotJoined(
-        string path, bool sharingPhones, string search, string? after, int count, CancellationToken cancellation) =>
-        Page($"{Below(path)} and not {SignedIn.Ever($"m.id")} and ({sharingPhones} = 0 or {SharesPhone})", search, after, count,
-            cancellation);
+        string path,
+        bool sharingPhones,
+        string search,
+        string? after,
+        int count,
+        CancellationToken cancellation
+    ) =>
+        Page(
+            $"{Below(path)} and not {SignedIn.Ever($"m.id")} and ({sharingPhones} = 0 or {SharesPhone})",
+            search,
+            after,
+            count,
+            cancellation
+        );
 
     private static Sql SharesPhone => $"exists (select 1 from member o where o.phone = m.phone and o.id <> m.id)";
 
-    private static Sql Below(string path) => $"n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null";
+    private static Sql Below(string path) =>
+        $"n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null";
 
     // By name and id: a page costs the same wherever it stands.
-    private async Task<IReadOnlyList<MemberLine>> Page(Sql which, string search, string? after, int? count, CancellationToken cancellation)
+    private async Task<IReadOnlyList<MemberLine>> Page(
+        Sql which,
+        string search,
+        string? after,
+        int? count,
+        CancellationToken cancellation
+    )
     {
-        var name = string.IsNullOrEmpty(after) ? "" : await database.First<string>($"select name from member where id = {after}", cancellation) ?? "";
-        return await database.Query<MemberLine>($"""
+        var name = string.IsNullOrEmpty(after)
+            ? ""
+            : await database.First<string>($"select name from member where id = {after}", cancellation) ?? "";
+        return await database.Query<MemberLine>(
+            $"""
             select m.id as member, m.name, m.category, m.relation, m.node, n.name as node_name, n.path
             from member m join node n on n.id = m.node
-            where {which} and (m.name > {name} or (m.name = {name} and m.id > {after ?? ""})) and m.name like {Like.Word(search)} escape '!'
+            where {which} and (m.name > {name} or (m.name = {name} and m.id > {after
+                ?? ""})) and m.name like {Like.Word(search)} escape '!'
             order by m.name, m.id limit {Paging.Clamp(count)}
-            """, cancellation);
+            """,
+            cancellation
+        );
     }
 }
 

@@ -13,11 +13,15 @@ public sealed class OwnStateData(IGrainFactory grains) : IFeature, IComputedData
         Rows(await grains.GetGrain<IOwnStateGrain>(member).Read());
 
     private static object?[][] Rows(OwnState own) =>
-    [
-        ["what", "place", "text", "at"],
-        .. own.Drafts.Select(static draft => new object?[] { "draft", draft.Place, draft.Text, draft.At.ToUnixTimeMilliseconds() }),
-        .. own.Muted.Select(static place => new object?[] { "muted", place, null, null }),
-        .. own.Read.Select(static mark => new object?[] { "read", mark.Place, mark.Seq.ToString(CultureInfo.InvariantCulture), null }),
-        ["points-seen", null, own.Points.ToString(CultureInfo.InvariantCulture), null],
-    ];
+        [
+            ["what", "place", "text", "at"],
+            .. own.Drafts.Select(static draft =>
+                new object?[] { "draft", draft.Place, draft.Text, draft.At.ToUnixTimeMilliseconds() }
+            ),
+            .. own.Muted.Select(static place => new object?[] { "muted", place, null, null }),
+            .. own.Read.Select(static mark =>
+                new object?[] { "read", mark.Place, mark.Seq.ToString(CultureInfo.InvariantCulture), null }
+            ),
+            ["points-seen", null, own.Points.ToString(CultureInfo.InvariantCulture), null],
+        ];
 }

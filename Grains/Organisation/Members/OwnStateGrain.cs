@@ -5,22 +5,31 @@ namespace Grains.Organisation;
 /// which thousands wake at once without asking for any of this.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
-internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock) : Grain, IOwnStateGrain
+internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock)
+    : Grain,
+        IOwnStateGrain
 {
     public Task<OwnState> Read() => Task.FromResult(held.State with { Drafts = [.. Fresh(held.State.Drafts)] });
 
     public Task<Refusal?> Draft(string place, string text)
     {
-        var refusal = !(IsPlace(place, "g-", "q-", "s-", Threads.TopicPrefix) || Chat.Is(place)) ? Rulebook.Invalid
+        var refusal =
+            !(IsPlace(place, "g-", "q-", "s-", Threads.TopicPrefix) || Chat.Is(place)) ? Rulebook.Invalid
             : PlainText.CodePoints(text) > OwnLimits.DraftCodePoints ? Rulebook.PostTooLong
             : null;
-        if (refusal is not null || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? ""))
+        if (
+            refusal is not null
+            || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? "")
+        )
         {
             return Task.FromResult(refusal);
         }
 
         var others = Fresh(held.State.Drafts).Where(draft => draft.Place != place);
-        var drafts = text.Length == 0 ? others : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.DraftsMost);
+        var drafts =
+            text.Length == 0
+                ? others
+                : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.DraftsMost);
         return Keep(held.State with { Drafts = [.. drafts] }, "drafts");
     }
 
@@ -34,7 +43,13 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         var others = held.State.Muted.Where(id => id != place);
         return held.State.Muted.Contains(place) == muted
             ? Task.FromResult<Refusal?>(null)
-            : Keep(held.State with { Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MutedMost)] : [.. others] }, "muted");
+            : Keep(
+                held.State with
+                {
+                    Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MutedMost)] : [.. others],
+                },
+                "muted"
+            );
     }
 
     public Task<Refusal?> Mark(string chat, long seq)
@@ -47,11 +62,19 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         var others = held.State.Read.Where(mark => mark.Place != chat);
         return held.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq)
             ? Task.FromResult<Refusal?>(null)
-            : Keep(held.State with { Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MarksMost)] }, "read");
+            : Keep(
+                held.State with
+                {
+                    Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MarksMost)],
+                },
+                "read"
+            );
     }
 
     public Task<Refusal?> See(long points) =>
-        points <= held.State.Points ? Task.FromResult<Refusal?>(null) : Keep(held.State with { Points = points }, "seen");
+        points <= held.State.Points
+            ? Task.FromResult<Refusal?>(null)
+            : Keep(held.State with { Points = points }, "seen");
 
     private async Task<Refusal?> Keep(OwnState next, string key)
     {

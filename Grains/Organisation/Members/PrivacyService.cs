@@ -10,15 +10,20 @@ public sealed record SetPrivacy(string? RequestId, Audience? Audience, string?[]
 /// <summary>What members have chosen about who sees them.</summary>
 public sealed class PrivacyService(CommandRunner commands, HubDatabase database) : IFeature
 {
-    public Task<Refusal?> Set(string member, SetPrivacy asked) => commands.Run(member, asked.RequestId, "privacy", now =>
-        Task.FromResult(Decide(member, asked, now)));
+    public Task<Refusal?> Set(string member, SetPrivacy asked) =>
+        commands.Run(member, asked.RequestId, "privacy", now => Task.FromResult(Decide(member, asked, now)));
 
     /// <summary>The settings of one member.</summary>
     public async Task<PrivacySettings> OfAsync(string member, CancellationToken cancellation = default) =>
         (await OfAsync([member], cancellation)).GetValueOrDefault(member, PrivacySettings.Default);
 
-    /// <summary>The settings of those who have chosen; the others are as <see cref="PrivacySettings.Default"/> says.</summary>
-    public async Task<IReadOnlyDictionary<string, PrivacySettings>> OfAsync(IReadOnlyCollection<string> members, CancellationToken cancellation = default)
+    /// <summary>
+    /// The settings of those who have chosen; the others are as <see cref="PrivacySettings.Default"/> says.
+    /// </summary>
+    public async Task<IReadOnlyDictionary<string, PrivacySettings>> OfAsync(
+        IReadOnlyCollection<string> members,
+        CancellationToken cancellation = default
+    )
     {
         if (members.Count == 0)
         {
@@ -26,31 +31,57 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database)
         }
 
         var ids = members.ToArray();
-        var audiences = await database.Query<AudienceRow>($"select member, audience from privacy where member in {ids}", cancellation);
-        var names = (await database.Query<NameRow>($"select member, name from privacy_conflict where member in {ids} order by member, name", cancellation))
-            .ToLookup(static row => row.Member, static row => row.Name);
-        return audiences.ToDictionary(static row => row.Member, row => new PrivacySettings(row.Audience, [.. names[row.Member]]), StringComparer.Ordinal);
+        var audiences = await database.Query<AudienceRow>(
+            $"select member, audience from privacy where member in {ids}",
+            cancellation
+        );
+        var names = (
+            await database.Query<NameRow>(
+                $"select member, name from privacy_conflict where member in {ids} order by member, name",
+                cancellation
+            )
+        ).ToLookup(static row => row.Member, static row => row.Name);
+        return audiences.ToDictionary(
+            static row => row.Member,
+            row => new PrivacySettings(row.Audience, [.. names[row.Member]]),
+            StringComparer.Ordinal
+        );
     }
 
     // The audit says that the settings changed, never whom they name.
     private static Changes Decide(string member, SetPrivacy asked, DateTimeOffset now)
     {
-        if (asked is not { Audience: { } audience, Conflicts: { } typed } || !Enum.IsDefined(audience) || typed.Contains(null))
+        if (
+            asked is not { Audience: { } audience, Conflicts: { } typed }
+            || !Enum.IsDefined(audience)
+            || typed.Contains(null)
+        )
         {
             return Rulebook.Invalid;
         }
 
-        string[] names = [.. typed.Select(static name => PlainText.Clean(name!)).Where(static name => name.Length > 0).Distinct(StringComparer.Ordinal)];
-        if (names.Length > PrivacySettings.ConflictsMost || names.Any(static name => PlainText.CodePoints(name) > PrivacySettings.NameCodePoints))
+        string[] names =
+        [
+            .. typed
+                .Select(static name => PlainText.Clean(name!))
+                .Where(static name => name.Length > 0)
+                .Distinct(StringComparer.Ordinal),
+        ];
+        if (
+            names.Length > PrivacySettings.ConflictsMost
+            || names.Any(static name => PlainText.CodePoints(name) > PrivacySettings.NameCodePoints)
+        )
         {
             return PrivacyRefusals.Names;
         }
 
         var changes = new Changes()
-            .Must($"""
+            .Must(
+                $"""
                 insert into privacy (member, audience, changed_at) values ({member}, {audience}, {now})
                 on conflict (member) do update set audience = excluded.audience, changed_at = excluded.changed_at
-                """)
+                """
+            )
             .May($"delete from privacy_conflict where member = {member}")
             .Audit(PrivacyActions.Set, member, $"{audience}")
             .Tell(member, NoticeKinds.Me, member);

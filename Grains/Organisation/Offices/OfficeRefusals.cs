@@ -2,32 +2,91 @@ namespace Grains.Organisation;
 
 public static class OfficeRefusals
 {
-    public static readonly Refusal Term = new("office.term", "任期为 1 到 5 年，一般为 3 年，村和社区为 5 年。", "A term lasts 1 to 5 years: 3 as a rule, 5 in villages and communities.", 400);
+    public static readonly Refusal Term = new(
+        "office.term",
+        "任期为 1 到 5 年，一般为 3 年，村和社区为 5 年。",
+        "A term lasts 1 to 5 years: 3 as a rule, 5 in villages and communities.",
+        400
+    );
 
     public static readonly Refusal Self = new("office.self", "不能任命自己。", "You can't appoint yourself.", 403);
 
-    public static readonly Refusal Confirmed = new("office.confirmed", "此人的组织关系不在册，须由上级组织任命。", "This person is not registered here, so only the organisation above can appoint them.", 403);
+    public static readonly Refusal Confirmed = new(
+        "office.confirmed",
+        "此人的组织关系不在册，须由上级组织任命。",
+        "This person is not registered here, so only the organisation above can appoint them.",
+        403
+    );
 
-    public static readonly Refusal Place = new("office.place", "任职的人须在本组织或下级组织的名册上。", "The person must be on the roster of this organisation or one below it.");
+    public static readonly Refusal Place = new(
+        "office.place",
+        "任职的人须在本组织或下级组织的名册上。",
+        "The person must be on the roster of this organisation or one below it."
+    );
 
-    public static readonly Refusal Held = new("office.held", "这个人已经担任该职务。", "This person already holds the post.");
+    public static readonly Refusal Held = new(
+        "office.held",
+        "这个人已经担任该职务。",
+        "This person already holds the post."
+    );
 
-    public static readonly Refusal Secretary = new("office.secretary", "本组织已有书记，请先免去现任书记。", "This organisation already has a secretary. Please end that person's term first.");
+    public static readonly Refusal Secretary = new(
+        "office.secretary",
+        "本组织已有书记，请先免去现任书记。",
+        "This organisation already has a secretary. Please end that person's term first."
+    );
 
-    public static readonly Refusal Role = new("office.role", "这类组织不设该职务。", "This kind of organisation has no such post.", 400);
+    public static readonly Refusal Role = new(
+        "office.role",
+        "这类组织不设该职务。",
+        "This kind of organisation has no such post.",
+        400
+    );
 
-    public static readonly Refusal Reason = new("office.reason", "请填写免职理由，最多 200 个字。", "Ending a post needs a reason of at most 200 characters.", 400);
+    public static readonly Refusal Reason = new(
+        "office.reason",
+        "请填写免职理由，最多 200 个字。",
+        "Ending a post needs a reason of at most 200 characters.",
+        400
+    );
 
-    public static readonly Refusal Elected = new("office.elected", "这个职务应由选举产生。直接任命须写明理由，最多 200 个字。",
-        "This post is normally elected. A direct appointment needs a reason of at most 200 characters.", 400);
+    public static readonly Refusal Elected = new(
+        "office.elected",
+        "这个职务应由选举产生。直接任命须写明理由，最多 200 个字。",
+        "This post is normally elected. A direct appointment needs a reason of at most 200 characters.",
+        400
+    );
 
-    public static readonly Refusal Finance = new("office.finance", "财务须由党员担任。", "The finance officer must be a Party member.", 403);
+    public static readonly Refusal Finance = new(
+        "office.finance",
+        "财务须由党员担任。",
+        "The finance officer must be a Party member.",
+        403
+    );
 
-    public static readonly Refusal Ended = new("office.ended", "没有正在担任的该职务。", "Nobody holds this post at the moment.");
+    public static readonly Refusal Ended = new(
+        "office.ended",
+        "没有正在担任的该职务。",
+        "Nobody holds this post at the moment."
+    );
 
-    public static readonly Refusal VotePolicyReason = new("vote-policy.reason", "请填写理由，最多 200 个字。", "A reason of at most 200 characters is needed.", 400);
+    public static readonly Refusal VotePolicyReason = new(
+        "vote-policy.reason",
+        "请填写理由，最多 200 个字。",
+        "A reason of at most 200 characters is needed.",
+        400
+    );
 
-    public static readonly Refusal VotePolicyTime = new("vote-policy.time", "请填写起止时间：止于将来，最长一年。", "Please enter a start and an end: it must end in the future and last at most one year.", 400);
+    public static readonly Refusal VotePolicyTime = new(
+        "vote-policy.time",
+        "请填写起止时间：止于将来，最长一年。",
+        "Please enter a start and an end: it must end in the future and last at most one year.",
+        400
+    );
 
-    public static readonly Refusal VotePolicyVersion = new("vote-policy.version", "该政策已有变化，请刷新后再试。", "The policy has changed; please reload.");
+    public static readonly Refusal VotePolicyVersion = new(
+        "vote-policy.version",
+        "该政策已有变化，请刷新后再试。",
+        "The policy has changed; please reload."
+    );
 }

@@ -17,22 +17,49 @@ public static class OfficeRules
         }
 
         return Rights.AskAppoint(by, role, node.Kind, node.Path)
-            ?? (!Has(node.Kind, role) ? OfficeRefusals.Role
-            : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
-            : holder is null ? Rulebook.NotFound
-            : holder.Member == by.Member ? OfficeRefusals.Self
-            : AskHolder(by, role, node.Kind, node.Path, holder.Category, holder.Relation,
-                holder.Path.StartsWith(Reach(by, node.Path), StringComparison.Ordinal))
-            ?? (running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
-            : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary) ? OfficeRefusals.Secretary
-            : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null ? OfficeRefusals.Elected
-            : null));
+            ?? (
+                !Has(node.Kind, role) ? OfficeRefusals.Role
+                : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
+                : holder is null ? Rulebook.NotFound
+                : holder.Member == by.Member ? OfficeRefusals.Self
+                : AskHolder(
+                    by,
+                    role,
+                    node.Kind,
+                    node.Path,
+                    holder.Category,
+                    holder.Relation,
+                    holder.Path.StartsWith(Reach(by, node.Path), StringComparison.Ordinal)
+                )
+                    ?? (
+                        running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
+                        : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary)
+                            ? OfficeRefusals.Secretary
+                        : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null
+                            ? OfficeRefusals.Elected
+                        : null
+                    )
+            );
     }
 
-    /// <summary>Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or one below it.</summary>
-    public static Refusal? AskPost(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation) =>
+    /// <summary>
+    /// Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or
+    /// one below it.
+    /// </summary>
+    public static Refusal? AskPost(
+        Actor by,
+        Role role,
+        NodeKind kind,
+        string nodePath,
+        Category category,
+        Relation relation
+    ) =>
         Rights.AskAppoint(by, role, kind, nodePath)
-        ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true) : OfficeRefusals.Role);
+        ?? (
+            Has(kind, role)
+                ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true)
+                : OfficeRefusals.Role
+        );
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
@@ -45,34 +72,57 @@ public static class OfficeRules
 
         var own = by.Member == asked.Member;
         return node is null ? Rulebook.NotFound
-            : !own && Rights.AskAppoint(by, role, node.Kind, node.Path) is { } notYours ? IsThere(by, node) ? notYours : Rulebook.NotFound
-            : running is null ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound : OfficeRefusals.Ended
-            : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0) ? OfficeRefusals.Reason
+            : !own && Rights.AskAppoint(by, role, node.Kind, node.Path) is { } notYours
+                ? IsThere(by, node) ? notYours
+                    : Rulebook.NotFound
+            : running is null
+                ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound
+                    : OfficeRefusals.Ended
+            : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0)
+                ? OfficeRefusals.Reason
             : null;
     }
 
-    /// <summary>The path of the subtree from which the officer fills the node's posts: their own, if they stand above the node.</summary>
+    /// <summary>
+    /// The path of the subtree from which the officer fills the node's posts: their own, if they stand above the node.
+    /// </summary>
     public static string Reach(Actor by, string nodePath) =>
-        DataRights.Rolls(by).Where(path => nodePath.StartsWith(path, StringComparison.Ordinal))
-            .MinBy(static path => path.Length) ?? nodePath;
+        DataRights
+            .Rolls(by)
+            .Where(path => nodePath.StartsWith(path, StringComparison.Ordinal))
+            .MinBy(static path => path.Length)
+        ?? nodePath;
 
     // To a stranger the node is not there.
-    private static bool IsThere(Actor by, NodeRow node) => Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path);
+    private static bool IsThere(Actor by, NodeRow node) =>
+        Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path);
 
     // Committee posts take the right to stand for election, which hangs on the formal relation; posts of work do not. But
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
     internal static Refusal? AskHolder(
-        Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isInReach) =>
+        Actor by,
+        Role role,
+        NodeKind kind,
+        string nodePath,
+        Category category,
+        Relation relation,
+        bool isInReach
+    ) =>
         role == Role.Instructor && !Rights.IsPartyMember(category) ? RightRefusals.NotMember
         : role == Role.Finance && !Rights.IsPartyMember(category) ? OfficeRefusals.Finance
         : role != Role.Instructor && !isInReach ? OfficeRefusals.Place
-        : Rights.IsPostOfWork(role) ? relation == Relation.Registered ? null : DataRights.AskStanding(by, kind, nodePath) is null ? null : OfficeRefusals.Confirmed
+        : Rights.IsPostOfWork(role)
+            ? relation == Relation.Registered ? null
+                : DataRights.AskStanding(by, kind, nodePath) is null ? null
+                : OfficeRefusals.Confirmed
         : Rights.Ask(category, relation, Right.Stand);
 
-    public static bool Has(NodeKind kind, Role role) => Enum.IsDefined(role) && kind switch
-    {
-        NodeKind.Group => role is Role.GroupLeader or Role.Deputy or Role.Instructor,
-        NodeKind.Virtual or NodeKind.LifeGroup => false,
-        _ => role != Role.GroupLeader,
-    };
+    public static bool Has(NodeKind kind, Role role) =>
+        Enum.IsDefined(role)
+        && kind switch
+        {
+            NodeKind.Group => role is Role.GroupLeader or Role.Deputy or Role.Instructor,
+            NodeKind.Virtual or NodeKind.LifeGroup => false,
+            _ => role != Role.GroupLeader,
+        };
 }

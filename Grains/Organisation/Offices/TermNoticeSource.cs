@@ -1,6 +1,6 @@
 using Dapper;
-using Storage.Queries;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Organisation;
 
@@ -10,17 +10,33 @@ public sealed class TermNoticeSource(HubDatabase database) : IFeature, INoticeSo
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var terms = await Terms(request.Member, request.Since, cancellation);
-        return terms.Select(static term =>
-                new NoticeView(NoticeKind.Term, $"{term.Node}/{term.Role}/{term.Until.ToUnixTimeMilliseconds()}", term.Node, term.NodeName, term.Until) { Role = term.Role });
+        return terms.Select(static term => new NoticeView(
+            NoticeKind.Term,
+            $"{term.Node}/{term.Role}/{term.Until.ToUnixTimeMilliseconds()}",
+            term.Node,
+            term.NodeName,
+            term.Until
+        )
+        {
+            Role = term.Role,
+        });
     }
 
     /// <summary>The member's own terms that ran out since.</summary>
-    public Task<IReadOnlyList<EndedTerm>> Terms(string member, DateTimeOffset since, CancellationToken cancellation = default) => database.Query<EndedTerm>($"""
-        select o.role, o.node, n.name as node_name, o.until
-        from office o join node n on n.id = o.node
-        where o.member = {member} and o.ended_why = 'expired' and o.ended_at > {since}
-        order by o.ended_at desc, o.node, o.role limit {Paging.Default}
-        """, cancellation);
+    public Task<IReadOnlyList<EndedTerm>> Terms(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<EndedTerm>(
+            $"""
+            select o.role, o.node, n.name as node_name, o.until
+            from office o join node n on n.id = o.node
+            where o.member = {member} and o.ended_why = 'expired' and o.ended_at > {since}
+            order by o.ended_at desc, o.node, o.role limit {Paging.Default}
+            """,
+            cancellation
+        );
 }
 
 /// <summary>A term of the reader's own that ran out by itself.</summary>

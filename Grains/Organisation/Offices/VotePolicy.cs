@@ -18,15 +18,27 @@ public sealed record VotePolicy(long Version, long Allowed, string Reason, DateT
 
 /// <summary>Turns votes for those whose relation is elsewhere on or off, by an officer above the node. Moments are Unix milliseconds.</summary>
 /// <param name="Version">The last version the officer has seen; 0: none.</param>
-public sealed record SetVotePolicy(string? RequestId, long Version, bool Allowed, string? Reason, long Since, long Until);
+public sealed record SetVotePolicy(
+    string? RequestId,
+    long Version,
+    bool Allowed,
+    string? Reason,
+    long Since,
+    long Until
+);
 
 /// <summary>The policies of nodes. Rosters that are frozen already stay as they are.</summary>
-public sealed class VotePolicyService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation) : IFeature
+public sealed class VotePolicyService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation)
+    : IFeature
 {
     public Task<Refusal?> Set(Actor by, string node, SetVotePolicy asked) =>
         commands.Run(by.Member, asked.RequestId, $"{node}/vote-policy/{asked.Version}/{asked.Allowed}", async now =>
         {
-            var (place, last, reason) = (await organisation.Node(node, default), await Latest(node, default), PlainText.Clean(asked.Reason ?? ""));
+            var (place, last, reason) = (
+                await organisation.Node(node, default),
+                await Latest(node, default),
+                PlainText.Clean(asked.Reason ?? "")
+            );
             if (Ask(by, asked, place, last?.Version ?? 0, reason, now.ToUnixTimeMilliseconds()) is { } refusal)
             {
                 return refusal;
@@ -35,25 +47,40 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
             // Of two who decide at once the second finds the version taken.
             var version = asked.Version + 1;
             return new Changes()
-                .Must($"""
+                .Must(
+                    $"""
                     insert into vote_policy (node, version, allowed, reason, since, until, decided_by, at)
-                    values ({node}, {version}, {asked.Allowed}, {reason}, {asked.Since}, {asked.Until}, {by.Member}, {now})
-                    """)
+                    values ({node}, {version}, {asked.Allowed}, {reason}, {asked.Since}, {asked.Until}, {by.Member},
+                        {now})
+                    """
+                )
                 .Audit(asked.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End, node, $"version {version}")
                 .TellPage(node, NoticeKinds.Offices, node);
         });
 
     /// <summary>The last version; null: the node never had one, which is off.</summary>
-    public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) => database.First<VotePolicy>(
-        $"select version, allowed, reason, since, until from vote_policy where node = {node} order by version desc limit 1", cancellation);
+    public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) =>
+        database.First<VotePolicy>(
+            $"select version, allowed, reason, since, until from vote_policy where node = {node} order by version desc limit 1",
+            cancellation
+        );
 
     private static Refusal? Ask(Actor by, SetVotePolicy asked, NodeRow? node, long version, string reason, long now) =>
         node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
         : DataRights.AskVotes(by, node.Kind, node.Path) is { } notYours
-            ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours : Rulebook.NotFound
+            ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours
+                : Rulebook.NotFound
         : PlainText.CodePoints(reason) is 0 or > VotePolicy.ReasonCodePoints ? OfficeRefusals.VotePolicyReason
-        : !Moments.Is(asked.Since) || !Moments.Is(asked.Until)
-            || (asked.Allowed && (asked.Until <= now || asked.Until <= asked.Since || asked.Until - asked.Since > VotePolicy.Longest.TotalMilliseconds))
+        : !Moments.Is(asked.Since)
+        || !Moments.Is(asked.Until)
+        || (
+            asked.Allowed
+            && (
+                asked.Until <= now
+                || asked.Until <= asked.Since
+                || asked.Until - asked.Since > VotePolicy.Longest.TotalMilliseconds
+            )
+        )
             ? OfficeRefusals.VotePolicyTime
         : asked.Version != version ? OfficeRefusals.VotePolicyVersion
         : null;

@@ -19,12 +19,18 @@ public static class Caps
         return Math.Max(0, Math.Min(rule.Points, Left(rule, day) ?? rule.Points));
     }
 
-    /// <summary>Points the rule can still give on this date, within the day's total; null where nothing limits it but the total is not near.</summary>
+    /// <summary>
+    /// Points the rule can still give on this date, within the day's total; null where nothing limits it but the total
+    /// is not near.
+    /// </summary>
     public static int? Left(PointRule rule, IReadOnlyList<LedgerEntry> day)
     {
         var total = PointRules.DayTotalCap - Sum(day);
         return rule.DailyCap is { } cap
-            ? Math.Max(0, Math.Min(cap - Sum(day.Where(e => PointRules.CapOf(e.Rule) == PointRules.CapOf(rule.Id))), total))
+            ? Math.Max(
+                0,
+                Math.Min(cap - Sum(day.Where(e => PointRules.CapOf(e.Rule) == PointRules.CapOf(rule.Id))), total)
+            )
             : Math.Max(0, total);
     }
 
@@ -35,5 +41,6 @@ public static class Caps
         rules.Where(r => r.Id == id && r.From <= date && (r.To is null || date <= r.To)).MaxBy(r => r.Version);
 
     /// <summary>The part of a source before <c>/</c>: what <see cref="PointRule.PerSource"/> counts by.</summary>
-    public static string GroupOf(string source) => source.IndexOf('/', StringComparison.Ordinal) is var i and > 0 ? source[..i] : source;
+    public static string GroupOf(string source) =>
+        source.IndexOf('/', StringComparison.Ordinal) is var i and > 0 ? source[..i] : source;
 }

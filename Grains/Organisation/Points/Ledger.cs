@@ -4,12 +4,20 @@ namespace Grains.Organisation;
 /// One member's ledger in memory: the head and the days that awards touch. Enters awards in one batch; whoever's
 /// batch is not done throws the ledger away and starts from the database again.
 /// </summary>
-internal sealed class Ledger(string member, long head, IReadOnlyList<PointRule> rules, ILedgerStore store, HubCalendar calendar)
+internal sealed class Ledger(
+    string member,
+    long head,
+    IReadOnlyList<PointRule> rules,
+    ILedgerStore store,
+    HubCalendar calendar
+)
 {
     private readonly Dictionary<DateOnly, List<LedgerEntry>> _days = [];
     private long _head = head;
 
-    /// <summary>Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.</summary>
+    /// <summary>
+    /// Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.
+    /// </summary>
     public async Task<(LedgerFacts Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
         var facts = new List<LedgerEntry>();
@@ -33,7 +41,8 @@ internal sealed class Ledger(string member, long head, IReadOnlyList<PointRule> 
     /// <summary>The push for an entry that is in the ledger: with the figures of its day as they are now.</summary>
     public async Task<PointsPush?> Push(LedgerEntry entry) =>
         rules.FirstOrDefault(r => r.Id == entry.Rule && r.Version == entry.RuleVersion) is { } rule
-            ? await ToPush(entry, rule, entry.LocalDate) : null;
+            ? await ToPush(entry, rule, entry.LocalDate)
+            : null;
 
     private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
     {
@@ -41,7 +50,9 @@ internal sealed class Ledger(string member, long head, IReadOnlyList<PointRule> 
         IReadOnlyList<LedgerEntry> same =
         [
             .. await store.BySource(member, award.Rule, award.Source, CancellationToken.None),
-            .. _days.Values.SelectMany(d => d).Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
+            .. _days
+                .Values.SelectMany(d => d)
+                .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
         ];
         if (same.Any(e => e.Reversal == award.Reverses))
         {
@@ -66,7 +77,8 @@ internal sealed class Ledger(string member, long head, IReadOnlyList<PointRule> 
     {
         var group = Caps.GroupOf(award.Source);
         var stored = await store.CountInGroup(member, award.Rule, group, CancellationToken.None);
-        var uncommitted = _days.Values.SelectMany(d => d)
+        var uncommitted = _days
+            .Values.SelectMany(d => d)
             .Where(e => e.Seq > _committed && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
             .Sum(e => e.Reversal ? -1 : 1);
         return stored + uncommitted;

@@ -2,37 +2,65 @@ using Storage;
 
 namespace Grains.Organisation;
 
-/// <summary>Reads ledgers; the journal writes them. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+/// <summary>
+/// Reads ledgers; the journal writes them. Throws <see cref="System.Data.Common.DbException"/> while the database is
+/// away.
+/// </summary>
 public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
 {
-    /// <summary>How long rules are believed: they change with a new version of the hub, hardly ever otherwise.</summary>
+    /// <summary>
+    /// How long rules are believed: they change with a new version of the hub, hardly ever otherwise.
+    /// </summary>
     private static readonly TimeSpan RulesTrust = TimeSpan.FromMinutes(1);
 
     private volatile HeldRules? _rules;
 
-    internal static Sql Entries => $"select member, seq, rule, rule_version, source, points, local_date, at, reversal from ledger";
+    internal static Sql Entries =>
+        $"select member, seq, rule, rule_version, source, points, local_date, at, reversal from ledger";
 
     public Task<long> Head(string member, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(max(seq), 0) from ledger where member = {member}", cancellation);
 
     public Task<IReadOnlyList<LedgerEntry>> Day(string member, DateOnly localDate, CancellationToken cancellation) =>
-        database.Query<LedgerEntry>($"{Entries} where member = {member} and local_date = {localDate} order by seq", cancellation);
+        database.Query<LedgerEntry>(
+            $"{Entries} where member = {member} and local_date = {localDate} order by seq",
+            cancellation
+        );
 
-    public Task<IReadOnlyList<LedgerEntry>> BySource(string member, string rule, string source, CancellationToken cancellation) =>
-        database.Query<LedgerEntry>($"{Entries} where member = {member} and rule = {rule} and source = {source} order by seq", cancellation);
+    public Task<IReadOnlyList<LedgerEntry>> BySource(
+        string member,
+        string rule,
+        string source,
+        CancellationToken cancellation
+    ) =>
+        database.Query<LedgerEntry>(
+            $"{Entries} where member = {member} and rule = {rule} and source = {source} order by seq",
+            cancellation
+        );
 
     // An award over a cap gave nothing and so takes no place; its reversal takes nothing off either.
     // '0' follows '/': everything that begins with the group and a slash lies between.
-    public async Task<int> CountInGroup(string member, string rule, string group, CancellationToken cancellation) => (int)await database.First<long>($"""
-        select cast(coalesce(sum(case when reversal = 0 then 1 else -1 end), 0) as bigint)
-        from ledger
-        where member = {member} and rule = {rule} and source >= {group + "/"} and source < {group + "0"} and points <> 0
-        """, cancellation);
+    public async Task<int> CountInGroup(string member, string rule, string group, CancellationToken cancellation) =>
+        (int)
+            await database.First<long>(
+                $"""
+                select cast(coalesce(sum(case when reversal = 0 then 1 else -1 end), 0) as bigint)
+                from ledger
+                where member = {member} and rule = {rule} and source >= {group + "/"} and source < {group
+                    + "0"} and points <> 0
+                """,
+                cancellation
+            );
 
     public Task<IReadOnlyList<LedgerEntry>> After(string member, long seq, int count, CancellationToken cancellation) =>
-        database.Query<LedgerEntry>($"{Entries} where member = {member} and seq > {seq} order by seq limit {count}", cancellation);
+        database.Query<LedgerEntry>(
+            $"{Entries} where member = {member} and seq > {seq} order by seq limit {count}",
+            cancellation
+        );
 
-    /// <summary>Read once for all members of a minute, who share the list: each of thousands who come in asks for it.</summary>
+    /// <summary>
+    /// Read once for all members of a minute, who share the list: each of thousands who come in asks for it.
+    /// </summary>
     public async Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation)
     {
         if (_rules is { } held && TimeProvider.System.GetElapsedTime(held.At) < RulesTrust)
@@ -41,9 +69,13 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
         }
 
         var at = TimeProvider.System.GetTimestamp();
-        var rules = await database.Query<PointRule>($"""
-            select id, version, points, daily_cap, per_source, from_date as "from", to_date as "to", zh, en from point_rule order by id, version
-            """, cancellation);
+        var rules = await database.Query<PointRule>(
+            $"""
+            select id, version, points, daily_cap, per_source, from_date as "from", to_date as "to", zh, en
+                from point_rule order by id, version
+            """,
+            cancellation
+        );
         _rules = new HeldRules(at, rules);
         return rules;
     }

@@ -4,7 +4,19 @@ public sealed class PointData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Points, Participation];
 
-    private static MyDataPart Points => new("points", "积分", ["ledger", "award_due"], "select at, rule, points, local_date, reversal from ledger where member = @Member order by seq");
+    private static MyDataPart Points =>
+        new(
+            "points",
+            "积分",
+            ["ledger", "award_due"],
+            "select at, rule, points, local_date, reversal from ledger where member = @Member order by seq"
+        );
 
-    private static MyDataPart Participation => new("participation", "参与记录", ["participation"], "select kind, key, at from participation where member = @Member order by at");
+    private static MyDataPart Participation =>
+        new(
+            "participation",
+            "参与记录",
+            ["participation"],
+            "select kind, key, at from participation where member = @Member order by at"
+        );
 }

@@ -17,8 +17,16 @@ public sealed record PointsByRule(string Rule, string Zh, string En, int Today, 
 /// <param name="Origin">The source as stored.</param>
 [method: ExplicitConstructor]
 public sealed record EarnedPoints(
-    long Seq, string Rule, string Zh, string En, int Points, DateTimeOffset At, DateOnly Date, [property: JsonIgnore] string Origin,
-    [property: JsonIgnore] string? Topic)
+    long Seq,
+    string Rule,
+    string Zh,
+    string En,
+    int Points,
+    DateTimeOffset At,
+    DateOnly Date,
+    [property: JsonIgnore] string Origin,
+    [property: JsonIgnore] string? Topic
+)
 {
     public PointSource Source => PointSource.Of(Origin, Topic);
 
@@ -36,7 +44,9 @@ public sealed record PointSource(string? Gathering, string? Topic, long? Seq, st
     /// <summary>Reads a source such as <c>g-…/17</c>.</summary>
     public static PointSource Of(string source, string? topic)
     {
-        var (place, seq) = source.Split('/', 2) is [var before, var after] ? (before, long.TryParse(after, out var entry) ? entry : (long?)null) : (source, null);
+        var (place, seq) = source.Split('/', 2) is [var before, var after]
+            ? (before, long.TryParse(after, out var entry) ? entry : (long?)null)
+            : (source, null);
         return place.StartsWith("g-", StringComparison.Ordinal) ? new PointSource(place, topic, seq)
             : place.StartsWith("s-", StringComparison.Ordinal) ? new PointSource(null, topic, seq, place)
             : new PointSource(null, null, null);
@@ -50,45 +60,80 @@ public sealed class PointQueries(HubDatabase database) : IFeature
     public async Task<PointTotals> Totals(string member, DateOnly today, CancellationToken cancellation = default)
     {
         var month = new DateOnly(today.Year, today.Month, 1);
-        return (await database.First<PointTotals>($"""
-            select cast(coalesce(sum(points), 0) as bigint) as total,
-                cast(coalesce(sum(case when local_date >= {month} and local_date < {month.AddMonths(1)} then points else 0 end), 0) as bigint) as month,
-                cast(coalesce(sum(case when local_date = {today} then points else 0 end), 0) as bigint) as today
-            from ledger where member = {member}
-            """, cancellation))!;
+        return (
+            await database.First<PointTotals>(
+                $"""
+                select cast(coalesce(sum(points), 0) as bigint) as total,
+                    cast(coalesce(sum(case when local_date >= {month} and local_date < {month.AddMonths(
+                    1
+                )} then points else 0 end), 0) as bigint) as month,
+                    cast(coalesce(sum(case when local_date = {today} then points else 0 end), 0) as bigint) as today
+                from ledger where member = {member}
+                """,
+                cancellation
+            )
+        )!;
     }
 
-    /// <summary>The rules in force, each in its latest version. A cap that rules share is shown less what the others have used.</summary>
-    public async Task<IReadOnlyList<PointsByRule>> Rules(string member, DateOnly today, CancellationToken cancellation = default)
+    /// <summary>
+    /// The rules in force, each in its latest version. A cap that rules share is shown less what the others have used.
+    /// </summary>
+    public async Task<IReadOnlyList<PointsByRule>> Rules(
+        string member,
+        DateOnly today,
+        CancellationToken cancellation = default
+    )
     {
         var rules = await InForce(member, today, cancellation);
         var sharing = rules.ToLookup(static it => PointRules.CapOf(it.Rule));
-        return [.. sharing.SelectMany(static all => all.Select(it => it with { Cap = it.Cap + it.Today - all.Sum(static other => other.Today) }))];
+        return
+        [
+            .. sharing.SelectMany(static all =>
+                all.Select(it => it with { Cap = it.Cap + it.Today - all.Sum(static other => other.Today) })
+            ),
+        ];
     }
 
-    private Task<IReadOnlyList<PointsByRule>> InForce(string member, DateOnly today, CancellationToken cancellation) => database.Query<PointsByRule>($"""
-        select r.id as rule, r.zh, r.en, r.daily_cap as cap,
-            (select cast(coalesce(sum(l.points), 0) as bigint) from ledger l
-                where l.member = {member} and l.local_date = {today} and l.rule = r.id) as today
-        from point_rule r
-        where r.version = (
-            select max(n.version) from point_rule n where n.id = r.id and n.from_date <= {today} and (n.to_date is null or n.to_date >= {today}))
-        order by r.id
-        """, cancellation);
+    private Task<IReadOnlyList<PointsByRule>> InForce(string member, DateOnly today, CancellationToken cancellation) =>
+        database.Query<PointsByRule>(
+            $"""
+            select r.id as rule, r.zh, r.en, r.daily_cap as cap,
+                (select cast(coalesce(sum(l.points), 0) as bigint) from ledger l
+                    where l.member = {member} and l.local_date = {today} and l.rule = r.id) as today
+            from point_rule r
+            where r.version = (
+                select max(n.version) from point_rule n where n.id = r.id and n.from_date <= {today}
+                    and (n.to_date is null or n.to_date >= {today}))
+            order by r.id
+            """,
+            cancellation
+        );
 
     /// <summary>A page of entries, the newest first; what is null is not asked.</summary>
     /// <param name="before">Continue below this seq.</param>
     // A source begins with the id of its gathering or item: 24 characters.
     public Task<IReadOnlyList<EarnedPoints>> Page(
-        string member, string? rule = null, DateOnly? day = null, long? before = null, CancellationToken cancellation = default) => database.Query<EarnedPoints>($"""
-        select l.seq, l.rule, coalesce(r.zh, l.rule) as zh, coalesce(r.en, l.rule) as en, l.points, l.at, l.local_date as "date", l.source as origin, coalesce(g.topic, t.title) as topic,
-            l.reversal, g.type as kind
-        from ledger l
-        left join point_rule r on r.id = l.rule and r.version = l.rule_version
-        left join gathering g on g.id = substr(l.source, 1, 24)
-        left join study_item i on i.id = substr(l.source, 1, 24) left join study_text t on t.item = i.id and t.version = i.version
-        where l.member = {member} and l.seq < {before ?? long.MaxValue} and ({rule ?? ""} = '' or l.rule = {rule ?? ""})
-            and l.local_date >= {day ?? DateOnly.MinValue} and l.local_date <= {day ?? DateOnly.MaxValue}
-        order by l.seq desc limit {Paging.Default}
-        """, cancellation);
+        string member,
+        string? rule = null,
+        DateOnly? day = null,
+        long? before = null,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<EarnedPoints>(
+            $"""
+            select l.seq, l.rule, coalesce(r.zh, l.rule) as zh, coalesce(r.en, l.rule) as en, l.points, l.at,
+                l.local_date as "date", l.source as origin, coalesce(g.topic, t.title) as topic,
+                l.reversal, g.type as kind
+            from ledger l
+            left join point_rule r on r.id = l.rule and r.version = l.rule_version
+            left join gathering g on g.id = substr(l.source, 1, 24)
+            left join study_item i on i.id = substr(l.source, 1, 24) left join study_text t on t.item = i.id
+                and t.version = i.version
+            where l.member = {member} and l.seq < {before ?? long.MaxValue} and ({rule ?? ""} = '' or l.rule = {rule
+                ?? ""})
+                and l.local_date >= {day ?? DateOnly.MinValue} and l.local_date <= {day ?? DateOnly.MaxValue}
+            order by l.seq desc limit {Paging.Default}
+            """,
+            cancellation
+        );
 }

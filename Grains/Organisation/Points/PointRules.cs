@@ -18,15 +18,23 @@ public static class PointRules
     public const string Reflection = "reflection";
     public const string Lesson = "lesson";
     public const string LessonShared = "lesson.shared";
+
     /// <summary>Messages of one gathering that earn; also the rule's <see cref="PointRule.PerSource"/>.</summary>
     public const int SpokeMost = 3;
-    /// <summary>Members who must have company for points: so many stayed to the share that counts as attended, so many are inside when one speaks.</summary>
+
+    /// <summary>
+    /// Members who must have company for points: so many stayed to the share that counts as attended, so many are
+    /// inside when one speaks.
+    /// </summary>
     public const int Company = 3;
+
     /// <summary>A shorter gathering earns no attendance.</summary>
     public static readonly TimeSpan ShortestAttended = TimeSpan.FromMinutes(10);
+
     /// <summary>Most points of one local date over all rules (rules §4).</summary>
     public const int DayTotalCap = 64;
 
     /// <summary>Attendance is listed by the kind of gathering, but all kinds share one daily cap.</summary>
-    public static string CapOf(string rule) => rule is LessonAttended or ThemeDayAttended or JointAttended ? FlashAttended : rule;
+    public static string CapOf(string rule) =>
+        rule is LessonAttended or ThemeDayAttended or JointAttended ? FlashAttended : rule;
 }

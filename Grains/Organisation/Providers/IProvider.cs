@@ -1,9 +1,17 @@
 namespace Grains.Organisation;
 
 /// <summary>Who can say who somebody is. The names are stored, and those of the messengers are also their names as channels.</summary>
-public enum Provider { Oidc, WeCom, DingTalk, Feishu }
+public enum Provider
+{
+    Oidc,
+    WeCom,
+    DingTalk,
+    Feishu,
+}
 
-/// <summary>An employee, as a provider knows them. It has no name and no mail address, because neither ever makes a link.</summary>
+/// <summary>
+/// An employee, as a provider knows them. It has no name and no mail address, because neither ever makes a link.
+/// </summary>
 /// <param name="Subject">Their id at the provider.</param>
 /// <param name="Phone">Only one that the provider has verified.</param>
 public sealed record OutsidePerson(string Subject, string? StaffNumber = null, string? Phone = null);
@@ -38,5 +46,4 @@ public interface IProvider
 
     /// <summary>Whether this browser can sign in without scanning a QR code.</summary>
     bool Holds(string browser) => true;
-
 }

@@ -17,14 +17,22 @@ internal static partial class Captions
     public static Category? CategoryOf(TableSheet sheet)
     {
         // Where a sheet begins with a branch, each branch has its own categories. Where it begins with a category, that holds across branches.
-        var sections = sheet.Sections is [var first, ..] && CategoryIn(first) is not null
-            ? sheet.Sections.AsEnumerable().Reverse() : sheet.Sections.TakeLast(1);
-        return sections.Append(sheet.Name).Concat(sheet.Titles.Take(1)).Select(CategoryIn).FirstOrDefault(static it => it is not null);
+        var sections =
+            sheet.Sections is [var first, ..] && CategoryIn(first) is not null
+                ? sheet.Sections.AsEnumerable().Reverse()
+                : sheet.Sections.TakeLast(1);
+        return sections
+            .Append(sheet.Name)
+            .Concat(sheet.Titles.Take(1))
+            .Select(CategoryIn)
+            .FirstOrDefault(static it => it is not null);
     }
 
     /// <summary>The one category that a line names, such as 二、预备党员（3人）; null where it names none, or several.</summary>
     private static Category? CategoryIn(string line) =>
-        Categories().Matches(TableText.Squeeze(line)) is [var only] && !line.Contains('含') ? RosterWords.ToCategory(only.Value) : null;
+        Categories().Matches(TableText.Squeeze(line)) is [var only] && !line.Contains('含')
+            ? RosterWords.ToCategory(only.Value)
+            : null;
 
     /// <summary>False for the names that sheets have whatever they list: Sheet2, 花名册, 退休.</summary>
     public static bool IsProperName(string sheet) => sheet.Length >= 2 && !Common().IsMatch(TableText.Squeeze(sheet));
@@ -40,7 +48,9 @@ internal static partial class Captions
     [GeneratedRegex("^.*(支部委员会|总支部?委员会|支部|总支|党委|党工委|委员会)(?!书记|委员|名称)")]
     private static partial Regex Organisation();
 
-    [GeneratedRegex(@"^(附件[0-9]*|[(（]?([一二三四五六七八九十]+|[0-9]{1,2})[)）、.．]|(19|20)[0-9]{2}(年度?([0-9]{1,2}月份?)?)?)+")]
+    [GeneratedRegex(
+        @"^(附件[0-9]*|[(（]?([一二三四五六七八九十]+|[0-9]{1,2})[)）、.．]|(19|20)[0-9]{2}(年度?([0-9]{1,2}月份?)?)?)+"
+    )]
     private static partial Regex Lead();
 
     [GeneratedRegex("^(中共|基层|本|[Xx×_＿]+)?党?(支部|总支|党委|委员会)|(各|所属|下属|全体)(基层)?党?(支部|总支)$")]
@@ -49,7 +59,10 @@ internal static partial class Captions
     [GeneratedRegex("正式党员|预备党员|积极分子|发展对象|入党申请人|^(预备|正式|群众|(共青)?团员)$")]
     private static partial Regex Categories();
 
-    [GeneratedRegex("^[0-9.年月-]+$|sheet|工作表|名册|名单|汇总|总表|明细|信息|数据|党员|人员|在职|在岗|退休|离休|预备|正式|流动|积极分子|发展对象|申请人|新增|转入"
-        + "|全部|其他|群众|团员|表[0-9一二三]?$|^第?[0-9一二三]+页$|^[男女]", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        "^[0-9.年月-]+$|sheet|工作表|名册|名单|汇总|总表|明细|信息|数据|党员|人员|在职|在岗|退休|离休|预备|正式|流动|积极分子|发展对象|申请人|新增|转入"
+            + "|全部|其他|群众|团员|表[0-9一二三]?$|^第?[0-9一二三]+页$|^[男女]",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Common();
 }

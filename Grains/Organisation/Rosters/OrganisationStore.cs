@@ -10,7 +10,10 @@ public interface IOrganisationStore
     Task<Actor?> Actor(string member, CancellationToken cancellation);
 
     /// <summary>The same of several members in one read, by id; who is not there is left out.</summary>
-    Task<IReadOnlyDictionary<string, Actor>> Actors(IReadOnlyCollection<string> members, CancellationToken cancellation);
+    Task<IReadOnlyDictionary<string, Actor>> Actors(
+        IReadOnlyCollection<string> members,
+        CancellationToken cancellation
+    );
 
     /// <summary>The standing to decide a change on; null where there is no such member.</summary>
     Task<Standing?> Standing(string member, CancellationToken cancellation);
@@ -19,84 +22,166 @@ public interface IOrganisationStore
     Task<NodeRow?> Node(string node, CancellationToken cancellation);
 }
 
-/// <summary>A node of the tree. <paramref name="Path"/> runs from the root: <c>/b-1/b-7/</c>; a node's subtree is a prefix.</summary>
+/// <summary>
+/// A node of the tree. <paramref name="Path"/> runs from the root: <c>/b-1/b-7/</c>; a node's subtree is a prefix.
+/// </summary>
 public sealed record NodeRow(string Id, string? Parent, NodeKind Kind, string Name, string Path);
 
-/// <summary>People and nodes for decisions. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+/// <summary>
+/// People and nodes for decisions. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
+/// </summary>
 public sealed class OrganisationStore(HubDatabase database, TimeProvider time) : IOrganisationStore, IFeature
 {
     public async Task<Actor?> Actor(string member, CancellationToken cancellation) =>
         (await Actors([member], cancellation)).GetValueOrDefault(member);
 
-    public async Task<IReadOnlyDictionary<string, Actor>> Actors(IReadOnlyCollection<string> members, CancellationToken cancellation)
+    public async Task<IReadOnlyDictionary<string, Actor>> Actors(
+        IReadOnlyCollection<string> members,
+        CancellationToken cancellation
+    )
     {
         var (ids, now) = (members.ToArray(), time.GetUtcNow());
         // Nearly every request comes through here, and most members have neither an office nor a second membership.
         var which = ids is [var id] ? (Sql)$"m.id = {id}" : (Sql)$"m.id in {ids}";
-        var rows = await database.Query<ActorRow>($"""
+        var rows = await database.Query<ActorRow>(
+            $"""
             select m.id, m.name, m.category, m.relation, m.node, n.path,
                 case when exists (select 1 from office o where o.member = m.id) then 1 else 0 end as has_offices,
-                case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home' and s.until is null) then 1 else 0 end as has_memberships
+                case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home'
+                    and s.until is null) then 1 else 0 end as has_memberships
             from member m join node n on n.id = m.node where {which}
-            """, cancellation);
-        var offices = (!rows.Any(static row => row.HasOffices) ? [] : await database.Query<OfficeRow>($"""
-            select o.member, o.role, o.node, n.path, o.until,
-                case when o.named_by = s.member or (o.role = 'Deputy' and s.member is null) then 1 else 0 end as stands_in, g.path as centre_of
-            from office o join node n on n.id = o.node
-            left join office s on s.node = o.node and s.role = 'Secretary' and s.ended_at is null and (s.until is null or s.until > {now})
-            left join grid_centre c on c.unit = o.node and o.role = 'Secretary'
-            left join node g on g.id = c.grid and (g.id = n.sector_parent or g.path = substr(n.path, 1, length(g.path)))
-            where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now}) and n.dissolved_at is null
-            order by n.path, o.role
-            """, cancellation)).ToLookup(static o => o.Member, StringComparer.Ordinal);
-        var memberships = (!rows.Any(static row => row.HasMemberships) ? [] : await database.Query<MembershipRow>($"""
-            select s.member, s.kind, s.node, n.path,
-                case when v.state = 'Active' and v.member_summons = 1 then 1 else 0 end as may_summon,
-                case when v.state = 'Suspended' then 1 else 0 end as suspended,
-                case when s.kind = 'Virtual' and exists (
-                    select 1 from signed_text t
-                    where t.effective_at <= {now}
-                        and not exists (select 1 from signed_text x where x.document = t.document and x.version > t.version and x.effective_at <= {now})
-                        and (t.document = 'virtual-rules' or exists (
-                            select 1 from office o
-                            where o.node = s.node and o.member = s.member and o.role = 'Secretary' and (o.until is null or o.until > {now})))
-                        and not exists (
-                            select 1 from signature g where g.member = s.member and g.document = t.document and g.version = t.version))
-                    then 1 else 0 end as must_sign
-            from membership s join node n on n.id = s.node left join virtual_branch v on v.node = s.node
-            where s.member in {ids} and s.kind <> 'Home' and s.until is null and n.dissolved_at is null
-            order by n.path
-            """, cancellation)).ToLookup(static m => m.Member, StringComparer.Ordinal);
+            """,
+            cancellation
+        );
+        var offices = (
+            !rows.Any(static row => row.HasOffices)
+                ? []
+                : await database.Query<OfficeRow>(
+                    $"""
+                    select o.member, o.role, o.node, n.path, o.until,
+                        case when o.named_by = s.member or (o.role = 'Deputy' and s.member is null) then 1
+                            else 0 end as stands_in, g.path as centre_of
+                    from office o join node n on n.id = o.node
+                    left join office s on s.node = o.node and s.role = 'Secretary' and s.ended_at is null
+                        and (s.until is null or s.until > {now})
+                    left join grid_centre c on c.unit = o.node and o.role = 'Secretary'
+                    left join node g on g.id = c.grid and (g.id = n.sector_parent
+                        or g.path = substr(n.path, 1, length(g.path)))
+                    where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now})
+                        and n.dissolved_at is null
+                    order by n.path, o.role
+                    """,
+                    cancellation
+                )
+        ).ToLookup(static o => o.Member, StringComparer.Ordinal);
+        var memberships = (
+            !rows.Any(static row => row.HasMemberships)
+                ? []
+                : await database.Query<MembershipRow>(
+                    $"""
+                    select s.member, s.kind, s.node, n.path,
+                        case when v.state = 'Active' and v.member_summons = 1 then 1 else 0 end as may_summon,
+                        case when v.state = 'Suspended' then 1 else 0 end as suspended,
+                        case when s.kind = 'Virtual' and exists (
+                            select 1 from signed_text t
+                            where t.effective_at <= {now}
+                                and not exists (select 1 from signed_text x where x.document = t.document
+                                    and x.version > t.version and x.effective_at <= {now})
+                                and (t.document = 'virtual-rules' or exists (
+                                    select 1 from office o
+                                    where o.node = s.node and o.member = s.member and o.role = 'Secretary'
+                                        and (o.until is null or o.until > {now})))
+                                and not exists (
+                                    select 1 from signature g where g.member = s.member and g.document = t.document
+                                        and g.version = t.version))
+                            then 1 else 0 end as must_sign
+                    from membership s join node n on n.id = s.node left join virtual_branch v on v.node = s.node
+                    where s.member in {ids} and s.kind <> 'Home' and s.until is null and n.dissolved_at is null
+                    order by n.path
+                    """,
+                    cancellation
+                )
+        ).ToLookup(static m => m.Member, StringComparer.Ordinal);
         return rows.ToDictionary(
             static row => row.Id,
-            row => new Actor(row.Id, row.Name, row.Category, row.Relation, row.Node, row.Path, [.. offices[row.Id].Select(static o => o.Office)])
+            row => new Actor(
+                row.Id,
+                row.Name,
+                row.Category,
+                row.Relation,
+                row.Node,
+                row.Path,
+                [.. offices[row.Id].Select(static o => o.Office)]
+            )
             {
                 Memberships = [.. memberships[row.Id].Select(static m => m.Membership)],
             },
-            StringComparer.Ordinal);
+            StringComparer.Ordinal
+        );
     }
 
     public Task<Standing?> Standing(string member, CancellationToken cancellation) =>
-        database.First<Standing>($"select id as member, version, node, category, relation from member where id = {member}", cancellation);
+        database.First<Standing>(
+            $"select id as member, version, node, category, relation from member where id = {member}",
+            cancellation
+        );
 
     public Task<NodeRow?> Node(string node, CancellationToken cancellation) =>
-        database.First<NodeRow>($"select id, parent, kind, name, path from node where id = {node} and dissolved_at is null", cancellation);
+        database.First<NodeRow>(
+            $"select id, parent, kind, name, path from node where id = {node} and dissolved_at is null",
+            cancellation
+        );
 
     [method: ExplicitConstructor]
-    private sealed record ActorRow(string Id, string Name, Category Category, Relation Relation, string Node, string Path, bool HasOffices, bool HasMemberships);
+    private sealed record ActorRow(
+        string Id,
+        string Name,
+        Category Category,
+        Relation Relation,
+        string Node,
+        string Path,
+        bool HasOffices,
+        bool HasMemberships
+    );
 
     [method: ExplicitConstructor]
-    private sealed record OfficeRow(string Member, Role Role, string Node, string Path, DateTimeOffset? Until, bool StandsIn, string? CentreOf)
+    private sealed record OfficeRow(
+        string Member,
+        Role Role,
+        string Node,
+        string Path,
+        DateTimeOffset? Until,
+        bool StandsIn,
+        string? CentreOf
+    )
     {
-        public Office Office => new(Role, Node, Path) { Until = Until, StandsIn = StandsIn, CentreOf = CentreOf };
+        public Office Office =>
+            new(Role, Node, Path)
+            {
+                Until = Until,
+                StandsIn = StandsIn,
+                CentreOf = CentreOf,
+            };
     }
 
     [method: ExplicitConstructor]
-    private sealed record MembershipRow(string Member, MembershipKind Kind, string Node, string Path, bool MaySummon, bool Suspended, bool MustSign)
+    private sealed record MembershipRow(
+        string Member,
+        MembershipKind Kind,
+        string Node,
+        string Path,
+        bool MaySummon,
+        bool Suspended,
+        bool MustSign
+    )
     {
-        public Membership Membership => new(Kind, Node, Path)
-        {
-            Terms = (MaySummon ? MembershipTerms.MaySummon : 0) | (Suspended ? MembershipTerms.Suspended : 0) | (MustSign ? MembershipTerms.MustSign : 0),
-        };
+        public Membership Membership =>
+            new(Kind, Node, Path)
+            {
+                Terms =
+                    (MaySummon ? MembershipTerms.MaySummon : 0)
+                    | (Suspended ? MembershipTerms.Suspended : 0)
+                    | (MustSign ? MembershipTerms.MustSign : 0),
+            };
     }
 }

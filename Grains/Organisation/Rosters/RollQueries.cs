@@ -17,15 +17,36 @@ internal interface IExportRow
     string Id { get; }
 }
 
-/// <summary>A running enterprise as an export writes it; <paramref name="Path"/> is that of the node which covers it.</summary>
+/// <summary>
+/// A running enterprise as an export writes it; <paramref name="Path"/> is that of the node which covers it.
+/// </summary>
 [method: ExplicitConstructor]
-public sealed record ExportEnterprise(string Id, string Name, string Region, string Industry, long Staff, UnitCover Cover, string Path, UnitKind Kind, bool Large) : IExportRow;
+public sealed record ExportEnterprise(
+    string Id,
+    string Name,
+    string Region,
+    string Industry,
+    long Staff,
+    UnitCover Cover,
+    string Path,
+    UnitKind Kind,
+    bool Large
+) : IExportRow;
 
 /// <summary>A member as an export writes it.</summary>
 [method: ExplicitConstructor]
 public sealed record ExportPerson(
-    string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, DateOnly? JoinedOn, string Path,
-    string? StaffNumber, string? Department) : IExportRow;
+    string Id,
+    string Number,
+    string Name,
+    Category Category,
+    Relation Relation,
+    string? Phone,
+    DateOnly? JoinedOn,
+    string Path,
+    string? StaffNumber,
+    string? Department
+) : IExportRow;
 
 /// <summary>A running post; <paramref name="Path"/> is that of its node.</summary>
 [method: ExplicitConstructor]
@@ -40,46 +61,65 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
     private const int Page = 2_000;
 
     /// <summary>The node, all below it and all above it, and those on whose sector's line they hang.</summary>
-    public async Task<IReadOnlyDictionary<string, ExportNode>> NodesAsync(string path, CancellationToken cancellation = default)
+    public async Task<IReadOnlyDictionary<string, ExportNode>> NodesAsync(
+        string path,
+        CancellationToken cancellation = default
+    )
     {
         Sql columns = $"select id, name, kind, path, region, sector_parent as sector from node";
-        var nodes = (await database.Query<ExportNode>(
-            $"{columns} where path >= {path} and path < {Paths.End(path)} and dissolved_at is null order by path", cancellation))
-            .ToDictionary(static node => node.Id);
+        var nodes = (
+            await database.Query<ExportNode>(
+                $"{columns} where path >= {path} and path < {Paths.End(path)} and dissolved_at is null order by path",
+                cancellation
+            )
+        ).ToDictionary(static node => node.Id);
         // Sectors may hang on sectors elsewhere; each round reads what the last one named.
-        for (var missing = Missing(path.Split('/', StringSplitOptions.RemoveEmptyEntries)); missing.Length > 0;)
+        for (var missing = Missing(path.Split('/', StringSplitOptions.RemoveEmptyEntries)); missing.Length > 0; )
         {
             foreach (var node in await database.Query<ExportNode>($"{columns} where id in {missing}", cancellation))
             {
                 nodes[node.Id] = node;
             }
 
-            var left = Missing(nodes.Values.SelectMany(static node => node.Path.Split('/', StringSplitOptions.RemoveEmptyEntries)
-                .Append(node.Sector ?? node.Id)));
+            var left = Missing(
+                nodes.Values.SelectMany(static node =>
+                    node.Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Append(node.Sector ?? node.Id)
+                )
+            );
             missing = left.SequenceEqual(missing) ? [] : left;
         }
 
         return nodes;
 
-        string[] Missing(IEnumerable<string> ids) => [.. ids.Where(id => !nodes.ContainsKey(id)).Distinct().Order(StringComparer.Ordinal).Take(Paging.Most)];
+        string[] Missing(IEnumerable<string> ids) =>
+            [.. ids.Where(id => !nodes.ContainsKey(id)).Distinct().Order(StringComparer.Ordinal).Take(Paging.Most)];
     }
 
     /// <summary>Every member of the subtree with the posts that run, by path and name.</summary>
     public async IAsyncEnumerable<(ExportPerson Person, IReadOnlyList<ExportOffice> Offices)> PeopleAsync(
-        string path, [EnumeratorCancellation] CancellationToken cancellation)
+        string path,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         Sql people = $"""
-            select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, n.path, m.staff_number, m.department
+            select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, n.path, m.staff_number,
+                m.department
             from member m join node n on n.id = m.node where n.dissolved_at is null
             """;
         await foreach (var page in PagesAsync<ExportPerson>(people, path, Page, cancellation))
         {
             var (ids, now) = (page.Select(static person => person.Id).ToArray(), time.GetUtcNow());
-            var offices = (await database.Query<ExportOffice>($"""
-                select o.member, o.role, o.node, n.path from office o join node n on n.id = o.node
-                where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now}) and n.dissolved_at is null
-                order by o.member, n.path, o.role
-                """, cancellation)).ToLookup(static office => office.Member);
+            var offices = (
+                await database.Query<ExportOffice>(
+                    $"""
+                    select o.member, o.role, o.node, n.path from office o join node n on n.id = o.node
+                    where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now})
+                        and n.dissolved_at is null
+                    order by o.member, n.path, o.role
+                    """,
+                    cancellation
+                )
+            ).ToLookup(static office => office.Member);
             foreach (var person in page)
             {
                 yield return (person, [.. offices[person.Id]]);
@@ -88,8 +128,10 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
     }
 
     /// <summary>Every running enterprise that the subtree covers, with whom it declares, by path and name.</summary>
-    public async IAsyncEnumerable<(ExportEnterprise Enterprise, IReadOnlyList<RosterDeclared> Declared)> EnterprisesAsync(
-        string path, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<(
+        ExportEnterprise Enterprise,
+        IReadOnlyList<RosterDeclared> Declared
+    )> EnterprisesAsync(string path, [EnumeratorCancellation] CancellationToken cancellation)
     {
         Sql enterprises = $"""
             select m.id, m.name, m.region, m.industry, m.staff, m.cover, n.path, m.kind, m.large
@@ -98,29 +140,45 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
         await foreach (var page in PagesAsync<ExportEnterprise>(enterprises, path, Paging.Most, cancellation))
         {
             var ids = page.Select(static one => one.Id).ToArray();
-            var declared = (await database.Query<DeclaredRow>($"""
-                select enterprise, name, category from enterprise_member where enterprise in {ids} and ended_at is null order by enterprise, name, id
-                """, cancellation)).ToLookup(static row => row.Enterprise);
+            var declared = (
+                await database.Query<DeclaredRow>(
+                    $"""
+                    select enterprise, name, category from enterprise_member where enterprise in {ids}
+                        and ended_at is null order by enterprise, name, id
+                    """,
+                    cancellation
+                )
+            ).ToLookup(static row => row.Enterprise);
             foreach (var one in page)
             {
-                yield return (one, [.. declared[one.Id].Select(static row => new RosterDeclared(row.Name, row.Category))]);
+                yield return (
+                    one,
+                    [.. declared[one.Id].Select(static row => new RosterDeclared(row.Name, row.Category))]
+                );
             }
         }
     }
 
     // By path, so that those of one organisation stand together; a page costs the same wherever it stands.
     private async IAsyncEnumerable<IReadOnlyList<T>> PagesAsync<T>(
-        Sql rows, string path, int count, [EnumeratorCancellation] CancellationToken cancellation)
+        Sql rows,
+        string path,
+        int count,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
         where T : class, IExportRow
     {
-        for (T? last = null; ;)
+        for (T? last = null; ; )
         {
             var (after, name, id) = (last?.Path ?? "", last?.Name ?? "", last?.Id ?? "");
-            var page = await database.Query<T>($"""
+            var page = await database.Query<T>(
+                $"""
                 {rows} and n.path >= {path} and n.path < {Paths.End(path)}
                     and (n.path > {after} or (n.path = {after} and (m.name > {name} or (m.name = {name} and m.id > {id}))))
                 order by n.path, m.name, m.id limit {count}
-                """, cancellation);
+                """,
+                cancellation
+            );
             yield return page;
             if (page.Count < count)
             {

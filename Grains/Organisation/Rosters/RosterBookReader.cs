@@ -4,65 +4,124 @@ using Storage;
 
 namespace Grains.Organisation;
 
-/// <summary>Reads what a roster can collide with. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+/// <summary>
+/// Reads what a roster can collide with. Throws <see cref="System.Data.Common.DbException"/> while the database is
+/// away.
+/// </summary>
 public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : IFeature
 {
-    /// <summary>The whole book at one moment: some 500 bytes a member, so 260,000 members take 130 MB while a file is checked.</summary>
+    /// <summary>
+    /// The whole book at one moment: some 500 bytes a member, so 260,000 members take 130 MB while a file is checked.
+    /// </summary>
     public async Task<RosterBook> ReadAsync(CancellationToken cancellation = default)
     {
         using var lease = await database.ReadAsync(cancellation);
         await using var snapshot = await database.SnapshotAsync(lease.Connection, cancellation);
         var head = (await snapshot.Query<long>($"select version from organisation_tree where id = 1"))[0];
         // What members founded themselves, and who has left, stands outside the tree that a roster describes.
-        var nodes = await snapshot.Query<NodeRow>($"""
+        var nodes = await snapshot.Query<NodeRow>(
+            $"""
             select id, parent, kind, name, path from node
             where dissolved_at is null and kind not in ('Virtual', 'LifeGroup') and id <> 'x-outside' order by path
-            """);
-        var secretaries = await snapshot.Query<string>($"select distinct node from office where role = 'Secretary' and ended_at is null");
-        var granting = await snapshot.Query<string>($"""
+            """
+        );
+        var secretaries = await snapshot.Query<string>(
+            $"select distinct node from office where role = 'Secretary' and ended_at is null"
+        );
+        var granting = await snapshot.Query<string>(
+            $"""
             select node from vote_policy p
-            where allowed = 1 and until > {time.GetUtcNow()} and version = (select max(l.version) from vote_policy l where l.node = p.node)
-            """);
-        var lines = await snapshot.Query<LineRow>($"""
-            select id, region, sector_parent as sector from node where (region is not null or sector_parent is not null) and dissolved_at is null
-            """);
-        var declared = (await snapshot.Query<DeclaredRow>($"""
-            select d.enterprise, d.name, d.category from enterprise_member d join enterprise e on e.id = d.enterprise
-            where d.ended_at is null and e.state = 'Active'
-            """)).ToLookup(static row => row.Enterprise, static row => new RosterDeclared(row.Name, row.Category));
+            where allowed = 1 and until > {time.GetUtcNow()} and version = (select max(l.version) from vote_policy l
+                where l.node = p.node)
+            """
+        );
+        var lines = await snapshot.Query<LineRow>(
+            $"""
+            select id, region, sector_parent as sector from node where (region is not null or sector_parent is not null)
+                and dissolved_at is null
+            """
+        );
+        var declared = (
+            await snapshot.Query<DeclaredRow>(
+                $"""
+                select d.enterprise, d.name, d.category from enterprise_member d
+                    join enterprise e on e.id = d.enterprise
+                where d.ended_at is null and e.state = 'Active'
+                """
+            )
+        ).ToLookup(static row => row.Enterprise, static row => new RosterDeclared(row.Name, row.Category));
         var enterprises = await snapshot.Query<EnterpriseRow>(
-            $"select id, name, region, industry, staff, node, cover, kind, large from enterprise where state = 'Active' order by id");
+            $"select id, name, region, industry, staff, node, cover, kind, large from enterprise where state = 'Active' order by id"
+        );
 
         var people = await PeopleAsync(snapshot);
         return new RosterBook(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
         {
             Tree = head,
             Granting = granting.ToHashSet(StringComparer.Ordinal),
-            Enterprises = [.. enterprises.Select(e => new RosterEnterprise(e.Id, e.Name, e.Region, e.Industry, e.Staff, e.Node, e.Cover, [.. declared[e.Id]], e.Kind, e.Large))],
+            Enterprises =
+            [
+                .. enterprises.Select(e => new RosterEnterprise(
+                    e.Id,
+                    e.Name,
+                    e.Region,
+                    e.Industry,
+                    e.Staff,
+                    e.Node,
+                    e.Cover,
+                    [.. declared[e.Id]],
+                    e.Kind,
+                    e.Large
+                )),
+            ],
             Lines = lines.ToDictionary(static line => line.Id, static line => (line.Region, line.Sector)),
         };
     }
 
     private static async Task<List<RosterPerson>> PeopleAsync(DbTransaction snapshot)
     {
-        var offices = (await snapshot.Query<(string Member, Role Role, string Node, string Path)>(
-            $"select o.member, o.role, o.node, n.path from office o join node n on n.id = o.node where o.ended_at is null"))
-            .ToLookup(static it => it.Member, static it => new Office(it.Role, it.Node, it.Path));
+        var offices = (
+            await snapshot.Query<(string Member, Role Role, string Node, string Path)>(
+                $"select o.member, o.role, o.node, n.path from office o join node n on n.id = o.node where o.ended_at is null"
+            )
+        ).ToLookup(static it => it.Member, static it => new Office(it.Role, it.Node, it.Path));
         var paths = (await snapshot.Query<(string Id, string Path)>($"select id, path from node")).ToDictionary();
         var calendar = new HubCalendar();
         var people = await snapshot.Query<PersonRow>(
-            $"select id, number, name, category, relation, phone, node, joined_on, staff_number, department, version, created_at from member");
-        return [.. people.Select(it => new RosterPerson(
-            new Actor(it.Id, it.Name, it.Category, it.Relation, it.Node, paths[it.Node], [.. offices[it.Id]]), it.Number, it.Phone, it.JoinedOn)
-        {
-            StaffNumber = it.StaffNumber, Department = it.Department, Version = it.Version, EnteredOn = calendar.DateOf(it.CreatedAt),
-        })];
+            $"select id, number, name, category, relation, phone, node, joined_on, staff_number, department, version, created_at from member"
+        );
+        return
+        [
+            .. people.Select(it => new RosterPerson(
+                new Actor(it.Id, it.Name, it.Category, it.Relation, it.Node, paths[it.Node], [.. offices[it.Id]]),
+                it.Number,
+                it.Phone,
+                it.JoinedOn
+            )
+            {
+                StaffNumber = it.StaffNumber,
+                Department = it.Department,
+                Version = it.Version,
+                EnteredOn = calendar.DateOf(it.CreatedAt),
+            }),
+        ];
     }
 
     [method: ExplicitConstructor]
     private sealed record PersonRow(
-        string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, string Node, DateOnly? JoinedOn,
-        string? StaffNumber, string? Department, long Version, DateTimeOffset CreatedAt);
+        string Id,
+        string Number,
+        string Name,
+        Category Category,
+        Relation Relation,
+        string? Phone,
+        string Node,
+        DateOnly? JoinedOn,
+        string? StaffNumber,
+        string? Department,
+        long Version,
+        DateTimeOffset CreatedAt
+    );
 
     [method: ExplicitConstructor]
     private sealed record LineRow(string Id, string? Region, string? Sector);
@@ -71,5 +130,15 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
     private sealed record DeclaredRow(string Enterprise, string Name, Category Category);
 
     [method: ExplicitConstructor]
-    private sealed record EnterpriseRow(string Id, string Name, string Region, string Industry, int Staff, string Node, UnitCover Cover, UnitKind Kind, bool Large);
+    private sealed record EnterpriseRow(
+        string Id,
+        string Name,
+        string Region,
+        string Industry,
+        int Staff,
+        string Node,
+        UnitCover Cover,
+        UnitKind Kind,
+        bool Large
+    );
 }

@@ -5,7 +5,13 @@ namespace Grains.Organisation;
 
 /// <summary>One person as a line of a file has them. What the line leaves empty is null.</summary>
 /// <param name="Lineage">Their organisation, from the root down.</param>
-internal sealed record ListedPerson(SheetLine At, RosterNode[] Lineage, string Name, Category Category, Relation Relation)
+internal sealed record ListedPerson(
+    SheetLine At,
+    RosterNode[] Lineage,
+    string Name,
+    Category Category,
+    Relation Relation
+)
 {
     public RosterNode Node => Lineage[^1];
 
@@ -44,8 +50,10 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     private const int NameMost = 50;
     private const int DepartmentMost = 100;
 
-    private static readonly SearchValues<string> Gone =
-        SearchValues.Create(["转出", "已故", "去世", "死亡", "停止党籍", "出党", "退党", "除名"], StringComparison.Ordinal);
+    private static readonly SearchValues<string> Gone = SearchValues.Create(
+        ["转出", "已故", "去世", "死亡", "停止党籍", "出党", "退党", "除名"],
+        StringComparison.Ordinal
+    );
 
     private readonly List<TableProblem> _problems = reading.Problems;
 
@@ -61,10 +69,14 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         Add(isWrong ? TableProblem.Word(row.Line, RosterColumn.Category) : null);
         Add(relation is null ? TableProblem.Word(row.Line, RosterColumn.Relation) : null);
         var phone = Phone(row, name);
-        var isJoinedUnknown = row.Plain(RosterColumn.Joined) is RosterWords.Unknown or "未知" or "不明" or "待查" or "待核实";
+        var isJoinedUnknown =
+            row.Plain(RosterColumn.Joined) is RosterWords.Unknown or "未知" or "不明" or "待查" or "待核实";
         var joined = isJoinedUnknown ? null : Joined(row);
         // 中共党员 alone is also what offices write for somebody on probation.
-        var told = stated is null || (stated == Category.Full && !cell.Contains("正式", StringComparison.Ordinal)) ? Told(row, joined) : null;
+        var told =
+            stated is null || (stated == Category.Full && !cell.Contains("正式", StringComparison.Ordinal))
+                ? Told(row, joined)
+                : null;
         var category = told ?? stated ?? Category.Full;
         Add(joined is not null && !RosterWords.HasJoined(category) ? RosterProblem.NotJoined(row.Line) : null);
         var posts = Posts(row);
@@ -77,24 +89,36 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         if (told is { } other && other != stated)
         {
             reading.Note(
-                "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、是否党员、转正日期或标题",
+                "category-told",
+                $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、是否党员、转正日期或标题",
                 $"People who are taken for {RosterWords.Of(other)}, by a remark, 是否党员, the day of confirmation or a title: {{n}}",
-                other == Category.Full ? null : name);
+                other == Category.Full ? null : name
+            );
         }
 
         if (Array.Find(row.Row.Cells, static it => it.AsSpan().ContainsAny(Gone)) is { } gone)
         {
             reading.Note(
-                "maybe-gone", "{n} 人可能已不在本组织，仍会导入；不需要的请跳过那一行",
+                "maybe-gone",
+                "{n} 人可能已不在本组织，仍会导入；不需要的请跳过那一行",
                 "People who may no longer belong here are imported too, unless their line is left out: {n}",
-                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}");
+                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}"
+            );
         }
 
         return new ListedPerson(new SheetLine(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
         {
-            IsPlaced = isPlaced, SaysCategory = (told ?? stated) is not null, SaysRelation = row.Plain(RosterColumn.Relation).Length > 0,
-            Phone = phone, Joined = joined, IsJoinedUnknown = isJoinedUnknown, Number = row.Plain(RosterColumn.Number),
-            StaffNumber = staffNumber, Department = department, Posts = posts, IsPartyColumn = row.Sheet.IsExact(RosterColumn.Post),
+            IsPlaced = isPlaced,
+            SaysCategory = (told ?? stated) is not null,
+            SaysRelation = row.Plain(RosterColumn.Relation).Length > 0,
+            Phone = phone,
+            Joined = joined,
+            IsJoinedUnknown = isJoinedUnknown,
+            Number = row.Plain(RosterColumn.Number),
+            StaffNumber = staffNumber,
+            Department = department,
+            Posts = posts,
+            IsPartyColumn = row.Sheet.IsExact(RosterColumn.Post),
         };
     }
 
@@ -109,8 +133,10 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     private string? Written(TableRecord row, TableField column, int most)
     {
         var cell = row.Text(column);
-        var problem = cell.Length > most && cell.EnumerateRunes().Count() > most ? RosterProblem.TooLong(row.Line, column, most)
-            : TableText.HasHidden(cell) ? RosterProblem.Hidden(row.Line, column) : null;
+        var problem =
+            cell.Length > most && cell.EnumerateRunes().Count() > most ? RosterProblem.TooLong(row.Line, column, most)
+            : TableText.HasHidden(cell) ? RosterProblem.Hidden(row.Line, column)
+            : null;
         Add(problem);
         return cell.Length > 0 && problem is null ? cell : null;
     }
@@ -134,8 +160,11 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         if (name is [.., ')' or '）'])
         {
             reading.Note(
-                "name-bracket", "{n} 人的姓名带有括号，照原样作为姓名导入；职务请写在“党内职务”一列",
-                "Names that keep a word in brackets as a part of them; a post belongs under 党内职务: {n}", name);
+                "name-bracket",
+                "{n} 人的姓名带有括号，照原样作为姓名导入；职务请写在“党内职务”一列",
+                "Names that keep a word in brackets as a part of them; a post belongs under 党内职务: {n}",
+                name
+            );
         }
 
         return name;
@@ -145,8 +174,11 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     {
         var cell = row.Plain(RosterColumn.StaffNumber);
         var staffNumber = cell.Length == 0 ? null : RosterWords.ToStaffNumber(cell);
-        Add(staffNumber is not null || cell.Length == 0 ? null
-            : TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.StaffNumber) : RosterProblem.StaffNumber(row.Line));
+        Add(
+            staffNumber is not null || cell.Length == 0 ? null
+            : TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.StaffNumber)
+            : RosterProblem.StaffNumber(row.Line)
+        );
         return staffNumber;
     }
 
@@ -167,12 +199,19 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         if (cell.Length <= Table.CellMost && RosterWords.ToPhones(cell) is [var first, ..])
         {
             reading.Note(
-                "phone-first", "{n} 人的电话栏里不止一个号码或另有文字，只取一个，手机号优先",
-                "Phone cells that hold more than one number; the mobile is taken: {n}", $"{name} {first}");
+                "phone-first",
+                "{n} 人的电话栏里不止一个号码或另有文字，只取一个，手机号优先",
+                "Phone cells that hold more than one number; the mobile is taken: {n}",
+                $"{name} {first}"
+            );
             return first;
         }
 
-        Add(TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.Phone) : RosterProblem.Phone(row.Line, cell));
+        Add(
+            TableText.IsRounded(cell)
+                ? TableProblem.Rounded(row.Line, RosterColumn.Phone)
+                : RosterProblem.Phone(row.Line, cell)
+        );
         return null;
     }
 
@@ -183,7 +222,8 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             return null;
         }
 
-        var problem = !joined.IsInOneMonth ? RosterProblem.NoMonth(row.Line)
+        var problem =
+            !joined.IsInOneMonth ? RosterProblem.NoMonth(row.Line)
             : joined.First > today ? RosterProblem.Future(row.Line)
             : joined.First < RosterWords.Earliest ? RosterProblem.Early(row.Line)
             : null;
@@ -194,8 +234,12 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     /// <summary>The category by what else the line says, or the lines above it.</summary>
     private Category? Told(TableRecord row, TableDate? joined)
     {
-        if (TableText.IsYes(row.Plain(RosterColumn.Probation))
-            || row.Row.Cells.Any(static it => it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))))
+        if (
+            TableText.IsYes(row.Plain(RosterColumn.Probation))
+            || row.Row.Cells.Any(static it =>
+                it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))
+            )
+        )
         {
             return Category.Probationary;
         }
@@ -216,7 +260,8 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         }
 
         // Probation lasts a year. An empty cell beside an older date is a gap in the file.
-        return row.Sheet.Has(RosterColumn.Confirmed) && joined?.Last > today.AddYears(-1) ? Category.Probationary
+        return row.Sheet.Has(RosterColumn.Confirmed) && joined?.Last > today.AddYears(-1)
+            ? Category.Probationary
             : Captions.CategoryOf(row.Sheet);
     }
 
@@ -229,21 +274,28 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
 
         var (cell, isParty) = (row.Plain(RosterColumn.Post), row.Sheet.IsExact(RosterColumn.Post));
         var posts = cell.Length is 0 or > Table.CellMost ? new RosterPosts([], [], []) : RosterPost.Read(cell, isParty);
-        Add(cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
-            : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0]) : null);
+        Add(
+            cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
+            : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0])
+            : null
+        );
         return posts;
     }
 
     /// <summary>Not 欧阳 知秋, and not a name that is aligned character by character.</summary>
-    [GeneratedRegex(@"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
-        + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$")]
+    [GeneratedRegex(
+        @"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
+            + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$"
+    )]
     private static partial Regex TwoNames();
 
     [GeneratedRegex(@"(?<=.)\s*[(（]预备(党员)?[)）]$")]
     private static partial Regex OnProbation();
 
     /// <summary>Not 预备役, and not 2019年预备党员转正.</summary>
-    [GeneratedRegex(@"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$")]
+    [GeneratedRegex(
+        @"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$"
+    )]
     private static partial Regex Probationary();
 
     [GeneratedRegex(@",(?=[0-9]{3})|\.0+$")]

@@ -10,9 +10,16 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
 {
     /// <summary>As the running hub imports: random ids, and today in its calendar.</summary>
     public static RosterOptions Now(int region) =>
-        new(region, new HubCalendar().DateOf(TimeProvider.System.GetUtcNow()), static () => Ids.New("b-"), static () => Ids.New("m-"));
+        new(
+            region,
+            new HubCalendar().DateOf(TimeProvider.System.GetUtcNow()),
+            static () => Ids.New("b-"),
+            static () => Ids.New("m-")
+        );
 
-    /// <summary>The officer who imports, bound by the rights that bind officers everywhere else; null: the hub's operator.</summary>
+    /// <summary>
+    /// The officer who imports, bound by the rights that bind officers everywhere else; null: the hub's operator.
+    /// </summary>
     public Actor? By { get; init; }
 
     public TableChoices Choices { get; init; } = TableChoices.None;
@@ -23,7 +30,13 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
 /// <summary>What a check found: a plan, or problems in the order of sheets and lines. Never both.</summary>
 /// <param name="Rows">People in the file.</param>
 /// <param name="Minted">Numbers the check has minted.</param>
-public sealed record RosterVerdict(RosterPlan? Plan, IReadOnlyList<TableProblem> Problems, int Rows, int Minted, TablePreview Preview);
+public sealed record RosterVerdict(
+    RosterPlan? Plan,
+    IReadOnlyList<TableProblem> Problems,
+    int Rows,
+    int Minted,
+    TablePreview Preview
+);
 
 /// <summary>
 /// Judges a whole file of people, organisations and enterprises in one pass and finds every problem in it; a plan is made only
@@ -45,7 +58,8 @@ public static class RosterCheck
     public static RosterVerdict? TooLong(TableFile file, TableChoices choices) =>
         file.Tables.Sum(static it => (long)it.Count) > RosterColumn.Roster.RowsMost
         && new TableReading(file, RosterColumn.Roster, choices) is { Problems: [{ Kind: "too-many" }] } reading
-            ? new RosterVerdict(null, reading.Problems, 0, 0, reading.Preview()) : null;
+            ? new RosterVerdict(null, reading.Problems, 0, 0, reading.Preview())
+            : null;
 
     /// <param name="told">Told the share of the file that is read, 0–1.</param>
     public static RosterVerdict Run(TableFile file, RosterBook book, RosterOptions options, Action<double>? told = null)
@@ -59,7 +73,11 @@ public static class RosterCheck
         var enterprises = new RosterEnterprises(book, options, places, problems);
         var rows = 0;
         // Organisations first: a path that they declare needs no name that tells its kind.
-        foreach (var record in reading.Sheets.OrderBy(static it => it.Shape != RosterColumn.Organisations).SelectMany(reading.Records))
+        foreach (
+            var record in reading
+                .Sheets.OrderBy(static it => it.Shape != RosterColumn.Organisations)
+                .SelectMany(reading.Records)
+        )
         {
             if (record.Sheet.Shape == RosterColumn.People)
             {
@@ -88,12 +106,21 @@ public static class RosterCheck
             problems.Add(RosterProblem.Empty());
         }
 
-        tree.Added.ForEach(node => reading.Note("new-organisation", "新建 {n} 个组织", "New organisations: {n}", tree.PathOf(node)));
+        tree.Added.ForEach(node =>
+            reading.Note("new-organisation", "新建 {n} 个组织", "New organisations: {n}", tree.PathOf(node))
+        );
         told?.Invoke(1);
-        var plan = problems.Count > 0 ? null : Plan(book, new RosterPlan(tree.Added, people.Members, people.Offices)
-        {
-            Enterprises = enterprises.Added, Updates = people.Updates,
-        });
+        var plan =
+            problems.Count > 0
+                ? null
+                : Plan(
+                    book,
+                    new RosterPlan(tree.Added, people.Members, people.Offices)
+                    {
+                        Enterprises = enterprises.Added,
+                        Updates = people.Updates,
+                    }
+                );
         return new RosterVerdict(plan, reading.OrderedProblems(), people.Rows, minted, reading.Preview());
     }
 
@@ -103,7 +130,9 @@ public static class RosterCheck
         return plan with
         {
             Tree = book.Tree,
-            Paths = book.Nodes.Where(node => roots.Contains(node.Id)).ToDictionary(static node => node.Id, static node => node.Path),
+            Paths = book
+                .Nodes.Where(node => roots.Contains(node.Id))
+                .ToDictionary(static node => node.Id, static node => node.Path),
         };
     }
 }

@@ -1,45 +1,83 @@
 namespace Grains.Organisation;
 
-/// <summary>The columns of a roster, and the three sheets that it may have: people, organisations and enterprises.</summary>
+/// <summary>
+/// The columns of a roster, and the three sheets that it may have: people, organisations and enterprises.
+/// </summary>
 public static class RosterColumn
 {
     /// <summary>What offices put before 支部 and 党组织.</summary>
     private const string Whose = "(现|目前|当前|党员|党?组织关系)?(所在|所属|隶属|归属)?的?";
     private const string Called = "(名称|全称|简称)?";
 
-    private static readonly string[] SomebodyElse = ["紧急", "家属", "配偶", "亲属", "家庭成员", "介绍人", "培养", "曾用"];
+    private static readonly string[] SomebodyElse =
+    [
+        "紧急",
+        "家属",
+        "配偶",
+        "亲属",
+        "家庭成员",
+        "介绍人",
+        "培养",
+        "曾用",
+    ];
 
     public static readonly TableField Name = new(
-        "name", "姓名", "name", "(党员|人员|员工|职工|成员|本人|真实|同志|交费人|缴费人|交纳人|缴纳人)?(姓名|名字)|(full)?name", "党员|同志|党员名称|(党员|人员)名单")
+        "name",
+        "姓名",
+        "name",
+        "(党员|人员|员工|职工|成员|本人|真实|同志|交费人|缴费人|交纳人|缴纳人)?(姓名|名字)|(full)?name",
+        "党员|同志|党员名称|(党员|人员)名单"
+    )
     {
         Unless = SomebodyElse,
         NamesPeople = true,
-        Fits = static cell => RosterWords.ToName(cell) is { Length: >= 2 } name && (name.Length <= 4 || name.Contains('·'))
-            && RosterWords.ToCategory(name) is null && RosterPath.Split(name)[0].Kind is null,
+        Fits = static cell =>
+            RosterWords.ToName(cell) is { Length: >= 2 } name
+            && (name.Length <= 4 || name.Contains('·'))
+            && RosterWords.ToCategory(name) is null
+            && RosterPath.Split(name)[0].Kind is null,
     };
 
     public static readonly TableField Path = new(
-        "path", "所在组织", "organisation", "党?组织路径|path", $"{Whose}党?支部{Called}|branch",
-        $"{Whose}(基层)?党?组织{Called}|党?组织关系所在(单位|地)?|organi[sz]ation")
+        "path",
+        "所在组织",
+        "organisation",
+        "党?组织路径|path",
+        $"{Whose}党?支部{Called}|branch",
+        $"{Whose}(基层)?党?组织{Called}|党?组织关系所在(单位|地)?|organi[sz]ation"
+    )
     {
         Unless = SomebodyElse,
         Fits = static cell => RosterPath.Split(cell)[^1].Kind is not null,
     };
 
     public static readonly TableField Above = new(
-        "above", "上级组织", "parent organisation", $"{Whose}(上级|基层|二级)?(党委|党?总支|党工委){Called}|上级党?组织{Called}|parent");
+        "above",
+        "上级组织",
+        "parent organisation",
+        $"{Whose}(上级|基层|二级)?(党委|党?总支|党工委){Called}|上级党?组织{Called}|parent"
+    );
 
     public static readonly TableField Category = new(
-        "category", "类别", "category", "(党员|人员|党籍|身份)?(类别|类型|分类)|category",
-        "政治(面貌|身份)|党员(身份|性质)|(党内)?身份|发展阶段|(正式|预备)(党员)?(或|还是)?(正式|预备)(党员)?", "党员状态|转正(情况|状态)")
+        "category",
+        "类别",
+        "category",
+        "(党员|人员|党籍|身份)?(类别|类型|分类)|category",
+        "政治(面貌|身份)|党员(身份|性质)|(党内)?身份|发展阶段|(正式|预备)(党员)?(或|还是)?(正式|预备)(党员)?",
+        "党员状态|转正(情况|状态)"
+    )
     {
         Unless = SomebodyElse,
         Fits = static cell => RosterWords.ToCategory(cell) is not null,
     };
 
     public static readonly TableField Phone = new(
-        "phone", "手机号", "phone", ".{0,4}(手机|移动电话)(号|号码)?(长号)?|mobile(phone)?|cell(phone)?",
-        "(本人|个人|党员|常用)?(联系|联络)?(电话|方式|号码)(号|号码)?(1|一)?|(tele)?phone(number)?|tel")
+        "phone",
+        "手机号",
+        "phone",
+        ".{0,4}(手机|移动电话)(号|号码)?(长号)?|mobile(phone)?|cell(phone)?",
+        "(本人|个人|党员|常用)?(联系|联络)?(电话|方式|号码)(号|号码)?(1|一)?|(tele)?phone(number)?|tel"
+    )
     {
         Unless = [.. SomebodyElse, "联系人", "短号"],
         Prefers = ["本人", "个人", "常用"],
@@ -47,8 +85,12 @@ public static class RosterColumn
     };
 
     public static readonly TableField Joined = new(
-        "joined", "入党日期", "day of joining", "(入党|(加入|参加)(中国共产党|中共|党组织|党派|组织|党))的?(日期|时间|年月日?|年份)|何时入党|joined",
-        "(党委)?(批准|接收|吸收|确定|发展|成)?(为?预备(党员)?|入党)的?(日期|时间|年月日?)")
+        "joined",
+        "入党日期",
+        "day of joining",
+        "(入党|(加入|参加)(中国共产党|中共|党组织|党派|组织|党))的?(日期|时间|年月日?|年份)|何时入党|joined",
+        "(党委)?(批准|接收|吸收|确定|发展|成)?(为?预备(党员)?|入党)的?(日期|时间|年月日?)"
+    )
     {
         Unless = [.. SomebodyElse, "申请"],
         Prefers = ["批准", "预备", "接收"],
@@ -56,47 +98,142 @@ public static class RosterColumn
     };
 
     public static readonly TableField Confirmed = new(
-        "confirmed", "转正日期", "day of confirmation", "(党员|预备党员)?(转正|转为正式党员|成为正式党员|正式党员)的?(日期|时间|年月日?)|入党(日期|时间)(转正|正式)");
+        "confirmed",
+        "转正日期",
+        "day of confirmation",
+        "(党员|预备党员)?(转正|转为正式党员|成为正式党员|正式党员)的?(日期|时间|年月日?)|入党(日期|时间)(转正|正式)"
+    );
 
-    public static readonly TableField Probation = new("probation", "是否预备", "on probation", "是否(为|是)?预备(党员|期)?|预备(党员)?");
+    public static readonly TableField Probation = new(
+        "probation",
+        "是否预备",
+        "on probation",
+        "是否(为|是)?预备(党员|期)?|预备(党员)?"
+    );
 
     public static readonly TableField InParty = new("inParty", "是否党员", "Party member", "是否(为|是)?(中共)?党员");
 
     public static readonly TableField Remark = new("remark", "备注", "remark", "备注(说明|信息)?|附注|remarks?|notes?");
 
-    public static readonly TableField Number = new("number", "登记号码", "registration number", "(党员)?登记(号|号码|编号)|number");
+    public static readonly TableField Number = new(
+        "number",
+        "登记号码",
+        "registration number",
+        "(党员)?登记(号|号码|编号)|number"
+    );
 
-    public static readonly TableField Relation = new("relation", "组织关系", "relation", "党?(组织关系(状态)?|关系状态)|relation");
+    public static readonly TableField Relation = new(
+        "relation",
+        "组织关系",
+        "relation",
+        "党?(组织关系(状态)?|关系状态)|relation"
+    );
 
     /// <summary>Under its second heading a column may list jobs as well as Party posts.</summary>
     public static readonly TableField Post = new(
-        "post", "党内职务", "Party post", ".{0,4}(党内|党组织|支部|支委会?|党务)(担任|所任|现任)?(职务|任职|职位|分工)(情况|名称)?|职务党内|post",
-        "(现任?|担任|所任)?职务(名称)?") { Unless = SomebodyElse };
+        "post",
+        "党内职务",
+        "Party post",
+        ".{0,4}(党内|党组织|支部|支委会?|党务)(担任|所任|现任)?(职务|任职|职位|分工)(情况|名称)?|职务党内|post",
+        "(现任?|担任|所任)?职务(名称)?"
+    )
+    {
+        Unless = SomebodyElse,
+    };
 
     public static readonly TableField StaffNumber = new(
-        "staffNumber", "工号", "staff number", "(员工|职工)?工号|(员工|职工|雇员)(号|编号|编码|号码|id)|staffnumber|employee(id|no|number)",
-        "人员(编号|编码)|工卡号|工牌号") { Unless = SomebodyElse };
+        "staffNumber",
+        "工号",
+        "staff number",
+        "(员工|职工)?工号|(员工|职工|雇员)(号|编号|编码|号码|id)|staffnumber|employee(id|no|number)",
+        "人员(编号|编码)|工卡号|工牌号"
+    )
+    {
+        Unless = SomebodyElse,
+    };
 
     public static readonly TableField Department = new(
-        "department", "部门", "department", "(现|所在|所属|工作|任职|行政)*(部门|科室|车间|处室)(名称)?|单位(及|和)?部门|department") { Unless = SomebodyElse };
+        "department",
+        "部门",
+        "department",
+        "(现|所在|所属|工作|任职|行政)*(部门|科室|车间|处室)(名称)?|单位(及|和)?部门|department"
+    )
+    {
+        Unless = SomebodyElse,
+    };
 
     public static readonly TableField Kind = new("kind", "组织类别", "kind of organisation", "党?组织(类别|类型)|kind");
-    public static readonly TableField Region = new("region", "地区", "region", "(地区|行政区划|区划)(代码|编码)|(所在|所属)?地区|region");
-    public static readonly TableField Sector = new("sector", "条线上级", "parent in the sector", "条线(上级|路径)|行业上级|sector");
-    public static readonly TableField Enterprise = new("enterprise", "企业名称", "enterprise", "(企业|公司)(名称|全称)|enterprise");
-    public static readonly TableField Industry = new("industry", "行业", "industry", "(所属|所在)?行业(类别|类型)?|industry");
-    public static readonly TableField Staff = new("staff", "职工人数", "number of staff", "(职工|员工|从业)(人员)?(人数|总数|数)|staff");
+    public static readonly TableField Region = new(
+        "region",
+        "地区",
+        "region",
+        "(地区|行政区划|区划)(代码|编码)|(所在|所属)?地区|region"
+    );
+    public static readonly TableField Sector = new(
+        "sector",
+        "条线上级",
+        "parent in the sector",
+        "条线(上级|路径)|行业上级|sector"
+    );
+    public static readonly TableField Enterprise = new(
+        "enterprise",
+        "企业名称",
+        "enterprise",
+        "(企业|公司)(名称|全称)|enterprise"
+    );
+    public static readonly TableField Industry = new(
+        "industry",
+        "行业",
+        "industry",
+        "(所属|所在)?行业(类别|类型)?|industry"
+    );
+    public static readonly TableField Staff = new(
+        "staff",
+        "职工人数",
+        "number of staff",
+        "(职工|员工|从业)(人员)?(人数|总数|数)|staff"
+    );
     public static readonly TableField Cover = new("cover", "覆盖方式", "cover", "(覆盖|组建)(方式|形式)|cover");
     public static readonly TableField Declared = new("declared", "申报党员", "declared members", "申报党员|declared");
-    public static readonly TableField UnitKind = new("unitKind", "单位类型", "kind of unit", "单位(类型|类别)|unitkind");
-    public static readonly TableField Large = new("large", "规模以上", "above designated size", "(是否)?(规模以上|规上)(企业)?|large");
+    public static readonly TableField UnitKind = new(
+        "unitKind",
+        "单位类型",
+        "kind of unit",
+        "单位(类型|类别)|unitkind"
+    );
+    public static readonly TableField Large = new(
+        "large",
+        "规模以上",
+        "above designated size",
+        "(是否)?(规模以上|规上)(企业)?|large"
+    );
 
-    public static readonly TableShape People =
-        new([Name], [Path, Above, Category, Phone, Joined, Post, Department, StaffNumber, Number, Relation, Confirmed, Probation, InParty, Remark]);
+    public static readonly TableShape People = new(
+        [Name],
+        [
+            Path,
+            Above,
+            Category,
+            Phone,
+            Joined,
+            Post,
+            Department,
+            StaffNumber,
+            Number,
+            Relation,
+            Confirmed,
+            Probation,
+            InParty,
+            Remark,
+        ]
+    );
 
     public static readonly TableShape Organisations = new([Path, Kind], [Region, Sector]);
 
-    public static readonly TableShape Enterprises = new([Enterprise, Path], [Industry, Region, Staff, Cover, Declared, UnitKind, Large]);
+    public static readonly TableShape Enterprises = new(
+        [Enterprise, Path],
+        [Industry, Region, Staff, Cover, Declared, UnitKind, Large]
+    );
 
     /// <summary>A province has 260,000 members and 43,000 organisations.</summary>
     public static readonly TableKind Roster = new(1_000_000, People, Organisations, Enterprises)

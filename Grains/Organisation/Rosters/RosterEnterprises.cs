@@ -6,9 +6,15 @@ namespace Grains.Organisation;
 /// Reads the records of a sheet of enterprises, and adds what is wrong to the problems. One that the hub has in just this
 /// form changes nothing; one that differs is a problem, because an import only adds.
 /// </summary>
-internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, RosterPlaces places, List<TableProblem> problems)
+internal sealed class RosterEnterprises(
+    RosterBook book,
+    RosterOptions options,
+    RosterPlaces places,
+    List<TableProblem> problems
+)
 {
     private readonly Dictionary<(string Name, string Region), SheetLine> _listed = [];
+
     // Which node covers whom is known once every organisation is.
     private readonly List<(SheetLine At, RosterEnterprise Enterprise, string Path, UnitCover? Cover)> _read = [];
 
@@ -31,7 +37,10 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         {
             problems.Add(TableProblem.Word(row.Line, RosterColumn.Cover));
         }
-        var (kind, large) = (EnterpriseWords.ToKind(row.Plain(RosterColumn.UnitKind)), EnterpriseWords.ToLarge(row.Plain(RosterColumn.Large)));
+        var (kind, large) = (
+            EnterpriseWords.ToKind(row.Plain(RosterColumn.UnitKind)),
+            EnterpriseWords.ToLarge(row.Plain(RosterColumn.Large))
+        );
         if (kind is null || large is null)
         {
             problems.Add(TableProblem.Word(row.Line, kind is null ? RosterColumn.UnitKind : RosterColumn.Large));
@@ -47,19 +56,51 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
             problems.Add(RosterProblem.EnterpriseTwice(at, _listed[(TableText.Tidy(name), TableText.Tidy(region))]));
             return;
         }
-        _read.Add((at, new RosterEnterprise(Storage.Ids.New("e-"), name, region, industry, staff, "", default, declared, kind!.Value, large!.Value), path, cover));
+        _read.Add(
+            (
+                at,
+                new RosterEnterprise(
+                    Storage.Ids.New("e-"),
+                    name,
+                    region,
+                    industry,
+                    staff,
+                    "",
+                    default,
+                    declared,
+                    kind!.Value,
+                    large!.Value
+                ),
+                path,
+                cover
+            )
+        );
     }
 
     /// <summary>Finds the nodes that cover them.</summary>
     public void Finish()
     {
         var there = book.Enterprises.Select(Tidied).ToLookup(static one => (one.Name, one.Region));
-        var owned = book.Enterprises.Where(static one => one.Cover == UnitCover.Own).Select(static one => one.Node).ToHashSet(StringComparer.Ordinal);
+        var owned = book
+            .Enterprises.Where(static one => one.Cover == UnitCover.Own)
+            .Select(static one => one.Node)
+            .ToHashSet(StringComparer.Ordinal);
         foreach (var (at, read, path, said) in _read)
         {
-            var problem = places.Known(path) is not { } node ? RosterProblem.CoverUnknown(at.Line)
+            var problem =
+                places.Known(path) is not { } node ? RosterProblem.CoverUnknown(at.Line)
                 : !options.MayTouch(node) ? RosterProblem.PathScope(at.Line)
-                : Judge(at, read with { Node = node.Id, Cover = said ?? EnterpriseService.CoverOf(node.Kind) }, node.Kind, there, owned);
+                : Judge(
+                    at,
+                    read with
+                    {
+                        Node = node.Id,
+                        Cover = said ?? EnterpriseService.CoverOf(node.Kind),
+                    },
+                    node.Kind,
+                    there,
+                    owned
+                );
             if (problem is not null)
             {
                 problems.Add(problem with { Sheet = at.Sheet });
@@ -68,20 +109,30 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     }
 
     // Names are kept as they were written and compared tidied: full-width brackets make no other enterprise.
-    private static RosterEnterprise Tidied(RosterEnterprise one) => one with
-    {
-        Name = TableText.Tidy(one.Name),
-        Region = TableText.Tidy(one.Region),
-        Industry = TableText.Tidy(one.Industry),
-        Declared = [.. one.Declared.Select(static person => person with
+    private static RosterEnterprise Tidied(RosterEnterprise one) =>
+        one with
         {
-            Name = RosterWords.ToName(TableText.Tidy(person.Name)) ?? person.Name,
-        })],
-    };
+            Name = TableText.Tidy(one.Name),
+            Region = TableText.Tidy(one.Region),
+            Industry = TableText.Tidy(one.Industry),
+            Declared =
+            [
+                .. one.Declared.Select(static person =>
+                    person with
+                    {
+                        Name = RosterWords.ToName(TableText.Tidy(person.Name)) ?? person.Name,
+                    }
+                ),
+            ],
+        };
 
     private TableProblem? Judge(
-        SheetLine at, RosterEnterprise enterprise, NodeKind kind,
-        ILookup<(string Name, string Region), RosterEnterprise> there, HashSet<string> owned)
+        SheetLine at,
+        RosterEnterprise enterprise,
+        NodeKind kind,
+        ILookup<(string Name, string Region), RosterEnterprise> there,
+        HashSet<string> owned
+    )
     {
         if (Tidied(enterprise) is var tidied && there[(tidied.Name, tidied.Region)].ToList() is { Count: > 0 } known)
         {
@@ -99,18 +150,24 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         return null;
     }
 
-    private static bool MayCover(NodeKind kind, UnitCover cover) => cover switch
-    {
-        UnitCover.Own => kind is NodeKind.Branch or NodeKind.GeneralBranch or NodeKind.Committee,
-        _ => EnterpriseService.Covers(kind) && cover == EnterpriseService.CoverOf(kind),
-    };
+    private static bool MayCover(NodeKind kind, UnitCover cover) =>
+        cover switch
+        {
+            UnitCover.Own => kind is NodeKind.Branch or NodeKind.GeneralBranch or NodeKind.Committee,
+            _ => EnterpriseService.Covers(kind) && cover == EnterpriseService.CoverOf(kind),
+        };
 
     private static bool Same(RosterEnterprise one, RosterEnterprise other) =>
-        (one.Industry, one.Staff, one.Node, one.Cover, one.Kind, one.Large) == (other.Industry, other.Staff, other.Node, other.Cover, other.Kind, other.Large)
+        (one.Industry, one.Staff, one.Node, one.Cover, one.Kind, one.Large)
+            == (other.Industry, other.Staff, other.Node, other.Cover, other.Kind, other.Large)
         && one.Declared.Order(Order).SequenceEqual(other.Declared.Order(Order));
 
-    private static readonly Comparer<RosterDeclared> Order = Comparer<RosterDeclared>.Create(static (one, other) =>
-        string.CompareOrdinal(one.Name, other.Name) is var by and not 0 ? by : one.Category.CompareTo(other.Category));
+    private static readonly Comparer<RosterDeclared> Order = Comparer<RosterDeclared>.Create(
+        static (one, other) =>
+            string.CompareOrdinal(one.Name, other.Name) is var by and not 0
+                ? by
+                : one.Category.CompareTo(other.Category)
+    );
 
     private string Text(TableRecord row, TableField column, int most, bool needed = false)
     {
@@ -136,7 +193,15 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         {
             return 0;
         }
-        if (int.TryParse(cell.TrimEnd('人', ' '), NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var staff) && staff <= EnterpriseService.StaffMost)
+        if (
+            int.TryParse(
+                cell.TrimEnd('人', ' '),
+                NumberStyles.AllowThousands,
+                CultureInfo.InvariantCulture,
+                out var staff
+            )
+            && staff <= EnterpriseService.StaffMost
+        )
         {
             return staff;
         }

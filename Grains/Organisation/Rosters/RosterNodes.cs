@@ -1,11 +1,18 @@
 namespace Grains.Organisation;
 
 /// <summary>Reads the records of a sheet of organisations into nodes, and adds what is wrong to the problems.</summary>
-internal sealed class RosterNodes(RosterBook book, RosterOptions options, RosterTree tree, RosterPlaces places, List<TableProblem> problems)
+internal sealed class RosterNodes(
+    RosterBook book,
+    RosterOptions options,
+    RosterTree tree,
+    RosterPlaces places,
+    List<TableProblem> problems
+)
 {
     private const int RegionDigits = 6;
 
     private readonly Dictionary<string, SheetLine> _listed = new(StringComparer.Ordinal);
+
     // Sectors may stand further down than those who hang on them.
     private readonly List<(SheetLine At, RosterNode Node, string Sector)> _sectors = [];
 
@@ -18,9 +25,11 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
         var path = row.Text(RosterColumn.Path);
         if (path.Length == 0 || path.Length > Table.CellMost || TableText.HasHidden(path))
         {
-            problems.Add(path.Length == 0 ? TableProblem.Blank(line, RosterColumn.Path)
+            problems.Add(
+                path.Length == 0 ? TableProblem.Blank(line, RosterColumn.Path)
                 : path.Length > Table.CellMost ? RosterProblem.TooLong(line, RosterColumn.Path, Table.CellMost)
-                : RosterProblem.Hidden(line, RosterColumn.Path));
+                : RosterProblem.Hidden(line, RosterColumn.Path)
+            );
             return;
         }
         var word = row.Plain(RosterColumn.Kind);
@@ -33,7 +42,11 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
         // A code, or a name such as that of a park, as when an organisation is founded by hand.
         var isCode = region.All(char.IsAsciiDigit);
         region = isCode ? region : row.Text(RosterColumn.Region);
-        if (isCode ? region.Length is not (0 or RegionDigits) : region.Length > TreeService.RegionMost || TableText.HasHidden(region))
+        if (
+            isCode
+                ? region.Length is not (0 or RegionDigits)
+                : region.Length > TreeService.RegionMost || TableText.HasHidden(region)
+        )
         {
             problems.Add(RosterProblem.Region(line));
         }
@@ -100,7 +113,11 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
         foreach (var (round, (_, start, _)) in _sectors.Index())
         {
             var way = new List<string>();
-            for (var node = tree.AddedOf(start.Id); node is not null; node = tree.AddedOf(node.Sector ?? node.Parent ?? ""))
+            for (
+                var node = tree.AddedOf(start.Id);
+                node is not null;
+                node = tree.AddedOf(node.Sector ?? node.Parent ?? "")
+            )
             {
                 if (!walked.TryAdd(node.Id, round))
                 {

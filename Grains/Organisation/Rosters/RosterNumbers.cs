@@ -23,13 +23,17 @@ internal sealed class RosterNumbers
         }
     }
 
-    /// <summary>Judges a number that the roster gives; null problem: <paramref name="number"/> is taken for this line.</summary>
+    /// <summary>
+    /// Judges a number that the roster gives; null problem: <paramref name="number"/> is taken for this line.
+    /// </summary>
     public TableProblem? Give(string cell, SheetLine at, out string number)
     {
         var line = at.Line;
         if (RegistrationNumber.Parse(cell, out number) is { } refusal)
         {
-            return refusal.Rule == RightRefusals.NumberShape.Rule ? RosterProblem.NumberShape(line) : RosterProblem.NumberCheck(line);
+            return refusal.Rule == RightRefusals.NumberShape.Rule
+                ? RosterProblem.NumberShape(line)
+                : RosterProblem.NumberCheck(line);
         }
         if (MonthOf(number) is null)
         {
@@ -62,8 +66,16 @@ internal sealed class RosterNumbers
 
     /// <summary>First day of the month of joining that a number tells; null where its digits are no month.</summary>
     public static DateOnly? MonthOf(string number) =>
-        DateOnly.TryParseExact(number.AsSpan(6, 6), "yyyyMM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month)
-        && month >= RosterWords.Earliest ? month : null;
+        DateOnly.TryParseExact(
+            number.AsSpan(6, 6),
+            "yyyyMM",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var month
+        )
+        && month >= RosterWords.Earliest
+            ? month
+            : null;
 
     private void Remember(string number)
     {

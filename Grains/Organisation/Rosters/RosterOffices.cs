@@ -15,12 +15,18 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
             return;
         }
 
-        var (others, listed) = (new List<string>([.. posts.Others, .. line.IsPartyColumn ? [] : posts.Unknown]), new HashSet<(Role, string)>());
+        var (others, listed) = (
+            new List<string>([.. posts.Others, .. line.IsPartyColumn ? [] : posts.Unknown]),
+            new HashSet<(Role, string)>()
+        );
         foreach (var post in posts.Posts)
         {
             var node = NodeOf(post, line.Lineage);
             // 销售组长 and 安全委员会委员 are jobs. A 组长 has nothing to lead where the file names no group.
-            if ((node is null && !line.IsPartyColumn && post.Kind is null) || (post.Role == Role.GroupLeader && node?.Kind != NodeKind.Group))
+            if (
+                (node is null && !line.IsPartyColumn && post.Kind is null)
+                || (post.Role == Role.GroupLeader && node?.Kind != NodeKind.Group)
+            )
             {
                 others.Add(post.Written);
             }
@@ -28,7 +34,10 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
             {
                 reading.Problems.Add(RosterProblem.PostPlace(line.At.Line) with { Sheet = line.At.Sheet });
             }
-            else if (listed.Add((post.Role, node.Id)) && !holder.Offices.Any(it => (it.Role, it.Node) == (post.Role, node.Id)))
+            else if (
+                listed.Add((post.Role, node.Id))
+                && !holder.Offices.Any(it => (it.Role, it.Node) == (post.Role, node.Id))
+            )
             {
                 Give(line, holder, post.Role, node);
             }
@@ -37,37 +46,55 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
         if (others.Count > 0)
         {
             reading.Note(
-                "no-post", "{n} 人的职务不是可以导入的党内职务，不导入", "People whose title is no Party post that can be imported: {n}",
-                $"{line.Name}：{TableText.Shorten(string.Join('、', others), RosterPath.NameMost)}");
+                "no-post",
+                "{n} 人的职务不是可以导入的党内职务，不导入",
+                "People whose title is no Party post that can be imported: {n}",
+                $"{line.Name}：{TableText.Shorten(string.Join('、', others), RosterPath.NameMost)}"
+            );
         }
 
-        foreach (var held in holder.Offices.Where(it => it.Node == line.Node.Id && !listed.Contains((it.Role, it.Node))))
+        foreach (
+            var held in holder.Offices.Where(it => it.Node == line.Node.Id && !listed.Contains((it.Role, it.Node)))
+        )
         {
             reading.Note(
-                "post-kept", "{n} 个现任职务在表格里没有写，仍然保留：导入不会免去任何人的职务",
-                "Posts that the table does not list stay, because an import ends none: {n}", $"{line.Name}：{RosterPost.Word(held.Role)}");
+                "post-kept",
+                "{n} 个现任职务在表格里没有写，仍然保留：导入不会免去任何人的职务",
+                "Posts that the table does not list stay, because an import ends none: {n}",
+                $"{line.Name}：{RosterPost.Word(held.Role)}"
+            );
         }
     }
 
-    private static RosterNode? NodeOf(RosterPostWord post, RosterNode[] lineage) => post switch
-    {
-        { Name: { } whose } => Array.FindLast(lineage, at => RosterPath.Likeness(at.Name) == RosterPath.Likeness(whose)
-            || (post.Role == Role.GroupLeader && RosterPath.Likeness(at.Name) == RosterPath.Likeness($"{whose}小组"))),
-        { Kind: { } kind } => Array.FindLast(lineage, at => at.Kind == kind || (kind == NodeKind.Branch && RosterPath.IsBranch(at.Kind))),
-        _ => lineage[^1],
-    };
+    private static RosterNode? NodeOf(RosterPostWord post, RosterNode[] lineage) =>
+        post switch
+        {
+            { Name: { } whose } => Array.FindLast(lineage, at =>
+                RosterPath.Likeness(at.Name) == RosterPath.Likeness(whose)
+                || (
+                    post.Role == Role.GroupLeader && RosterPath.Likeness(at.Name) == RosterPath.Likeness($"{whose}小组")
+                )
+            ),
+            { Kind: { } kind } => Array.FindLast(lineage, at =>
+                at.Kind == kind || (kind == NodeKind.Branch && RosterPath.IsBranch(at.Kind))
+            ),
+            _ => lineage[^1],
+        };
 
     private void Give(ListedPerson line, Actor holder, Role role, RosterNode node)
     {
         var at = line.At.Line;
-        var refusal = options.By is not { } by ? null
+        var refusal =
+            options.By is not { } by ? null
             : by.Member == holder.Member ? OfficeRefusals.Self
             : OfficeRules.AskPost(by, role, node.Kind, node.Path, holder.Category, holder.Relation);
-        var problem = !options.MayTouch(node) ? RosterProblem.PathScope(at)
+        var problem =
+            !options.MayTouch(node) ? RosterProblem.PathScope(at)
             : !holder.Path.StartsWith(node.Path, StringComparison.Ordinal) ? RosterProblem.PostPlace(at)
             : refusal is not null ? RosterProblem.PostRight(at, refusal)
             : holder.Category != Category.Full && RosterPost.NeedsFullMember(role) ? RosterProblem.PostStanding(at)
-            : role == Role.Secretary && (book.Secretaries.Contains(node.Id) || !_secretaries.Add(node.Id)) ? RosterProblem.SecretaryTwice(at)
+            : role == Role.Secretary && (book.Secretaries.Contains(node.Id) || !_secretaries.Add(node.Id))
+                ? RosterProblem.SecretaryTwice(at)
             : null;
         if (problem is not null)
         {
@@ -76,6 +103,11 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
         }
 
         Given.Add(new RosterOffice(holder.Member, role, node.Id));
-        reading.Note("posts", "任命 {n} 个党内职务", "Posts that are given: {n}", $"{line.Name}：{node.Name}{RosterPost.Word(role)}");
+        reading.Note(
+            "posts",
+            "任命 {n} 个党内职务",
+            "Posts that are given: {n}",
+            $"{line.Name}：{node.Name}{RosterPost.Word(role)}"
+        );
     }
 }

@@ -12,11 +12,16 @@ internal sealed class RosterPlaces
     private readonly RosterOptions _options;
     private readonly TableReading _reading;
     private readonly Dictionary<(string Path, string Above), RosterNode[]> _found = [];
+
     /// <summary>Null where nobody has chosen one.</summary>
     private readonly RosterNode? _chosen;
-    /// <summary>The top of what the officer may import into; null for the operator, and where there are several.</summary>
+
+    /// <summary>
+    /// The top of what the officer may import into; null for the operator, and where there are several.
+    /// </summary>
     private readonly RosterNode? _own;
     private (TableSheet? Sheet, int Sections, RosterNode[]? Lineage, bool IsNamed) _ofSheet;
+
     /// <summary>What the column said last, and whether it has said the same in two lines running.</summary>
     private (TableSheet? Sheet, string Path, bool Repeats) _above = (null, "", false);
 
@@ -25,7 +30,10 @@ internal sealed class RosterPlaces
         (_tree, _options, _reading) = (tree, options, reading);
         _chosen = tree[options.Choices.Under];
         var rolls = options.By is { } by ? DataRights.Rolls(by) : [];
-        _own = rolls is [var top, ..] && rolls.All(it => it.StartsWith(top, StringComparison.Ordinal)) ? tree[top.Split('/')[^2]] : null;
+        _own =
+            rolls is [var top, ..] && rolls.All(it => it.StartsWith(top, StringComparison.Ordinal))
+                ? tree[top.Split('/')[^2]]
+                : null;
         if (options.Choices.Under is not null && (_chosen is null || !options.MayTouch(_chosen)))
         {
             _chosen = null;
@@ -35,15 +43,20 @@ internal sealed class RosterPlaces
 
     private RosterNode? Under => _chosen ?? _own ?? _tree.Root;
 
-    /// <summary>The organisation of a person, from the root down; null where there is a problem with it, which has been added.</summary>
+    /// <summary>
+    /// The organisation of a person, from the root down; null where there is a problem with it, which has been added.
+    /// </summary>
     /// <returns><c>IsNamed</c>: the file names it, and it is not just the chosen one.</returns>
     public (RosterNode[]? Lineage, bool IsNamed) Of(TableRecord row)
     {
         var path = row.Text(RosterColumn.Path);
         if (path.Length > Table.CellMost || TableText.HasHidden(path))
         {
-            _reading.Problems.Add(path.Length > Table.CellMost
-                ? RosterProblem.TooLong(row.Line, RosterColumn.Path, Table.CellMost) : RosterProblem.Hidden(row.Line, RosterColumn.Path));
+            _reading.Problems.Add(
+                path.Length > Table.CellMost
+                    ? RosterProblem.TooLong(row.Line, RosterColumn.Path, Table.CellMost)
+                    : RosterProblem.Hidden(row.Line, RosterColumn.Path)
+            );
             return (null, false);
         }
 
@@ -58,8 +71,11 @@ internal sealed class RosterPlaces
         if (continues && !_above.Repeats)
         {
             _reading.Note(
-                "place-above", "{n} 人没有写所在组织，按上一行的导入", "People without an organisation go into that of the line above: {n}",
-                row.Text(RosterColumn.Name));
+                "place-above",
+                "{n} 人没有写所在组织，按上一行的导入",
+                "People without an organisation go into that of the line above: {n}",
+                row.Text(RosterColumn.Name)
+            );
             return (Find(_above.Path, row.Line, above: row.Text(RosterColumn.Above)), false);
         }
 
@@ -72,7 +88,9 @@ internal sealed class RosterPlaces
         return OfSheet(row);
     }
 
-    /// <summary>Finds or adds the organisation that a cell names; null where there is a problem with it, which has been added.</summary>
+    /// <summary>
+    /// Finds or adds the organisation that a cell names; null where there is a problem with it, which has been added.
+    /// </summary>
     /// <param name="kind">Of the last level, where the file says it.</param>
     /// <param name="above">What another column says of its parent.</param>
     public RosterNode[]? Find(string path, int line, NodeKind? kind = null, string above = "")
@@ -83,36 +101,56 @@ internal sealed class RosterPlaces
         }
 
         var levels = RosterPath.Split(path);
-        if (levels is [var only] && RosterPath.Split(above) is [{ Kind: not null } parent] && parent.Name != only.Name
-            && (Named(parent.Name).Count > 0 || !Named(only.Name).Exists(it => !_tree.IsAdded(it))))
+        if (
+            levels is [var only]
+            && RosterPath.Split(above) is [{ Kind: not null } parent]
+            && parent.Name != only.Name
+            && (Named(parent.Name).Count > 0 || !Named(only.Name).Exists(it => !_tree.IsAdded(it)))
+        )
         {
             levels = [parent, only with { Kind = only.Kind ?? NodeKind.Branch }];
         }
 
-        var lineage = FromRoot(levels, line, mayBeNew: above.Length > 0) is { } whole ? _tree.Find(whole, line, _reading.Problems, kind) : null;
+        var lineage = FromRoot(levels, line, mayBeNew: above.Length > 0) is { } whole
+            ? _tree.Find(whole, line, _reading.Problems, kind)
+            : null;
         return lineage is null ? null : _found[(path, above)] = lineage;
     }
 
     /// <summary>The organisation that a cell names, if it exists or was added.</summary>
-    public RosterNode? Known(string path) => RosterPath.Split(path) is var levels && _tree.Known(levels) is { } exact ? exact
-        : Named(levels[0].Name) is [var first] ? _tree.Known([.. Levels(first), .. levels[1..]]) : null;
+    public RosterNode? Known(string path) =>
+        RosterPath.Split(path) is var levels && _tree.Known(levels) is { } exact ? exact
+        : Named(levels[0].Name) is [var first] ? _tree.Known([.. Levels(first), .. levels[1..]])
+        : null;
 
-    private static IEnumerable<RosterLevel> Levels(IEnumerable<RosterNode> lineage) => lineage.Select(static it => new RosterLevel(it.Name, null));
+    private static IEnumerable<RosterLevel> Levels(IEnumerable<RosterNode> lineage) =>
+        lineage.Select(static it => new RosterLevel(it.Name, null));
 
     private IEnumerable<RosterLevel> Levels(RosterNode node) => Levels(_tree.Lineage(node));
 
-    /// <summary>The nodes of a name: those in the chosen organisation, or where none is chosen, the officer's own before all others.</summary>
+    /// <summary>
+    /// The nodes of a name: those in the chosen organisation, or where none is chosen, the officer's own before all
+    /// others.
+    /// </summary>
     private List<RosterNode> Named(string name)
     {
         var all = _tree.Named(name);
         return _chosen is not null
-            ? all.FindAll(it => it.Path.StartsWith(_chosen.Path, StringComparison.Ordinal) || _chosen.Path.StartsWith(it.Path, StringComparison.Ordinal))
-            : all.FindAll(_options.MayTouch) is { Count: > 0 } own ? own : all[..Math.Min(1, all.Count)];
+                ? all.FindAll(it =>
+                    it.Path.StartsWith(_chosen.Path, StringComparison.Ordinal)
+                    || _chosen.Path.StartsWith(it.Path, StringComparison.Ordinal)
+                )
+            : all.FindAll(_options.MayTouch) is { Count: > 0 } own ? own
+            : all[..Math.Min(1, all.Count)];
     }
 
     private RosterLevel[]? FromRoot(RosterLevel[] levels, int line, bool mayBeNew)
     {
-        if (Under is not { } under || _tree.Known(levels[..1]) is not null || Array.Exists(levels, static it => it.Name.Length == 0))
+        if (
+            Under is not { } under
+            || _tree.Known(levels[..1]) is not null
+            || Array.Exists(levels, static it => it.Name.Length == 0)
+        )
         {
             return Under is null && levels is [{ Kind: null } bare] ? [bare with { Kind = NodeKind.Branch }] : levels;
         }
@@ -125,8 +163,14 @@ internal sealed class RosterPlaces
         }
 
         var (first, rest) = (levels[0], levels[1..]);
-        var named = Named(first.Name) is { Count: 0 } && first.Kind is null && rest.Length == 0 ? Named($"{first.Name}党支部") : Named(first.Name);
-        named = named.Count > 1 && named.FindAll(it => _tree.Known(Below(it, rest)) is not null) is { Count: > 0 } fitting ? fitting : named;
+        var named =
+            Named(first.Name) is { Count: 0 } && first.Kind is null && rest.Length == 0
+                ? Named($"{first.Name}党支部")
+                : Named(first.Name);
+        named =
+            named.Count > 1 && named.FindAll(it => _tree.Known(Below(it, rest)) is not null) is { Count: > 0 } fitting
+                ? fitting
+                : named;
         if (named.Count > 1)
         {
             _reading.Problems.Add(RosterProblem.PathTwice(line, named.Take(NamesakesListed).Select(_tree.PathOf)));
@@ -146,12 +190,19 @@ internal sealed class RosterPlaces
         if (rest.Length == 0 && InFull(first.Name) is [var meant])
         {
             _reading.Note(
-                "place-in-full", "{n} 个组织名称按已有组织的全称导入", "Names that are taken for the full name of an organisation: {n}",
-                $"{first.Name} → {meant.Name}");
+                "place-in-full",
+                "{n} 个组织名称按已有组织的全称导入",
+                "Names that are taken for the full name of an organisation: {n}",
+                $"{first.Name} → {meant.Name}"
+            );
             return [.. Levels(meant)];
         }
 
-        if (_tree.IsAdded(under) && rest.Length == 0 && (first.Kind == under.Kind || !RosterPath.MayStand(first.Kind ?? NodeKind.Branch, under.Kind)))
+        if (
+            _tree.IsAdded(under)
+            && rest.Length == 0
+            && (first.Kind == under.Kind || !RosterPath.MayStand(first.Kind ?? NodeKind.Branch, under.Kind))
+        )
         {
             _reading.Problems.Add(RosterProblem.SecondRoot(line));
             return null;
@@ -159,30 +210,48 @@ internal sealed class RosterPlaces
 
         if (RosterPath.IsBranch(under.Kind) && first.Kind != NodeKind.Group)
         {
-            _reading.Problems.Add(RosterProblem.OtherBranch(line, TableText.Shorten(levels[^1].Name, RosterPath.NameMost), under.Name));
+            _reading.Problems.Add(
+                RosterProblem.OtherBranch(line, TableText.Shorten(levels[^1].Name, RosterPath.NameMost), under.Name)
+            );
             return null;
         }
 
         // A whole path from a committee that the hub doesn't know is another tenant's, unless somebody chose where it goes.
-        return rest.Length > 0 && first.Kind == NodeKind.Committee && _chosen is null && !mayBeNew ? levels
-            : [.. Levels(under), first with { Kind = first.Kind ?? (rest.Length == 0 ? NodeKind.Branch : null) }, .. rest];
+        return rest.Length > 0 && first.Kind == NodeKind.Committee && _chosen is null && !mayBeNew
+            ? levels
+            :
+            [
+                .. Levels(under),
+                first with
+                {
+                    Kind = first.Kind ?? (rest.Length == 0 ? NodeKind.Branch : null),
+                },
+                .. rest,
+            ];
     }
 
     /// <summary>Levels below a node, each in the spelling that the hub has for it.</summary>
     private RosterLevel[] Below(RosterNode node, RosterLevel[] rest) =>
         rest.Length > 0 && _tree.Named(rest[0].Name).FindAll(it => it.Parent == node.Id) is [var child]
-            ? Below(child, rest[1..]) : [.. Levels(node), .. rest];
+            ? Below(child, rest[1..])
+            : [.. Levels(node), .. rest];
 
     // 远山集团党委青禾党支部, where the hub knows the first part.
     private RosterLevel[]? Parted(string name)
     {
         for (var end = Math.Min(name.Length - 3, RosterPath.NameMost); end > 2; end--)
         {
-            if (RosterPath.Split(name[..end]) is [{ Kind: NodeKind.Committee or NodeKind.GeneralBranch }] && Named(name[..end]) is [var parent]
-                && RosterPath.Split(name[end..].TrimStart('-', '—', '·')) is [{ Kind: not null } last])
+            if (
+                RosterPath.Split(name[..end]) is [{ Kind: NodeKind.Committee or NodeKind.GeneralBranch }]
+                && Named(name[..end]) is [var parent]
+                && RosterPath.Split(name[end..].TrimStart('-', '—', '·')) is [{ Kind: not null } last]
+            )
             {
-                return Named(last.Name).FindAll(it => it.Path.StartsWith(parent.Path, StringComparison.Ordinal)) is [var deeper]
-                    ? [.. Levels(deeper)] : Below(parent, [last]);
+                return
+                    Named(last.Name).FindAll(it => it.Path.StartsWith(parent.Path, StringComparison.Ordinal))
+                        is [var deeper]
+                    ? [.. Levels(deeper)]
+                    : Below(parent, [last]);
             }
         }
 
@@ -194,14 +263,19 @@ internal sealed class RosterPlaces
     {
         return
         [
-            .. Enumerable.Range(2, Math.Clamp(name.Length - 4, 0, RosterPath.NameMost)).SelectMany(start => Named(name[start..])).Distinct()
+            .. Enumerable
+                .Range(2, Math.Clamp(name.Length - 4, 0, RosterPath.NameMost))
+                .SelectMany(start => Named(name[start..]))
+                .Distinct()
                 .Where(it => !_tree.IsAdded(it) && RosterPath.IsBranch(it.Kind) && IsMeant(it)),
         ];
 
         bool IsMeant(RosterNode node)
         {
             var (rest, namesParent) = (RosterPath.Likeness(name), false);
-            foreach (var stem in _tree.Lineage(node)[..^1].Select(static it => RosterPath.Likeness(it.Name).Split('/')[0]))
+            foreach (
+                var stem in _tree.Lineage(node)[..^1].Select(static it => RosterPath.Likeness(it.Name).Split('/')[0])
+            )
             {
                 namesParent = rest.StartsWith(stem, StringComparison.Ordinal);
                 rest = namesParent ? rest[stem.Length..] : rest;
@@ -217,8 +291,10 @@ internal sealed class RosterPlaces
         if (_ofSheet.Sheet != sheet || _ofSheet.Sections != sheet.Sections.Count)
         {
             var named = RosterPath.IsBranch(Under?.Kind) ? null : Caption(sheet);
-            var lineage = named is not null ? Find(named, row.Line)
-                : _chosen is not null || RosterPath.IsBranch(Under?.Kind) ? _tree.Lineage(Under!) : null;
+            var lineage =
+                named is not null ? Find(named, row.Line)
+                : _chosen is not null || RosterPath.IsBranch(Under?.Kind) ? _tree.Lineage(Under!)
+                : null;
             if (named is null && lineage is null)
             {
                 _reading.Problems.Add(RosterProblem.PlaceUnknown(row.Line));
@@ -227,8 +303,11 @@ internal sealed class RosterPlaces
             if (named is not null && lineage is not null && (_ofSheet.Sheet != sheet || _ofSheet.Lineage != lineage))
             {
                 _reading.Note(
-                    "place-named", "{n} 处按标题或工作表的名称确定所在组织", "Parts of the file whose organisation is taken from a title or a sheet's name: {n}",
-                    $"{TableReading.PlaceOf(row)}起 → {lineage[^1].Name}");
+                    "place-named",
+                    "{n} 处按标题或工作表的名称确定所在组织",
+                    "Parts of the file whose organisation is taken from a title or a sheet's name: {n}",
+                    $"{TableReading.PlaceOf(row)}起 → {lineage[^1].Name}"
+                );
             }
 
             _ofSheet = (sheet, sheet.Sections.Count, lineage, named is not null);
@@ -247,12 +326,20 @@ internal sealed class RosterPlaces
     {
         var isOneOfMany = _reading.Sheets.Count(static it => it.Shape == RosterColumn.People) > 1;
         var section = Captions.Organisations(sheet.Sections.AsEnumerable().Reverse()).FirstOrDefault();
-        var named = Captions.Organisations(isOneOfMany ? [sheet.Name, .. sheet.Titles] : [.. sheet.Titles, sheet.Name])
+        var named = Captions
+            .Organisations(isOneOfMany ? [sheet.Name, .. sheet.Titles] : [.. sheet.Titles, sheet.Name])
             .OrderBy(static it => !RosterPath.IsBranch(RosterPath.Split(it)[^1].Kind))
-            .ThenBy(it => Known(it) is not { } known || _tree.IsAdded(known)).FirstOrDefault();
+            .ThenBy(it => Known(it) is not { } known || _tree.IsAdded(known))
+            .FirstOrDefault();
         var isBranch = named is not null && RosterPath.IsBranch(RosterPath.Split(named)[^1].Kind);
-        return section ?? (isBranch ? named
-            : Captions.IsProperName(sheet.Name) && (Named($"{sheet.Name}党支部").Count > 0 || (isOneOfMany && Under is not null)) ? sheet.Name
-            : _chosen is null ? named : null);
+        return section
+            ?? (
+                isBranch ? named
+                : Captions.IsProperName(sheet.Name)
+                && (Named($"{sheet.Name}党支部").Count > 0 || (isOneOfMany && Under is not null))
+                    ? sheet.Name
+                : _chosen is null ? named
+                : null
+            );
     }
 }

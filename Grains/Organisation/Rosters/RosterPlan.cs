@@ -15,7 +15,8 @@ namespace Grains.Organisation;
 public sealed record RosterPlan(
     IReadOnlyList<RosterNode> Nodes,
     IReadOnlyList<RosterMember> Members,
-    IReadOnlyList<RosterOffice> Offices)
+    IReadOnlyList<RosterOffice> Offices
+)
 {
     public static RosterPlan Empty { get; } = new([], [], []);
 
@@ -28,7 +29,9 @@ public sealed record RosterPlan(
     /// <summary>People on the roster who get a new 工号.</summary>
     public int StaffNumbers => Updates.Count(static it => it.Now.StaffNumber != it.Was.StaffNumber);
 
-    /// <summary>Version of the tree that the book was read at; null: of any, and what the plan hangs on is looked at anyway.</summary>
+    /// <summary>
+    /// Version of the tree that the book was read at; null: of any, and what the plan hangs on is looked at anyway.
+    /// </summary>
     public long? Tree { get; init; }
 
     /// <summary>Paths that the nodes of <see cref="Roots"/> had in the book, by id.</summary>
@@ -37,11 +40,14 @@ public sealed record RosterPlan(
     /// <summary>Nodes that the plan hangs on and does not bring itself.</summary>
     public IReadOnlySet<string> Roots()
     {
-        var roots = Nodes.SelectMany(static node => new[] { node.Parent, node.Sector }).OfType<string>()
+        var roots = Nodes
+            .SelectMany(static node => new[] { node.Parent, node.Sector })
+            .OfType<string>()
             .Concat(Members.Select(static member => member.Node))
             .Concat(Updates.Select(static update => update.Now.Actor.Node))
             .Concat(Offices.Select(static office => office.Node))
-            .Concat(Enterprises.Select(static enterprise => enterprise.Node)).ToHashSet(StringComparer.Ordinal);
+            .Concat(Enterprises.Select(static enterprise => enterprise.Node))
+            .ToHashSet(StringComparer.Ordinal);
         roots.ExceptWith(Nodes.Select(static node => node.Id));
         return roots;
     }
@@ -66,13 +72,19 @@ public sealed record RosterPlan(
         }
         foreach (var (was, _) in Updates)
         {
-            hash.AppendData(Encoding.UTF8.GetBytes($"{was.Number} {was.Version} {was.Actor.Name} {was.Phone} {was.Joined:O} {was.StaffNumber}\n"));
+            hash.AppendData(
+                Encoding.UTF8.GetBytes(
+                    $"{was.Number} {was.Version} {was.Actor.Name} {was.Phone} {was.Joined:O} {was.StaffNumber}\n"
+                )
+            );
         }
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }
 
-/// <summary>A new node. <paramref name="Path"/> runs from the root and ends with the node itself: <c>/b-1/b-7/</c>.</summary>
+/// <summary>
+/// A new node. <paramref name="Path"/> runs from the root and ends with the node itself: <c>/b-1/b-7/</c>.
+/// </summary>
 public sealed record RosterNode(string Id, string? Parent, NodeKind Kind, string Name, string Path)
 {
     /// <summary>Six digits; null where unknown.</summary>
@@ -84,9 +96,13 @@ public sealed record RosterNode(string Id, string? Parent, NodeKind Kind, string
 
 /// <summary>A new member on the roster of one node.</summary>
 /// <param name="Number">Registration number, 19 digits, unique for ever.</param>
-/// <param name="Joined">Day of joining; where the roster says only the month, its first day; null where unknown.</param>
+/// <param name="Joined">
+/// Day of joining; where the roster says only the month, its first day; null where unknown.
+/// </param>
 /// <param name="Phone">Digits with an optional leading +; null where unknown.</param>
-/// <param name="CredentialHash">Hash of the first password or of the initial code; null: the member cannot sign in yet.</param>
+/// <param name="CredentialHash">
+/// Hash of the first password or of the initial code; null: the member cannot sign in yet.
+/// </param>
 /// <param name="MustChange">The first sign-in has to set a password.</param>
 public sealed record RosterMember(
     string Id,
@@ -98,7 +114,8 @@ public sealed record RosterMember(
     DateOnly? Joined,
     string? Phone,
     string? CredentialHash,
-    bool MustChange)
+    bool MustChange
+)
 {
     /// <summary>工号; null where unknown.</summary>
     public string? StaffNumber { get; init; }
@@ -135,13 +152,16 @@ public sealed record RosterBook(
     IReadOnlyList<NodeRow> Nodes,
     IReadOnlySet<string> Numbers,
     IReadOnlyList<RosterPerson> People,
-    IReadOnlySet<string> Secretaries)
+    IReadOnlySet<string> Secretaries
+)
 {
     /// <summary>Region and parent on the sector's line of those nodes that have either.</summary>
     public IReadOnlyDictionary<string, (string? Region, string? Sector)> Lines { get; init; } =
         new Dictionary<string, (string? Region, string? Sector)>();
 
-    /// <summary>Nodes where a policy gives votes to full members whose formal relation is elsewhere, now or later.</summary>
+    /// <summary>
+    /// Nodes where a policy gives votes to full members whose formal relation is elsewhere, now or later.
+    /// </summary>
     public IReadOnlySet<string> Granting { get; init; } = new HashSet<string>();
 
     /// <summary>Version of the tree that all this was read at.</summary>
@@ -156,7 +176,11 @@ public sealed record RosterBook(
     public List<(string Id, string Path)> Find(string name)
     {
         var (tree, levels) = (new RosterTree(Nodes, static () => ""), RosterPath.Split(name));
-        return (tree.Known(levels) is { } exact ? [exact] : levels is [var only] ? tree.Named(only.Name) : []).ConvertAll(it => (it.Id, tree.PathOf(it)));
+        return (
+            tree.Known(levels) is { } exact ? [exact]
+            : levels is [var only] ? tree.Named(only.Name)
+            : []
+        ).ConvertAll(it => (it.Id, tree.PathOf(it)));
     }
 
     /// <summary>Two people of one name and one phone are one person.</summary>

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Organisation;
 
-/// <summary>One post as written: its role, and whose it is where the cell says so (a kind, or an organisation's name).</summary>
+/// <summary>
+/// One post as written: its role, and whose it is where the cell says so (a kind, or an organisation's name).
+/// </summary>
 public readonly record struct RosterPostWord(string Written, Role Role, NodeKind? Kind, string? Name);
 
 /// <summary>What a cell of posts says.</summary>
@@ -15,11 +17,23 @@ public static partial class RosterPost
 {
     private static readonly (string Ending, Role Role)[] Roles =
     [
-        ("副书记", Role.Deputy), ("书记", Role.Secretary), ("组织委员", Role.Organisation), ("宣传委员", Role.Publicity),
-        ("宣传官", Role.Publicist), ("财务官", Role.Finance),
-        ("纪检委员", Role.Discipline), ("纪律检查委员", Role.Discipline), ("纪律委员", Role.Discipline), ("财务委员", Role.Finance),
-        ("财务", Role.Finance), ("运营官", Role.Operations), ("运营", Role.Operations), ("小组组长", Role.GroupLeader),
-        ("小组长", Role.GroupLeader), ("组长", Role.GroupLeader), ("委员", Role.CommitteeMember),
+        ("副书记", Role.Deputy),
+        ("书记", Role.Secretary),
+        ("组织委员", Role.Organisation),
+        ("宣传委员", Role.Publicity),
+        ("宣传官", Role.Publicist),
+        ("财务官", Role.Finance),
+        ("纪检委员", Role.Discipline),
+        ("纪律检查委员", Role.Discipline),
+        ("纪律委员", Role.Discipline),
+        ("财务委员", Role.Finance),
+        ("财务", Role.Finance),
+        ("运营官", Role.Operations),
+        ("运营", Role.Operations),
+        ("小组组长", Role.GroupLeader),
+        ("小组长", Role.GroupLeader),
+        ("组长", Role.GroupLeader),
+        ("委员", Role.CommitteeMember),
     ];
 
     /// <summary>Reads a tidied cell. A portfolio that the hub doesn't know, such as 青年委员, is a plain 委员.</summary>
@@ -33,7 +47,8 @@ public static partial class RosterPost
             var part = written is "组织" or "宣传" or "纪检" && cell.Contains('委') ? $"{written}委员" : written;
             var (ending, role) = Array.Find(Roles, known => part.EndsWith(known.Ending, StringComparison.Ordinal));
             // 团支部书记、组织委员 are both the League's, unless the column is the Party's.
-            isInOtherBody = Body().IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
+            isInOtherBody =
+                Body().IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
             if (isInOtherBody || Elsewhere().IsMatch(part) || (!isParty && ending is "财务" or "运营"))
             {
                 read.Others.Add(written);
@@ -52,23 +67,25 @@ public static partial class RosterPost
     }
 
     /// <summary>The post as rosters write it.</summary>
-    public static string Word(Role role) => role switch
-    {
-        Role.Secretary => "书记",
-        Role.Deputy => "副书记",
-        Role.Organisation => "组织委员",
-        Role.Publicity => "宣传委员",
-        Role.Discipline => "纪检委员",
-        Role.CommitteeMember => "委员",
-        Role.Finance => "财务官",
-        Role.Operations => "运营官",
-        Role.Publicist => "宣传官",
-        Role.Instructor => "党建指导员",
-        _ => "组长",
-    };
+    public static string Word(Role role) =>
+        role switch
+        {
+            Role.Secretary => "书记",
+            Role.Deputy => "副书记",
+            Role.Organisation => "组织委员",
+            Role.Publicity => "宣传委员",
+            Role.Discipline => "纪检委员",
+            Role.CommitteeMember => "委员",
+            Role.Finance => "财务官",
+            Role.Operations => "运营官",
+            Role.Publicist => "宣传官",
+            Role.Instructor => "党建指导员",
+            _ => "组长",
+        };
 
     /// <summary>Party posts are for full members; operations and finance may be staff's.</summary>
-    public static bool NeedsFullMember(Role role) => role is not (Role.Operations or Role.Finance or Role.Publicist or Role.GroupLeader);
+    public static bool NeedsFullMember(Role role) =>
+        role is not (Role.Operations or Role.Finance or Role.Publicist or Role.GroupLeader);
 
     // A space parts two posts, but not 书 记, nor an organisation from its post.
     private static IEnumerable<string> Parts(string cell)
@@ -80,7 +97,11 @@ public static partial class RosterPost
             foreach (var word in listed.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             {
                 begun += word;
-                if (word.Length > 1 && RosterPath.Split(begun)[^1].Kind is null && Body().Match(begun) is not { Success: true, Groups: [_, { Length: 0 }] })
+                if (
+                    word.Length > 1
+                    && RosterPath.Split(begun)[^1].Kind is null
+                    && Body().Match(begun) is not { Success: true, Groups: [_, { Length: 0 }] }
+                )
                 {
                     yield return begun;
                     begun = "";
@@ -91,21 +112,34 @@ public static partial class RosterPost
         }
     }
 
-    private static RosterPostWord Of(string written, string whose, Role role) => whose switch
-    {
-        "" or "专职" or "现任" => new(written, role, null, null),
-        _ when role == Role.GroupLeader && written.Contains("党小组", StringComparison.Ordinal) => new(written, role, null, null),
-        "党委" or "党工委" => new(written, role, NodeKind.Committee, null),
-        "党总支" or "总支" or "党总支部" or "总支部" => new(written, role, NodeKind.GeneralBranch, null),
-        "党支部" or "支部" or "支部委员会" or "支委会" => new(written, role, NodeKind.Branch, null),
-        "党小组" => new(written, role, NodeKind.Group, null),
-        _ when role == Role.CommitteeMember && Portfolio().Match(whose) is { Success: true } portfolio => Of(written, whose[..portfolio.Index], role),
-        [.. var rest, '专', '职'] => Of(written, rest, role),
-        _ => new(written, role, null, whose),
-    };
+    private static RosterPostWord Of(string written, string whose, Role role) =>
+        whose switch
+        {
+            "" or "专职" or "现任" => new(written, role, null, null),
+            _ when role == Role.GroupLeader && written.Contains("党小组", StringComparison.Ordinal) => new(
+                written,
+                role,
+                null,
+                null
+            ),
+            "党委" or "党工委" => new(written, role, NodeKind.Committee, null),
+            "党总支" or "总支" or "党总支部" or "总支部" => new(written, role, NodeKind.GeneralBranch, null),
+            "党支部" or "支部" or "支部委员会" or "支委会" => new(written, role, NodeKind.Branch, null),
+            "党小组" => new(written, role, NodeKind.Group, null),
+            _ when role == Role.CommitteeMember && Portfolio().Match(whose) is { Success: true } portfolio => Of(
+                written,
+                whose[..portfolio.Index],
+                role
+            ),
+            [.. var rest, '专', '职'] => Of(written, rest, role),
+            _ => new(written, role, null, whose),
+        };
 
     /// <summary>A bracket parts posts unless it stands inside an organisation's name.</summary>
-    [GeneratedRegex(@"[、;,+/|&]|兼任?|\((?![^)]*\)\S*(支部|党委|总支))|\)(?!\S*(支部|党委|总支))", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"[、;,+/|&]|兼任?|\((?![^)]*\)\S*(支部|党委|总支))|\)(?!\S*(支部|党委|总支))",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Between();
 
     [GeneratedRegex("(?<![总团])支委(会?(委员|成员))?(?![会员])")]
@@ -115,13 +149,19 @@ public static partial class RosterPost
     private static partial Regex NoPost();
 
     /// <summary>Another body, and the post in it. A branch may have its name, as 工会党支部 does.</summary>
-    [GeneratedRegex("(?:工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?|(?<![集兵社剧])团(?:委|总支|支部?))(副?书记|副?主[席任]|.{0,2}委员|)$")]
+    [GeneratedRegex(
+        "(?:工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?|(?<![集兵社剧])团(?:委|总支|支部?))(副?书记|副?主[席任]|.{0,2}委员|)$"
+    )]
     private static partial Regex Body();
 
     /// <summary>Former posts, and Party work that is no post.</summary>
-    [GeneratedRegex("^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|^党建指导员$|(干事|党务工作者|联络员|副组长)$")]
+    [GeneratedRegex(
+        "^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|^党建指导员$|(干事|党务工作者|联络员|副组长)$"
+    )]
     private static partial Regex Elsewhere();
 
-    [GeneratedRegex("(青年|青工|统战|群工|群团|群众|保密|保卫|生活|文体|文娱|学习|妇女|女工|安全|生产|武装|政法|民族|科技|老干)(工作)?$")]
+    [GeneratedRegex(
+        "(青年|青工|统战|群工|群团|群众|保密|保卫|生活|文体|文娱|学习|妇女|女工|安全|生产|武装|政法|民族|科技|老干)(工作)?$"
+    )]
     private static partial Regex Portfolio();
 }

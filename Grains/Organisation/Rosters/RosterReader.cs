@@ -1,6 +1,8 @@
 namespace Grains.Organisation;
 
-/// <summary>Reads the people of a roster one by one into new members, updates and posts, and adds what is wrong to the problems.</summary>
+/// <summary>
+/// Reads the people of a roster one by one into new members, updates and posts, and adds what is wrong to the problems.
+/// </summary>
 internal sealed class RosterReader
 {
     /// <summary>What an export writes for a name that its member does not show.</summary>
@@ -16,16 +18,28 @@ internal sealed class RosterReader
     private readonly RosterMatches _matches;
     private readonly RosterUpdates _updates;
     private readonly RosterOffices _offices;
+
     /// <summary>Where each person stood first: new ones by their key, the others by their id.</summary>
     private readonly Dictionary<string, SheetLine> _listed = new(StringComparer.Ordinal);
+
     /// <summary>Lines that may correct somebody. A later line may be that person for certain.</summary>
     private readonly List<(ListedPerson Line, List<(RosterPerson Person, int Agreements)> Likely)> _undecided = [];
     private readonly List<(int Member, SheetLine At, DateOnly Month)> _unnumbered = [];
 
-    public RosterReader(RosterBook book, RosterOptions options, RosterTree tree, RosterPlaces places, TableReading reading)
+    public RosterReader(
+        RosterBook book,
+        RosterOptions options,
+        RosterTree tree,
+        RosterPlaces places,
+        TableReading reading
+    )
     {
         (_book, _options, _tree, _places, _reading) = (book, options, tree, places, reading);
-        (_cells, _numbers, _matches) = (new(reading, options.Today), new(book.Numbers, options.Region), new(book.People));
+        (_cells, _numbers, _matches) = (
+            new(reading, options.Today),
+            new(book.Numbers, options.Region),
+            new(book.People)
+        );
         (_updates, _offices) = (new(options, tree, _matches, reading), new(book, options, reading));
     }
 
@@ -66,8 +80,12 @@ internal sealed class RosterReader
             }
             else
             {
-                Refuse(line, own.Count > 1 ? RosterProblem.PersonThere(row.Line)
-                    : line.Number.Length > 0 ? RosterProblem.NumberTaken(row.Line) : RosterProblem.PersonKnown(row.Line));
+                Refuse(
+                    line,
+                    own.Count > 1 ? RosterProblem.PersonThere(row.Line)
+                        : line.Number.Length > 0 ? RosterProblem.NumberTaken(row.Line)
+                        : RosterProblem.PersonKnown(row.Line)
+                );
             }
         }
         else if (_matches.Likely(line).FindAll(it => MayUpdate(it.Person)) is { Count: > 0 } likely)
@@ -80,7 +98,10 @@ internal sealed class RosterReader
         }
     }
 
-    /// <summary>Decides the lines that had to wait, and mints the missing numbers once every given one is known; answers how many.</summary>
+    /// <summary>
+    /// Decides the lines that had to wait, and mints the missing numbers once every given one is known; answers how
+    /// many.
+    /// </summary>
     public int Finish()
     {
         foreach (var (line, likely) in _undecided.OrderByDescending(static it => it.Likely[0].Agreements))
@@ -137,8 +158,15 @@ internal sealed class RosterReader
 
         // Who imports somebody gets the first code to the account: nobody brings votes into the own branch.
         var (node, id) = (line.Node, _options.MintMember());
-        var votes = line.Relation == Relation.Registered || (line.Category == Category.Full && _book.Granting.Contains(node.Id));
-        if (votes && _options.By is { } by && _options.MayTouch(node) && DataRights.AskStanding(by, node.Kind, node.Path) is not null)
+        var votes =
+            line.Relation == Relation.Registered
+            || (line.Category == Category.Full && _book.Granting.Contains(node.Id));
+        if (
+            votes
+            && _options.By is { } by
+            && _options.MayTouch(node)
+            && DataRights.AskStanding(by, node.Kind, node.Path) is not null
+        )
         {
             Refuse(line, RosterProblem.MemberAbove(line.At.Line));
         }
@@ -149,10 +177,24 @@ internal sealed class RosterReader
             _unnumbered.Add((Members.Count, line.At, line.Joined?.First ?? _options.Today));
         }
 
-        Members.Add(new RosterMember(id, number ?? "", line.Name, line.Category, line.Relation, node.Id, Joined(line, number), line.Phone, null, false)
-        {
-            StaffNumber = line.StaffNumber, Department = line.Department,
-        });
+        Members.Add(
+            new RosterMember(
+                id,
+                number ?? "",
+                line.Name,
+                line.Category,
+                line.Relation,
+                node.Id,
+                Joined(line, number),
+                line.Phone,
+                null,
+                false
+            )
+            {
+                StaffNumber = line.StaffNumber,
+                Department = line.Department,
+            }
+        );
         if (line.Posts is { } posts && posts.Posts.Count + posts.Others.Count + posts.Unknown.Count > 0)
         {
             _offices.Give(line, new Actor(id, line.Name, line.Category, line.Relation, node.Id, node.Path, []));
@@ -160,28 +202,39 @@ internal sealed class RosterReader
 
         if (!line.SaysCategory)
         {
-            _reading.Note("category-usual", "没有注明类别的 {n} 人按正式党员导入", "People without a category are taken for 正式党员: {n}");
+            _reading.Note(
+                "category-usual",
+                "没有注明类别的 {n} 人按正式党员导入",
+                "People without a category are taken for 正式党员: {n}"
+            );
         }
 
         if (_matches.Sharing(line).Any(MayUpdate))
         {
             _reading.Note(
-                "shared", "{n} 人的手机号或工号与名册上的人相同，但姓名不同，按另一个人导入；如果是更正姓名，请加上登记号码一列",
+                "shared",
+                "{n} 人的手机号或工号与名册上的人相同，但姓名不同，按另一个人导入；如果是更正姓名，请加上登记号码一列",
                 "People who have the phone or 工号 of somebody on the roster, and are added; to correct a name, add its 登记号码: {n}",
-                line.Name);
+                line.Name
+            );
         }
 
         if (_matches.Namesakes(line).Any(MayUpdate))
         {
             _reading.Note(
-                "namesake", "{n} 人与名册上的人同名，但其他资料不同，按另一个人导入",
-                "People who have the name of somebody on the roster but other details, and are added: {n}", line.Name);
+                "namesake",
+                "{n} 人与名册上的人同名，但其他资料不同，按另一个人导入",
+                "People who have the name of somebody on the roster but other details, and are added: {n}",
+                line.Name
+            );
         }
     }
 
     // Without a registration number, one person is the same name and phone, or, without a phone, the same name, day and 工号 in one node.
     private static string KeyOf(ListedPerson line) =>
-        line.Phone is { } phone ? RosterBook.PersonKey(line.Name, phone) : $"{line.Name}\n{line.Node.Id}\n{line.Joined?.First.DayNumber}\n{line.StaffNumber}";
+        line.Phone is { } phone
+            ? RosterBook.PersonKey(line.Name, phone)
+            : $"{line.Name}\n{line.Node.Id}\n{line.Joined?.First.DayNumber}\n{line.StaffNumber}";
 
     private void Once(ListedPerson line)
     {
@@ -189,7 +242,10 @@ internal sealed class RosterReader
         {
             Refuse(line, RosterProblem.PersonTwice(line.At, _listed[key]));
         }
-        else if (line is { Number.Length: > 0, Phone: not null } && _matches.Certain(line with { Number = "" }).Count > 0)
+        else if (
+            line is { Number.Length: > 0, Phone: not null }
+            && _matches.Certain(line with { Number = "" }).Count > 0
+        )
         {
             Refuse(line, RosterProblem.OtherNumber(line.At.Line));
         }
@@ -198,7 +254,8 @@ internal sealed class RosterReader
     private string? Number(ListedPerson line)
     {
         var number = "";
-        var problem = line.Number.Length == 0 ? null
+        var problem =
+            line.Number.Length == 0 ? null
             : TableText.IsRounded(line.Number) ? TableProblem.Rounded(line.At.Line, RosterColumn.Number)
             : _numbers.Give(line.Number, line.At, out number);
         if (problem is not null)
@@ -217,8 +274,11 @@ internal sealed class RosterReader
             if (month is { } other && (other.Year, other.Month) != (day.Year, day.Month))
             {
                 _reading.Note(
-                    "number-month", "{n} 人登记号码里的年月与入党日期不同，两项都照原样导入",
-                    "People whose registration number tells another month than their day of joining; both are kept: {n}", line.Name);
+                    "number-month",
+                    "{n} 人登记号码里的年月与入党日期不同，两项都照原样导入",
+                    "People whose registration number tells another month than their day of joining; both are kept: {n}",
+                    line.Name
+                );
             }
 
             return day;
@@ -231,13 +291,22 @@ internal sealed class RosterReader
 
         if (month is null || line.IsJoinedUnknown)
         {
-            _reading.Note("joined-unknown", "{n} 人没有入党日期，以后可以再导入补上", "People without a day of joining, which a later import can add: {n}");
+            _reading.Note(
+                "joined-unknown",
+                "{n} 人没有入党日期，以后可以再导入补上",
+                "People without a day of joining, which a later import can add: {n}"
+            );
             return null;
         }
 
-        _reading.Note("joined-by-number", "{n} 人的入党年月取自登记号码", "People whose month of joining is taken from their registration number: {n}");
+        _reading.Note(
+            "joined-by-number",
+            "{n} 人的入党年月取自登记号码",
+            "People whose month of joining is taken from their registration number: {n}"
+        );
         return month;
     }
 
-    private void Refuse(ListedPerson line, TableProblem problem) => _reading.Problems.Add(problem with { Sheet = line.At.Sheet });
+    private void Refuse(ListedPerson line, TableProblem problem) =>
+        _reading.Problems.Add(problem with { Sheet = line.At.Sheet });
 }

@@ -1,6 +1,8 @@
 namespace Grains.Organisation;
 
-/// <summary>The tree while a roster is read: what exists, what the roster adds. One root, as a hub serves one tenant.</summary>
+/// <summary>
+/// The tree while a roster is read: what exists, what the roster adds. One root, as a hub serves one tenant.
+/// </summary>
 internal sealed class RosterTree
 {
     private readonly Dictionary<(string Parent, string Name), RosterNode> _byPlace = [];
@@ -8,6 +10,7 @@ internal sealed class RosterTree
     private readonly Dictionary<string, int> _added = new(StringComparer.Ordinal);
     private readonly Func<string> _mint;
     private readonly HashSet<string> _declared = [];
+
     /// <summary>Ids by <see cref="RosterPath.Likeness"/>; made when a name is first looked for.</summary>
     private Dictionary<string, List<string>>? _byLikeness;
 
@@ -37,14 +40,19 @@ internal sealed class RosterTree
     /// <summary>The nodes of that name; where there is none, those of which it is another spelling.</summary>
     public List<RosterNode> Named(string name)
     {
-        _byLikeness ??= _byId.Values.GroupBy(static it => RosterPath.Likeness(it.Name))
+        _byLikeness ??= _byId
+            .Values.GroupBy(static it => RosterPath.Likeness(it.Name))
             .ToDictionary(static it => it.Key, static it => it.Select(static node => node.Id).ToList());
-        List<RosterNode> alike = [.. _byLikeness.GetValueOrDefault(RosterPath.Likeness(name), []).Select(id => _byId[id])];
+        List<RosterNode> alike =
+        [
+            .. _byLikeness.GetValueOrDefault(RosterPath.Likeness(name), []).Select(id => _byId[id]),
+        ];
         return alike.FindAll(it => Key(it.Name) == Key(name)) is { Count: > 0 } same ? same : alike;
     }
 
     /// <summary>From the root down to the node.</summary>
-    public RosterNode[] Lineage(RosterNode node) => [.. node.Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(id => _byId[id])];
+    public RosterNode[] Lineage(RosterNode node) =>
+        [.. node.Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(id => _byId[id])];
 
     public string PathOf(RosterNode node) => string.Join('/', Lineage(node).Select(static it => it.Name));
 
@@ -143,7 +151,8 @@ internal sealed class RosterTree
         return node;
     }
 
-    private RosterNode? Child(RosterNode? parent, string name) => _byPlace.GetValueOrDefault((parent?.Id ?? "", Key(name)));
+    private RosterNode? Child(RosterNode? parent, string name) =>
+        _byPlace.GetValueOrDefault((parent?.Id ?? "", Key(name)));
 
     private void Enter(RosterNode node)
     {

@@ -10,7 +10,9 @@ namespace Grains.Organisation;
 /// </summary>
 internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, RosterMatches matches, TableReading reading)
 {
-    /// <summary>For so long a wrong branch or category is a mistake of the import. Later it takes a transfer or a vote.</summary>
+    /// <summary>
+    /// For so long a wrong branch or category is a mistake of the import. Later it takes a transfer or a vote.
+    /// </summary>
     public const int MistakeDays = 30;
 
     public List<RosterUpdate> Found { get; } = [];
@@ -21,44 +23,84 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
         var now = Standing(line, Particulars(line, was));
         if (now == was)
         {
-            reading.Note("unchanged", "{n} 人已在名册上，资料不变", "People who are on the roster already and stay as they are: {n}");
+            reading.Note(
+                "unchanged",
+                "{n} 人已在名册上，资料不变",
+                "People who are on the roster already and stay as they are: {n}"
+            );
             return was;
         }
 
         (string Label, string? Was, string? Now)[] fields =
         [
-            ("姓名", was.Actor.Name, now.Actor.Name), ("手机号", was.Phone, now.Phone), ("入党日期", was.Joined?.Text(), now.Joined?.Text()),
-            ("工号", was.StaffNumber, now.StaffNumber), ("部门", was.Department, now.Department),
+            ("姓名", was.Actor.Name, now.Actor.Name),
+            ("手机号", was.Phone, now.Phone),
+            ("入党日期", was.Joined?.Text(), now.Joined?.Text()),
+            ("工号", was.StaffNumber, now.StaffNumber),
+            ("部门", was.Department, now.Department),
             ("类别", RosterWords.Of(was.Actor.Category), RosterWords.Of(now.Actor.Category)),
             ("组织关系", RosterWords.Of(was.Actor.Relation), RosterWords.Of(now.Actor.Relation)),
             ("所在组织", tree[was.Actor.Node]?.Name, tree[now.Actor.Node]?.Name),
         ];
-        var differences = fields.Where(static it => it.Was != it.Now).Select(static it => $"{it.Label} {it.Was ?? "—"} → {it.Now}");
-        reading.Note("updates", "更新 {n} 人的资料", "People who are updated: {n}", $"{was.Actor.Name}：{string.Join("；", differences)}");
+        var differences = fields
+            .Where(static it => it.Was != it.Now)
+            .Select(static it => $"{it.Label} {it.Was ?? "—"} → {it.Now}");
+        reading.Note(
+            "updates",
+            "更新 {n} 人的资料",
+            "People who are updated: {n}",
+            $"{was.Actor.Name}：{string.Join("；", differences)}"
+        );
         Found.Add(new RosterUpdate(was, now));
         return now;
     }
 
-    /// <summary>Part of the import's transaction, once relations are in order and before its posts are written.</summary>
+    /// <summary>
+    /// Part of the import's transaction, once relations are in order and before its posts are written.
+    /// </summary>
     /// <exception cref="RosterConflictException">Somebody has changed one of the people since the check.</exception>
-    public static async Task WriteAsync(HubDatabase database, DbTransaction transaction, RosterPlan plan, RosterAct act, DateTimeOffset at)
+    public static async Task WriteAsync(
+        HubDatabase database,
+        DbTransaction transaction,
+        RosterPlan plan,
+        RosterAct act,
+        DateTimeOffset at
+    )
     {
         var officer = act.Actor == RosterAct.Hub.Actor ? null : act.Actor;
         var changes = new Changes();
         foreach (var (was, now) in plan.Updates)
         {
             var member = was.Actor.Member;
-            changes.Must($"""
-                update member set name = {now.Actor.Name}, phone = {now.Phone}, joined_on = {now.Joined}, staff_number = {now.StaffNumber},
+            changes.Must(
+                $"""
+                update member set name = {now.Actor.Name}, phone = {now.Phone}, joined_on = {now.Joined},
+                    staff_number = {now.StaffNumber},
                     department = {now.Department}
                     {(now.Phone == was.Phone ? (Sql)$"" : $", phone_by = {officer}, phone_at = {at}")}
                     {(now.StaffNumber == was.StaffNumber ? (Sql)$"" : $", staff_by = {officer}, staff_at = {at}")}
-                where id = {member} and version = {was.Version} and name = {was.Actor.Name} and coalesce(phone, '') = {was.Phone ?? ""}
-                """);
-            if ((now.Actor.Node, now.Actor.Category, now.Actor.Relation) != (was.Actor.Node, was.Actor.Category, was.Actor.Relation))
+                where id = {member} and version = {was.Version} and name = {was.Actor.Name} and coalesce(phone, '') = {was.Phone
+                    ?? ""}
+                """
+            );
+            if (
+                (now.Actor.Node, now.Actor.Category, now.Actor.Relation)
+                != (was.Actor.Node, was.Actor.Category, was.Actor.Relation)
+            )
             {
-                changes.Write(new StandingChange(
-                    member, was.Version, now.Actor.Node, now.Actor.Category, now.Actor.Relation, at, "correction", act.Command?.Id ?? "", act.Actor));
+                changes.Write(
+                    new StandingChange(
+                        member,
+                        was.Version,
+                        now.Actor.Node,
+                        now.Actor.Category,
+                        now.Actor.Relation,
+                        at,
+                        "correction",
+                        act.Command?.Id ?? "",
+                        act.Actor
+                    )
+                );
             }
         }
 
@@ -71,7 +113,10 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
         foreach (var row in changes.Rows)
         {
             var (text, values) = row.Named();
-            if (await transaction.Connection!.ExecuteAsync(database.Dialect(text), values, transaction) == 0 && row.MustChange)
+            if (
+                await transaction.Connection!.ExecuteAsync(database.Dialect(text), values, transaction) == 0
+                && row.MustChange
+            )
             {
                 throw new RosterConflictException(isTree: false);
             }
@@ -83,19 +128,44 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
         var by = options.By;
         var wanted = was with
         {
-            Actor = TableText.Tidy(line.Name) == TableText.Tidy(was.Actor.Name) ? was.Actor : was.Actor with { Name = line.Name },
+            Actor =
+                TableText.Tidy(line.Name) == TableText.Tidy(was.Actor.Name)
+                    ? was.Actor
+                    : was.Actor with
+                    {
+                        Name = line.Name,
+                    },
             Phone = line.Phone ?? was.Phone,
             // A month does not replace a day in it.
-            Joined = line.Joined is { } date && !(was.Joined >= date.First && was.Joined <= date.Last) ? date.First : was.Joined,
+            Joined =
+                line.Joined is { } date && !(was.Joined >= date.First && was.Joined <= date.Last)
+                    ? date.First
+                    : was.Joined,
             StaffNumber = line.StaffNumber ?? was.StaffNumber,
             Department = line.Department ?? was.Department,
         };
         if (by is null || AccountRules.AskCode(by, was.Actor) is null)
         {
             // A phone that two people have signs in neither.
-            return by is not null && wanted.Phone != was.Phone && matches.WithPhone(wanted.Phone!).Any(other =>
-                other.Actor.Member != by.Member && other.Actor.Offices.Length > 0 && AccountRules.AskCode(by, other.Actor) is not null)
-                ? Keep(wanted with { Phone = was.Phone }, "phone-taken", "新手机号是另一位干部的", "the new phone is an officer's")
+            return
+                by is not null
+                && wanted.Phone != was.Phone
+                && matches
+                    .WithPhone(wanted.Phone!)
+                    .Any(other =>
+                        other.Actor.Member != by.Member
+                        && other.Actor.Offices.Length > 0
+                        && AccountRules.AskCode(by, other.Actor) is not null
+                    )
+                ? Keep(
+                    wanted with
+                    {
+                        Phone = was.Phone,
+                    },
+                    "phone-taken",
+                    "新手机号是另一位干部的",
+                    "the new phone is an officer's"
+                )
                 : wanted;
         }
 
@@ -105,39 +175,82 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
         }
 
         var allowed = was with { Department = wanted.Department, StaffNumber = wanted.StaffNumber };
-        return wanted == allowed ? wanted : Keep(
-            allowed, "above", "你本人以及同级或上级干部的姓名、手机号和入党日期，要由本人申请更正",
-            "your own name, phone and day of joining, and those of officers beside or above you, take a request for a correction");
+        return wanted == allowed
+            ? wanted
+            : Keep(
+                allowed,
+                "above",
+                "你本人以及同级或上级干部的姓名、手机号和入党日期，要由本人申请更正",
+                "your own name, phone and day of joining, and those of officers beside or above you, take a request for a correction"
+            );
     }
 
     private RosterPerson Standing(ListedPerson line, RosterPerson person)
     {
         var was = person.Actor;
-        var moves = line.IsPlaced && was.Node != line.Node.Id
+        var moves =
+            line.IsPlaced
+            && was.Node != line.Node.Id
             && !(RosterPath.IsBranch(line.Node.Kind) && was.Path.StartsWith(line.Node.Path, StringComparison.Ordinal));
         var now = was with
         {
-            Category = line.SaysCategory ? line.Category : was.Category, Relation = line.SaysRelation ? line.Relation : was.Relation,
-            Node = moves ? line.Node.Id : was.Node, Path = moves ? line.Node.Path : was.Path,
+            Category = line.SaysCategory ? line.Category : was.Category,
+            Relation = line.SaysRelation ? line.Relation : was.Relation,
+            Node = moves ? line.Node.Id : was.Node,
+            Path = moves ? line.Node.Path : was.Path,
         };
         var isMistake = person.Version == 0 && person.EnteredOn >= options.Today.AddDays(-MistakeDays);
-        return now == was ? !line.IsPlaced && !was.Path.StartsWith(line.Node.Path, StringComparison.Ordinal)
-                ? Keep(person, "elsewhere", "他们已在别的组织的名册上，不会调过来", "they are on another organisation's roster and are not moved") : person
-            : options.By is { } by && (DataRights.AskCorrection(by, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
-                ?? DataRights.AskStanding(by, line.Node.Kind, now.Path)) is not null
-            ? Keep(person, "standing", "类别、组织关系和所在组织要由上级组织更改", "category, relation and organisation are changed by the level above")
-            : was.Offices.Length > 0
-            ? Keep(person, "office", "担任职务期间，类别、组织关系和所在组织不随导入更改", "an import changes no standing of somebody who holds a post")
-            : moves && !isMistake
-            ? Keep(person, "transfer", "换支部请办理组织关系转接", "a change of branch takes a transfer")
-            : Rights.NeedsVote(was.Category, now.Category) && !isMistake
-            ? Keep(person, "vote", "接收和转正要经支部大会表决", "an admission or a confirmation takes a vote")
-            : person with { Actor = now };
+        return now == was
+            ? !line.IsPlaced && !was.Path.StartsWith(line.Node.Path, StringComparison.Ordinal)
+                ? Keep(
+                    person,
+                    "elsewhere",
+                    "他们已在别的组织的名册上，不会调过来",
+                    "they are on another organisation's roster and are not moved"
+                )
+                : person
+            : options.By is { } by
+            && (
+                DataRights.AskCorrection(by, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
+                ?? DataRights.AskStanding(by, line.Node.Kind, now.Path)
+            )
+                is not null
+                ? Keep(
+                    person,
+                    "standing",
+                    "类别、组织关系和所在组织要由上级组织更改",
+                    "category, relation and organisation are changed by the level above"
+                )
+                : was.Offices.Length > 0
+                    ? Keep(
+                        person,
+                        "office",
+                        "担任职务期间，类别、组织关系和所在组织不随导入更改",
+                        "an import changes no standing of somebody who holds a post"
+                    )
+                    : moves && !isMistake
+                        ? Keep(person, "transfer", "换支部请办理组织关系转接", "a change of branch takes a transfer")
+                        : Rights.NeedsVote(was.Category, now.Category) && !isMistake
+                            ? Keep(
+                                person,
+                                "vote",
+                                "接收和转正要经支部大会表决",
+                                "an admission or a confirmation takes a vote"
+                            )
+                            : person with
+                            {
+                                Actor = now,
+                            };
     }
 
     private RosterPerson Keep(RosterPerson person, string kind, string zh, string en)
     {
-        reading.Note($"kept-{kind}", $"{{n}} 人与表格不同之处没有更改：{zh}", $"People who differ from the table and stay so, as {en}: {{n}}", person.Actor.Name);
+        reading.Note(
+            $"kept-{kind}",
+            $"{{n}} 人与表格不同之处没有更改：{zh}",
+            $"People who differ from the table and stay so, as {en}: {{n}}",
+            person.Actor.Name
+        );
         return person;
     }
 }

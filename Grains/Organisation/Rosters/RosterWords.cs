@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Organisation;
 
-/// <summary>The words of a roster's cells, tidied before: category, relation, dates and phones in the forms offices use.</summary>
+/// <summary>
+/// The words of a roster's cells, tidied before: category, relation, dates and phones in the forms offices use.
+/// </summary>
 public static partial class RosterWords
 {
     /// <summary>No one joined before the Party was founded.</summary>
@@ -16,7 +18,17 @@ public static partial class RosterWords
     private static readonly Dictionary<Category, string[]> Categories = new()
     {
         [Category.Full] = ["正式党员", "党员", "中共党员", "正式", "党员正式", "共产党员", "已转正"],
-        [Category.Probationary] = ["预备党员", "中共预备党员", "预备", "党员预备", "预备期", "预备期党员", "未转正", "待转正"],
+        [Category.Probationary] =
+        [
+            "预备党员",
+            "中共预备党员",
+            "预备",
+            "党员预备",
+            "预备期",
+            "预备期党员",
+            "未转正",
+            "待转正",
+        ],
         [Category.Disciplined] = ["留党察看", "留党察看党员"],
         [Category.Activist] = ["入党积极分子", "积极分子"],
         [Category.Applicant] = ["入党申请人", "申请人"],
@@ -39,7 +51,8 @@ public static partial class RosterWords
     };
 
     /// <summary>Also of 中共正式党员, 退休党员 and 党员(预备); null where the word names none.</summary>
-    public static Category? ToCategory(string word) => Find(Categories, word) ?? Find(Categories, NoCategory().Replace(word, ""));
+    public static Category? ToCategory(string word) =>
+        Find(Categories, word) ?? Find(Categories, NoCategory().Replace(word, ""));
 
     /// <summary>True for a cell that only says whether somebody still works, such as 在职.</summary>
     public static bool SaysNoCategory(string word) => NoCategory().Replace(word, "") is "" or "人员";
@@ -54,14 +67,15 @@ public static partial class RosterWords
     public static string Of(Category category) => Categories[category][0];
 
     /// <summary>The relation as rosters write it.</summary>
-    public static string Of(Relation relation) => relation switch
-    {
-        Relation.Registered => "在册",
-        Relation.TemporaryLetter => "非在册（介绍信）",
-        Relation.ActivityCard => "非在册（活动证）",
-        Relation.Pocket => "非在册（口袋）",
-        _ => "非在册（不明）",
-    };
+    public static string Of(Relation relation) =>
+        relation switch
+        {
+            Relation.Registered => "在册",
+            Relation.TemporaryLetter => "非在册（介绍信）",
+            Relation.ActivityCard => "非在册（活动证）",
+            Relation.Pocket => "非在册（口袋）",
+            _ => "非在册（不明）",
+        };
 
     /// <summary>True for those who have joined the Party and so have a day of joining.</summary>
     public static bool HasJoined(Category category) =>
@@ -70,9 +84,22 @@ public static partial class RosterWords
     /// <summary>The relation; an empty cell means 在册, a bare 非在册 that nothing further is known.</summary>
     public static Relation? ToRelation(string word)
     {
-        var plain = word.Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal)
-            .Replace("-", "", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal);
-        if (plain is "" or "在册" or "在册党员" or "正式关系" or "正常" or "正式组织关系" or "本支部" or "在本支部" or "已转入")
+        var plain = word.Replace("(", "", StringComparison.Ordinal)
+            .Replace(")", "", StringComparison.Ordinal)
+            .Replace("-", "", StringComparison.Ordinal)
+            .Replace(" ", "", StringComparison.Ordinal);
+        if (
+            plain
+            is ""
+                or "在册"
+                or "在册党员"
+                or "正式关系"
+                or "正常"
+                or "正式组织关系"
+                or "本支部"
+                or "在本支部"
+                or "已转入"
+        )
         {
             return Relation.Registered;
         }
@@ -96,7 +123,8 @@ public static partial class RosterWords
     }
 
     /// <summary>A day; a bare month means its first day. Null where it is no date.</summary>
-    public static DateOnly? ToDate(string word) => TableDate.Read(word) is { IsInOneMonth: true } date ? date.First : null;
+    public static DateOnly? ToDate(string word) =>
+        TableDate.Read(word) is { IsInOneMonth: true } date ? date.First : null;
 
     /// <summary>
     /// A phone number without blanks and hyphens: a mobile (11 digits from 13 to 19, with or without +86 or 0086), a landline
@@ -104,11 +132,19 @@ public static partial class RosterWords
     /// </summary>
     public static string? ToPhone(string word)
     {
-        var plain = !word.AsSpan().ContainsAnyExceptInRange('0', '9') ? word : string.Concat(word.Where(static c =>
-            c is not ('(' or ')' or ' ' or '\t') && char.GetUnicodeCategory(c) is not (UnicodeCategory.Format or UnicodeCategory.DashPunctuation)));
-        plain = plain.StartsWith("+86", StringComparison.Ordinal) ? plain[3..]
+        var plain = !word.AsSpan().ContainsAnyExceptInRange('0', '9')
+            ? word
+            : string.Concat(
+                word.Where(static c =>
+                    c is not ('(' or ')' or ' ' or '\t')
+                    && char.GetUnicodeCategory(c) is not (UnicodeCategory.Format or UnicodeCategory.DashPunctuation)
+                )
+            );
+        plain =
+            plain.StartsWith("+86", StringComparison.Ordinal) ? plain[3..]
             : plain.StartsWith("0086", StringComparison.Ordinal) ? plain[4..]
-            : plain.Length == 13 && plain.StartsWith("86", StringComparison.Ordinal) ? plain[2..] : plain;
+            : plain.Length == 13 && plain.StartsWith("86", StringComparison.Ordinal) ? plain[2..]
+            : plain;
         var digits = plain.StartsWith('+') ? plain.AsSpan(1) : plain;
         if (digits.IsEmpty || digits.ContainsAnyExceptInRange('0', '9'))
         {
@@ -124,20 +160,31 @@ public static partial class RosterWords
         return good ? plain : null;
     }
 
-    /// <summary>As <see cref="ToPhone"/>, for text that was typed or pasted: it may be full-width, and hold invisible marks.</summary>
+    /// <summary>
+    /// As <see cref="ToPhone"/>, for text that was typed or pasted: it may be full-width, and hold invisible marks.
+    /// </summary>
     public static string? ToTypedPhone(string? typed) =>
         ToPhone(string.Concat(PlainText.HalfWidth(typed ?? "").Where(static c => !char.IsWhiteSpace(c))));
 
     /// <summary>The numbers in a cell that lists several, or puts a word before one; mobiles first.</summary>
     public static List<string> ToPhones(string cell) =>
-    [
-        .. Dialled().Matches(cell).Select(static it => ToPhone(it.Value)).OfType<string>().OrderBy(static it => it[0] != '1'),
-    ];
+        [
+            .. Dialled()
+                .Matches(cell)
+                .Select(static it => ToPhone(it.Value))
+                .OfType<string>()
+                .OrderBy(static it => it[0] != '1'),
+        ];
 
-    /// <summary>A 工号 in the one form in which it is compared: up to 32 upper-case letters, digits and <c>-_./</c>. Null where it is none.</summary>
+    /// <summary>
+    /// A 工号 in the one form in which it is compared: up to 32 upper-case letters, digits and <c>-_./</c>. Null where it
+    /// is none.
+    /// </summary>
     public static string? ToStaffNumber(string? typed) =>
-        PlainText.HalfWidth(typed ?? "").Trim() is { Length: > 0 and <= 32 } plain && plain.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/')
-            ? plain.ToUpperInvariant() : null;
+        PlainText.HalfWidth(typed ?? "").Trim() is { Length: > 0 and <= 32 } plain
+        && plain.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/')
+            ? plain.ToUpperInvariant()
+            : null;
 
     /// <summary>
     /// A name as it was written; null where it holds digits or signs. In a Chinese name, the blanks that align two characters
@@ -151,34 +198,49 @@ public static partial class RosterWords
         }
 
         var name = word.Any(static c => c is >= '\u3400' and <= '\u9FFF')
-            ? string.Concat(word.Where(static c => !char.IsWhiteSpace(c)).Select(static c => "・•．.‧∙⋅･●▪".Contains(c) ? '·' : c)) : word;
+            ? string.Concat(
+                word.Where(static c => !char.IsWhiteSpace(c)).Select(static c => "・•．.‧∙⋅･●▪".Contains(c) ? '·' : c)
+            )
+            : word;
         // Older systems keep rare characters in the private use area.
-        return Bracketed().Replace(name, "").EnumerateRunes().All(static rune => System.Text.Rune.IsLetter(rune)
-            || rune.Value is ' ' or '·' or '•' or '.' or '-' or '\'' or '’' or '〇'
-            || System.Text.Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark or UnicodeCategory.PrivateUse) ? name : null;
+        return Bracketed()
+            .Replace(name, "")
+            .EnumerateRunes()
+            .All(static rune =>
+                System.Text.Rune.IsLetter(rune)
+                || rune.Value is ' ' or '·' or '•' or '.' or '-' or '\'' or '’' or '〇'
+                || System.Text.Rune.GetUnicodeCategory(rune)
+                    is UnicodeCategory.NonSpacingMark
+                        or UnicodeCategory.PrivateUse
+            )
+            ? name
+            : null;
     }
 
-
     /// <summary>As exports write it, with 非在册 spelled out.</summary>
-    public static string InFull(Relation relation) => relation switch
-    {
-        Relation.Registered => "在册",
-        Relation.TemporaryLetter => "非在册（介绍信）",
-        Relation.ActivityCard => "非在册（活动证）",
-        Relation.Pocket => "非在册（口袋党员）",
-        _ => "非在册（不明）",
-    };
+    public static string InFull(Relation relation) =>
+        relation switch
+        {
+            Relation.Registered => "在册",
+            Relation.TemporaryLetter => "非在册（介绍信）",
+            Relation.ActivityCard => "非在册（活动证）",
+            Relation.Pocket => "非在册（口袋党员）",
+            _ => "非在册（不明）",
+        };
 
     [GeneratedRegex(@"(?<=.)[(（][\p{L}，、]{1,10}[)）]$")]
     private static partial Regex Bracketed();
 
-    [GeneratedRegex(@"(?<![0-9])((\+|00)?86[ -]?)?(1[0-9]{2}[ -]?[0-9]{4}[ -]?[0-9]{4}|\(?0[0-9]{2,3}\)?[ -]?[0-9]{7,8})(?![0-9])")]
+    [GeneratedRegex(
+        @"(?<![0-9])((\+|00)?86[ -]?)?(1[0-9]{2}[ -]?[0-9]{4}[ -]?[0-9]{4}|\(?0[0-9]{2,3}\)?[ -]?[0-9]{7,8})(?![0-9])"
+    )]
     private static partial Regex Dialled();
 
     [GeneratedRegex("中国共产党|中共|在职|在岗|离退休|退休|离休|流动|在册|[() ]")]
     private static partial Regex NoCategory();
 
-    private static T? Find<T>(Dictionary<T, string[]> known, string word) where T : struct
+    private static T? Find<T>(Dictionary<T, string[]> known, string word)
+        where T : struct
     {
         foreach (var (value, words) in known)
         {

@@ -8,11 +8,15 @@ using Storage.Journal;
 namespace Grains.Organisation;
 
 /// <summary>What an import has written so far.</summary>
-/// <param name="Stage">One of <c>nodes</c>, <c>members</c>, <c>credentials</c>, <c>offices</c>, <c>enterprises</c>, <c>done</c>.</param>
+/// <param name="Stage">
+/// One of <c>nodes</c>, <c>members</c>, <c>credentials</c>, <c>offices</c>, <c>enterprises</c>, <c>done</c>.
+/// </param>
 /// <param name="Rows">Rows written, of <paramref name="Total"/>.</param>
 public readonly record struct RosterProgress(string Stage, int Rows, int Total);
 
-/// <summary>Who imports, for the record. <paramref name="Command"/>: what makes a repeated import the same one.</summary>
+/// <summary>
+/// Who imports, for the record. <paramref name="Command"/>: what makes a repeated import the same one.
+/// </summary>
 public sealed record RosterAct(string Actor, CommandFact? Command = null)
 {
     /// <summary>The hub itself: its operator at the command line, or the demo.</summary>
@@ -32,28 +36,61 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     /// <summary>Ids asked for at once.</summary>
     private const int Chunk = 500;
 
-    private static readonly BulkTable Nodes = new("node", "id, parent, sector_parent, kind, name, path, region, created_at");
-    private static readonly BulkTable Members = new("member", "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department");
+    private static readonly BulkTable Nodes = new(
+        "node",
+        "id, parent, sector_parent, kind, name, path, region, created_at"
+    );
+    private static readonly BulkTable Members = new(
+        "member",
+        "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department"
+    );
     private static readonly BulkTable Memberships = new("membership", "member, node, since");
     private static readonly BulkTable Offices = new("office", "member, node, role, since");
     private static readonly BulkTable Credentials = new("credential", "member, hash, must_change, failures");
-    private static readonly BulkTable Enterprises = new("enterprise", "id, name, region, industry, staff, state, node, cover, registered_at, kind, large");
-    private static readonly BulkTable EnterpriseChanges = new("enterprise_change", "enterprise, version, at, cause, actor, name, node");
+    private static readonly BulkTable Enterprises = new(
+        "enterprise",
+        "id, name, region, industry, staff, state, node, cover, registered_at, kind, large"
+    );
+    private static readonly BulkTable EnterpriseChanges = new(
+        "enterprise_change",
+        "enterprise, version, at, cause, actor, name, node"
+    );
     private static readonly BulkTable Declared = new("enterprise_member", "id, enterprise, name, category, at");
 
     /// <summary>Imports the plan; the numbers in it count as issued from then on.</summary>
-    public Task ImportAsync(RosterPlan plan, IProgress<RosterProgress>? progress = null, CancellationToken cancellation = default) =>
-        ImportAsync(plan, RosterAct.Hub, progress, cancellation);
+    public Task ImportAsync(
+        RosterPlan plan,
+        IProgress<RosterProgress>? progress = null,
+        CancellationToken cancellation = default
+    ) => ImportAsync(plan, RosterAct.Hub, progress, cancellation);
 
     /// <summary>Imports the plan as someone's act.</summary>
     public async Task ImportAsync(
-        RosterPlan plan, RosterAct act, IProgress<RosterProgress>? progress = null, CancellationToken cancellation = default)
+        RosterPlan plan,
+        RosterAct act,
+        IProgress<RosterProgress>? progress = null,
+        CancellationToken cancellation = default
+    )
     {
         var now = time.GetUtcNow().Ms();
         // Ids are random. In their order, rows that are found by them alone are appended to an index instead of scattered over it.
-        var credentials = plan.Members.Where(static it => it.CredentialHash is not null).OrderBy(static it => it.Id, StringComparer.Ordinal).ToList();
-        var declared = plan.Enterprises.SelectMany(static one => one.Declared, static (one, member) => (Enterprise: one.Id, Member: member)).ToList();
-        var total = plan.Nodes.Count + plan.Members.Count + credentials.Count + plan.Offices.Count + plan.Enterprises.Count + declared.Count;
+        var credentials = plan
+            .Members.Where(static it => it.CredentialHash is not null)
+            .OrderBy(static it => it.Id, StringComparer.Ordinal)
+            .ToList();
+        var declared = plan
+            .Enterprises.SelectMany(
+                static one => one.Declared,
+                static (one, member) => (Enterprise: one.Id, Member: member)
+            )
+            .ToList();
+        var total =
+            plan.Nodes.Count
+            + plan.Members.Count
+            + credentials.Count
+            + plan.Offices.Count
+            + plan.Enterprises.Count
+            + declared.Count;
         var officer = act.Actor == RosterAct.Hub.Actor ? null : act.Actor;
         var written = 0;
         try
@@ -61,7 +98,12 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
             await database.WriteAsync(
                 async (connection, transaction) =>
                 {
-                    async Task Write<T>(string stage, BulkTable table, IReadOnlyCollection<T> items, Func<T, object?[]> row)
+                    async Task Write<T>(
+                        string stage,
+                        BulkTable table,
+                        IReadOnlyCollection<T> items,
+                        Func<T, object?[]> row
+                    )
                     {
                         await database.Bulk.WriteAsync(connection, transaction, table, items.Select(row), cancellation);
                         written += stage == "" ? 0 : items.Count;
@@ -75,15 +117,34 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     }
 
                     await Write("nodes", Nodes, plan.Nodes, node =>
-                        [node.Id, node.Parent, node.Sector, Names.Of(node.Kind), node.Name, node.Path, node.Region, now]);
+                        [node.Id, node.Parent, node.Sector, Names.Of(node.Kind), node.Name, node.Path, node.Region, now]
+                    );
                     await Write("members", Members, plan.Members, member =>
-                    [
-                        member.Id, member.Number, member.Name, Names.Of(member.Category), Names.Of(member.Relation),
-                        member.Phone, member.Joined?.Text(), member.Node, now, member.StaffNumber, member.StaffNumber is null ? null : officer, member.StaffNumber is null ? null : now,
-                        member.Department,
-                    ]);
-                    await Write("", Memberships, [.. plan.Members.OrderBy(static it => it.Id, StringComparer.Ordinal)], member => [member.Id, member.Node, now]);
-                    await Write("credentials", Credentials, credentials, member => [member.Id, member.CredentialHash, member.MustChange.Bit(), 0L]);
+                        [
+                            member.Id,
+                            member.Number,
+                            member.Name,
+                            Names.Of(member.Category),
+                            Names.Of(member.Relation),
+                            member.Phone,
+                            member.Joined?.Text(),
+                            member.Node,
+                            now,
+                            member.StaffNumber,
+                            member.StaffNumber is null ? null : officer,
+                            member.StaffNumber is null ? null : now,
+                            member.Department,
+                        ]
+                    );
+                    await Write(
+                        "",
+                        Memberships,
+                        [.. plan.Members.OrderBy(static it => it.Id, StringComparer.Ordinal)],
+                        member => [member.Id, member.Node, now]
+                    );
+                    await Write("credentials", Credentials, credentials, member =>
+                        [member.Id, member.CredentialHash, member.MustChange.Bit(), 0L]
+                    );
                     string[] coded = officer is null ? [] : [.. credentials.Select(static member => member.Id)];
                     await IdentityLock.AfterNewCodes(database, transaction, coded, act.Actor, time.GetUtcNow());
                     await NumberMint.Raise(transaction, plan.Members.Select(static member => member.Number));
@@ -92,21 +153,42 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     await database.OrderAsync(connection, transaction, cancellation);
                     var version = await EnterAsync(plan, transaction, cancellation);
                     await RosterUpdates.WriteAsync(database, transaction, plan, act, now.Moment());
-                    await Write("offices", Offices, plan.Offices, office => [office.Member, office.Node, Names.Of(office.Role), now]);
+                    await Write("offices", Offices, plan.Offices, office =>
+                        [office.Member, office.Node, Names.Of(office.Role), now]
+                    );
                     await Write("enterprises", Enterprises, plan.Enterprises, one =>
-                        [one.Id, one.Name, one.Region, one.Industry, (long)one.Staff, "Active", one.Node, Names.Of(one.Cover), now, Names.Of(one.Kind), one.Large ? 1L : 0L]);
+                        [
+                            one.Id,
+                            one.Name,
+                            one.Region,
+                            one.Industry,
+                            (long)one.Staff,
+                            "Active",
+                            one.Node,
+                            Names.Of(one.Cover),
+                            now,
+                            Names.Of(one.Kind),
+                            one.Large ? 1L : 0L,
+                        ]
+                    );
                     await Write("enterprises", EnterpriseChanges, plan.Enterprises, one =>
-                        [one.Id, version, now, "registered", act.Actor, one.Name, one.Node]);
+                        [one.Id, version, now, "registered", act.Actor, one.Name, one.Node]
+                    );
                     await Write("enterprises", Declared, declared, one =>
-                        [Ids.New("d-"), one.Enterprise, one.Member.Name, Names.Of(one.Member.Category), now]);
+                        [Ids.New("d-"), one.Enterprise, one.Member.Name, Names.Of(one.Member.Category), now]
+                    );
                     await NoteAsync(plan, act, version, transaction, cancellation);
                     return written;
                 },
-                cancellation);
+                cancellation
+            );
         }
         catch (Exception error) when (database.IsConflict(error))
         {
-            throw new RosterConflictException("The roster collides with what the database holds by now; nothing was written.", error);
+            throw new RosterConflictException(
+                "The roster collides with what the database holds by now; nothing was written.",
+                error
+            );
         }
 
         progress?.Report(new RosterProgress("done", total, total));
@@ -133,43 +215,70 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     private async Task<bool> FitsAsync(RosterPlan plan, DbTransaction transaction, CancellationToken cancellation)
     {
         // A hub serves one tree.
-        if (plan.Tree is not null && plan.Nodes.FirstOrDefault(static node => node.Parent is null) is { } top
-            && (await transaction.Query<string>($"""
-                select id from node
-                where parent is null and dissolved_at is null and kind not in ('Virtual', 'LifeGroup') and id <> 'x-outside' and id <> {top.Id}
-                """)).Count > 0)
+        if (
+            plan.Tree is not null
+            && plan.Nodes.FirstOrDefault(static node => node.Parent is null) is { } top
+            && (
+                await transaction.Query<string>(
+                    $"""
+                    select id from node
+                    where parent is null and dissolved_at is null and kind not in ('Virtual', 'LifeGroup')
+                        and id <> 'x-outside' and id <> {top.Id}
+                    """
+                )
+            ).Count > 0
+        )
         {
             return false;
         }
 
-        var there = (await NodesAsync(plan.Roots(), static ids => $"id in {ids}", transaction, cancellation))
-            .ToDictionary(static node => node.Id, static node => node.Path, StringComparer.Ordinal);
+        var there = (
+            await NodesAsync(plan.Roots(), static ids => $"id in {ids}", transaction, cancellation)
+        ).ToDictionary(static node => node.Id, static node => node.Path, StringComparer.Ordinal);
         var own = plan.Nodes.Select(static node => node.Id).ToHashSet(StringComparer.Ordinal);
         var parents = plan.Nodes.Select(static node => node.Parent).OfType<string>().Where(there.ContainsKey);
         var taken = (await NodesAsync(parents, static ids => $"parent in {ids}", transaction, cancellation))
-            .Where(node => !own.Contains(node.Id)).Select(static node => (node.Parent, node.Name)).ToHashSet();
+            .Where(node => !own.Contains(node.Id))
+            .Select(static node => (node.Parent, node.Name))
+            .ToHashSet();
         return plan.Roots().All(there.ContainsKey)
             && plan.Paths.All(root => there.GetValueOrDefault(root.Key) == root.Value)
-            && plan.Nodes.All(node => node.Parent is not { } parent || !there.TryGetValue(parent, out var path)
-                || (node.Path == $"{path}{node.Id}/" && (plan.Tree is null || !taken.Contains((parent, node.Name)))));
+            && plan.Nodes.All(node =>
+                node.Parent is not { } parent
+                || !there.TryGetValue(parent, out var path)
+                || (node.Path == $"{path}{node.Id}/" && (plan.Tree is null || !taken.Contains((parent, node.Name))))
+            );
     }
 
     private async Task<IReadOnlyList<NodeRow>> NodesAsync(
-        IEnumerable<string> ids, Func<string[], Sql> which, DbTransaction transaction, CancellationToken cancellation)
+        IEnumerable<string> ids,
+        Func<string[], Sql> which,
+        DbTransaction transaction,
+        CancellationToken cancellation
+    )
     {
         var nodes = new List<NodeRow>();
         foreach (var some in ids.Distinct(StringComparer.Ordinal).Chunk(Chunk))
         {
             Sql sql = $"select id, parent, kind, name, path from node where {which(some)} and dissolved_at is null";
             var (text, values) = sql.Read();
-            nodes.AddRange(await transaction.Connection!.QueryAsync<NodeRow>(
-                new CommandDefinition(database.Dialect(text), values, transaction, cancellationToken: cancellation)));
+            nodes.AddRange(
+                await transaction.Connection!.QueryAsync<NodeRow>(
+                    new CommandDefinition(database.Dialect(text), values, transaction, cancellationToken: cancellation)
+                )
+            );
         }
 
         return nodes;
     }
 
-    private async Task NoteAsync(RosterPlan plan, RosterAct act, long version, DbTransaction transaction, CancellationToken cancellation)
+    private async Task NoteAsync(
+        RosterPlan plan,
+        RosterAct act,
+        long version,
+        DbTransaction transaction,
+        CancellationToken cancellation
+    )
     {
         if (await RootAsync(plan, transaction) is not { } root)
         {
@@ -183,55 +292,99 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
 
         var now = time.GetUtcNow();
         var counts = string.Create(
-            CultureInfo.InvariantCulture, $"nodes {plan.Nodes.Count}, members {plan.Members.Count}, posts {plan.Offices.Count}");
-        counts += plan.Enterprises.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", enterprises {plan.Enterprises.Count}");
-        counts += plan.StaffNumbers == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", staff numbers {plan.StaffNumbers}");
-        counts += plan.Updates.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", updated {plan.Updates.Count}");
-        await transaction.Execute($"""
+            CultureInfo.InvariantCulture,
+            $"nodes {plan.Nodes.Count}, members {plan.Members.Count}, posts {plan.Offices.Count}"
+        );
+        counts +=
+            plan.Enterprises.Count == 0
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $", enterprises {plan.Enterprises.Count}");
+        counts +=
+            plan.StaffNumbers == 0
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $", staff numbers {plan.StaffNumbers}");
+        counts +=
+            plan.Updates.Count == 0
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $", updated {plan.Updates.Count}");
+        await transaction.Execute(
+            $"""
             insert into organisation_change (at, kind, subject, version, cause, source, actor)
             values ({now}, 'Recount', {root}, {version}, 'import', {act.Command?.Id ?? ""}, {act.Actor})
-            """);
+            """
+        );
         await AuditRows.AppendAsync(
-            database, transaction.Connection!, transaction,
-            [(new AuditFact(now, act.Actor, ImportActions.Write, root, counts), root), .. Entries(plan, act.Actor, now)], cancellation);
+            database,
+            transaction.Connection!,
+            transaction,
+            [
+                (new AuditFact(now, act.Actor, ImportActions.Write, root, counts), root),
+                .. Entries(plan, act.Actor, now),
+            ],
+            cancellation
+        );
     }
 
-    /// <summary>One for each organisation that got something, where its own officers find it, and one for each post, as an appointment has.</summary>
-    private static IEnumerable<(AuditFact Fact, string Place)> Entries(RosterPlan plan, string actor, DateTimeOffset now)
+    /// <summary>
+    /// One for each organisation that got something, where its own officers find it, and one for each post, as an
+    /// appointment has.
+    /// </summary>
+    private static IEnumerable<(AuditFact Fact, string Place)> Entries(
+        RosterPlan plan,
+        string actor,
+        DateTimeOffset now
+    )
     {
-        var homes = plan.Members.ToDictionary(static member => member.Id, static member => member.Node, StringComparer.Ordinal);
+        var homes = plan.Members.ToDictionary(
+            static member => member.Id,
+            static member => member.Node,
+            StringComparer.Ordinal
+        );
         var members = plan.Members.CountBy(static member => member.Node).ToDictionary(StringComparer.Ordinal);
-        var enterprises = plan.Enterprises.CountBy(static enterprise => enterprise.Node).ToDictionary(StringComparer.Ordinal);
+        var enterprises = plan
+            .Enterprises.CountBy(static enterprise => enterprise.Node)
+            .ToDictionary(StringComparer.Ordinal);
         var founded = plan.Nodes.Select(static node => node.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var node in founded.Concat(members.Keys).Concat(enterprises.Keys).Distinct(StringComparer.Ordinal))
         {
             var detail = string.Create(
                 CultureInfo.InvariantCulture,
-                $"nodes {(founded.Contains(node) ? 1 : 0)}, members {members.GetValueOrDefault(node)}, enterprises {enterprises.GetValueOrDefault(node)}");
+                $"nodes {(founded.Contains(node) ? 1 : 0)}, members {members.GetValueOrDefault(node)}, enterprises {enterprises.GetValueOrDefault(node)}"
+            );
             yield return (new AuditFact(now, actor, ImportActions.Branch, node, detail), node);
         }
 
         foreach (var (_, updated) in plan.Updates)
         {
-            yield return (new AuditFact(now, actor, ImportActions.Update, updated.Actor.Member, ""), updated.Actor.Node);
+            yield return (
+                new AuditFact(now, actor, ImportActions.Update, updated.Actor.Member, ""),
+                updated.Actor.Node
+            );
         }
 
         foreach (var office in plan.Offices)
         {
             yield return (
                 new AuditFact(now, actor, OfficeActions.Appoint, office.Member, $"{office.Node} {office.Role}"),
-                homes.GetValueOrDefault(office.Member, office.Node));
+                homes.GetValueOrDefault(office.Member, office.Node)
+            );
         }
     }
 
     /// <summary>The root of the tree that the plan adds to; null: it adds nothing.</summary>
     private static async Task<string?> RootAsync(RosterPlan plan, DbTransaction transaction)
     {
-        var node = plan.Members.Select(static member => member.Node).Concat(plan.Offices.Select(static office => office.Node))
-            .Concat(plan.Enterprises.Select(static enterprise => enterprise.Node)).FirstOrDefault();
+        var node = plan
+            .Members.Select(static member => member.Node)
+            .Concat(plan.Offices.Select(static office => office.Node))
+            .Concat(plan.Enterprises.Select(static enterprise => enterprise.Node))
+            .FirstOrDefault();
         node ??= plan.Updates.Select(static update => update.Now.Actor.Node).FirstOrDefault();
-        var path = plan.Nodes.Count > 0 ? plan.Nodes[0].Path
-            : await transaction.Query<string>($"select path from node where id = {node ?? ""}") is [var found, ..] ? found : null;
+        var path =
+            plan.Nodes.Count > 0 ? plan.Nodes[0].Path
+            : await transaction.Query<string>($"select path from node where id = {node ?? ""}") is [var found, ..]
+                ? found
+            : null;
         return path?.Split('/', StringSplitOptions.RemoveEmptyEntries)[0];
     }
 }

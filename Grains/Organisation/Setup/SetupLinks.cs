@@ -2,21 +2,28 @@ using Storage;
 
 namespace Grains.Organisation;
 
-/// <summary>The link that a hub prints while it is not set up. Whoever reads the server's output could run its commands too.</summary>
+/// <summary>
+/// The link that a hub prints while it is not set up. Whoever reads the server's output could run its commands too.
+/// </summary>
 public sealed class SetupLinks(HubDatabase database) : IFeature
 {
     /// <summary>
     /// Nobody is on the roster, or a set-up has begun and nobody has signed in since. People who came in any other way close it.
     /// </summary>
-    internal static Sql Open => $"""
-        not exists (select 1 from setup where ended_at is not null) and (not exists (select 1 from member)
-            or (exists (select 1 from setup) and not exists (select 1 from member m where {SignedIn.Ever($"m.id")})))
-        """;
+    internal static Sql Open =>
+        $"""
+            not exists (select 1 from setup where ended_at is not null) and (not exists (select 1 from member)
+                or (exists (select 1 from setup) and not exists (select 1 from member m where {SignedIn.Ever(
+                $"m.id"
+            )})))
+            """;
 
     public async Task<bool> IsOpen() => await database.First<long>($"select case when {Open} then 1 else 0 end") == 1;
 
     /// <summary>A new secret; null where the hub is set up.</summary>
-    /// <param name="alone">Earlier links stop working. In a cluster they stay, or each node that starts would void the others'.</param>
+    /// <param name="alone">
+    /// Earlier links stop working. In a cluster they stay, or each node that starts would void the others'.
+    /// </param>
     public async Task<string?> Issue(bool alone)
     {
         if (!await IsOpen())
@@ -35,6 +42,7 @@ public sealed class SetupLinks(HubDatabase database) : IFeature
     }
 
     public async Task<bool> Admits(string? secret) =>
-        await database.First<string>($"select id from setup_link where id = {SessionToken.IdOf(secret ?? "")}") is not null
-            && await IsOpen();
+        await database.First<string>($"select id from setup_link where id = {SessionToken.IdOf(secret ?? "")}")
+            is not null
+        && await IsOpen();
 }

@@ -15,15 +15,24 @@ public sealed record NameOrganisation(string? Name, NodeKind? Kind);
 [method: ExplicitConstructor]
 public sealed record FirstCandidate(string Member, string Name, string Branch, bool IsNamed, bool HasPhone);
 
-/// <summary>The steps of a set-up. Each is stored when it is taken, so that a set-up goes on where it was left.</summary>
+/// <summary>
+/// The steps of a set-up. Each is stored when it is taken, so that a set-up goes on where it was left.
+/// </summary>
 public sealed class SetupService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, IEnumerable<IBranchSetup> features, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    IEnumerable<IBranchSetup> features,
+    TimeProvider clock
+) : IFeature
 {
     private const int CandidatesMost = 50;
 
     /// <summary>Null before the first step.</summary>
     public Task<NodeRow?> Root() =>
-        database.First<NodeRow>($"select n.id, n.parent, n.kind, n.name, n.path from setup s join node n on n.id = s.node");
+        database.First<NodeRow>(
+            $"select n.id, n.parent, n.kind, n.name, n.path from setup s join node n on n.id = s.node"
+        );
 
     public Task<long> People() => database.First<long>($"select count(*) from member");
 
@@ -45,43 +54,61 @@ public sealed class SetupService(
             return SetupRefusals.People;
         }
 
-        var there = await database.First<string>($"select id from node where parent is null and substr(path, 1, 3) = '/b-'");
+        var there = await database.First<string>(
+            $"select id from node where parent is null and substr(path, 1, 3) = '/b-'"
+        );
         var (id, now) = (there ?? Ids.New("b-"), clock.Now());
         var path = $"/{id}/";
-        Sql found = $"insert into node (id, kind, name, path, created_at) values ({id}, {asked.Kind}, {name}, {path}, {now})";
+        Sql found =
+            $"insert into node (id, kind, name, path, created_at) values ({id}, {asked.Kind}, {name}, {path}, {now})";
         Sql rename = $"""
             update node set name = {name},
                 kind = case when exists (select 1 from node c where c.parent = {id}) then kind else {asked.Kind} end
             where id = {id} and not exists (select 1 from member)
             """;
         // Of two at once, the second finds the row of `setup` taken and is decided again.
-        return await commands.Run(new Changes()
-            .Must(there is null ? found : rename)
-            .Must($"insert into setup (id, node) values (1, {id}) on conflict (id) do update set node = setup.node where setup.node = {id}")
-            .Must($"update organisation_tree set version = version + 1 where id = 1")
-            .Must($"""
-                insert into organisation_change (at, kind, subject, version, cause, source, actor)
-                select {now}, 'Recount', {id}, version, 'import', '', 'hub' from organisation_tree where id = 1
-                """)
-            .Audit(SetupActions.Organisation, id));
+        return await commands.Run(
+            new Changes()
+                .Must(there is null ? found : rename)
+                .Must(
+                    $"insert into setup (id, node) values (1, {id}) on conflict (id) do update set node = setup.node where setup.node = {id}"
+                )
+                .Must($"update organisation_tree set version = version + 1 where id = 1")
+                .Must(
+                    $"""
+                    insert into organisation_change (at, kind, subject, version, cause, source, actor)
+                    select {now}, 'Recount', {id}, version, 'import', '', 'hub' from organisation_tree where id = 1
+                    """
+                )
+                .Audit(SetupActions.Organisation, id)
+        );
     }
 
-    /// <summary>Those who may stand for a post: whom the roster names as secretary first, then others with a post.</summary>
+    /// <summary>
+    /// Those who may stand for a post: whom the roster names as secretary first, then others with a post.
+    /// </summary>
     /// <param name="search">A part of the name; empty for everybody.</param>
-    public Task<IReadOnlyList<FirstCandidate>> Candidates(string search) => database.Query<FirstCandidate>($"""
-        select m.id as member, m.name, n.name as branch,
-            case when exists (
-                select 1 from office o join setup s on s.node = o.node where o.member = m.id and o.role = 'Secretary'
-                    and o.ended_at is null)
-            then 1 else 0 end as is_named,
-            case when (select count(*) from member p where p.phone = m.phone) = 1 then 1 else 0 end as has_phone
-        from member m join node n on n.id = m.node
-        where m.category = 'Full' and m.relation = 'Registered' and m.name like {Like.Word(search)} escape '!'
-        order by is_named desc, case when exists (select 1 from office o where o.member = m.id) then 0 else 1 end, m.name, m.id
-        limit {CandidatesMost}
-        """);
+    public Task<IReadOnlyList<FirstCandidate>> Candidates(string search) =>
+        database.Query<FirstCandidate>(
+            $"""
+            select m.id as member, m.name, n.name as branch,
+                case when exists (
+                    select 1 from office o join setup s on s.node = o.node where o.member = m.id
+                        and o.role = 'Secretary'
+                        and o.ended_at is null)
+                then 1 else 0 end as is_named,
+                case when (select count(*) from member p where p.phone = m.phone) = 1 then 1 else 0 end as has_phone
+            from member m join node n on n.id = m.node
+            where m.category = 'Full' and m.relation = 'Registered' and m.name like {Like.Word(search)} escape '!'
+            order by is_named desc, case when exists (select 1 from office o where o.member = m.id) then 0 else 1 end,
+                m.name, m.id
+            limit {CandidatesMost}
+            """
+        );
 
-    /// <summary>Makes the member the root's secretary with this password, and ends the set-up: all of it or nothing.</summary>
+    /// <summary>
+    /// Makes the member the root's secretary with this password, and ends the set-up: all of it or nothing.
+    /// </summary>
     public async Task<Refusal?> Finish(string member, string hash)
     {
         if (await Root() is not { } root || await organisation.Actor(member, default) is not { } first)
@@ -90,19 +117,20 @@ public sealed class SetupService(
         }
 
         var now = clock.Now();
-        var refusal = await commands.Run(new Changes()
-            .Must($"update setup set ended_at = {now}, founder = {member} where {SetupLinks.Open}")
-            .May($"delete from setup_link")
-            .Then(await Secretaries.Appointment(database, first, root, now))
-            .Then(Joining.Open(member, hash, officer: null, now))
-            .Then(root.Kind == NodeKind.Branch ? Prepare(root.Id, now) : new Changes())
-            .Audit(SetupActions.Finish, member));
+        var refusal = await commands.Run(
+            new Changes()
+                .Must($"update setup set ended_at = {now}, founder = {member} where {SetupLinks.Open}")
+                .May($"delete from setup_link")
+                .Then(await Secretaries.Appointment(database, first, root, now))
+                .Then(Joining.Open(member, hash, officer: null, now))
+                .Then(root.Kind == NodeKind.Branch ? Prepare(root.Id, now) : new Changes())
+                .Audit(SetupActions.Finish, member)
+        );
         return refusal == Rulebook.Overtaken ? SetupRefusals.Link : refusal;
     }
 
     private Changes Prepare(string branch, DateTimeOffset now) =>
         features.Aggregate(new Changes(), (changes, feature) => changes.Then(feature.Prepare(branch, now)));
-
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -15,7 +15,12 @@ internal static class CountsFolder
     /// <paramref name="position"/>.
     /// </summary>
     public static async Task<FoldedChanges> Step(
-        CountsStore store, IReadOnlyList<CountsTree> trees, long position, CancellationToken cancellation, long until = long.MaxValue)
+        CountsStore store,
+        IReadOnlyList<CountsTree> trees,
+        long position,
+        CancellationToken cancellation,
+        long until = long.MaxValue
+    )
     {
         var changes = await store.After(position, until, Page, cancellation);
         if (changes.Count == 0)
@@ -29,7 +34,9 @@ internal static class CountsFolder
             return new FoldedChanges(position, [], end, Recount: true);
         }
 
-        var touched = changes.Where(static change => change.Kind == OrganisationChange.Node).Select(static change => change.Subject)
+        var touched = changes
+            .Where(static change => change.Kind == OrganisationChange.Node)
+            .Select(static change => change.Subject)
             .Concat(changes.SelectMany(Places).Where(node => trees.Any(tree => tree.Find(node) is null)))
             .ToHashSet(StringComparer.Ordinal);
         var rows = await Read(store, trees, touched, cancellation);
@@ -80,7 +87,11 @@ internal static class CountsFolder
 
     // With whatever they hang on that is not known yet.
     private static async Task<List<CountedNode>> Read(
-        CountsStore store, IReadOnlyList<CountsTree> trees, HashSet<string> wanted, CancellationToken cancellation)
+        CountsStore store,
+        IReadOnlyList<CountsTree> trees,
+        HashSet<string> wanted,
+        CancellationToken cancellation
+    )
     {
         var rows = new List<CountedNode>();
         var asked = new HashSet<string>(StringComparer.Ordinal);
@@ -101,4 +112,9 @@ internal static class CountsFolder
 /// <summary>What a step did.</summary>
 /// <param name="AtEnd">The trees equal the database as it was when the step read it.</param>
 /// <param name="Recount">Something was written in bulk: nothing was folded, the trees have to be made anew.</param>
-internal sealed record FoldedChanges(long Position, IReadOnlyList<OrganisationChange> Changes, bool AtEnd, bool Recount);
+internal sealed record FoldedChanges(
+    long Position,
+    IReadOnlyList<OrganisationChange> Changes,
+    bool AtEnd,
+    bool Recount
+);

@@ -7,15 +7,20 @@ namespace Grains.Organisation;
 /// called next. While the database is away it answers what it holds, with the time of which it is.
 /// </summary>
 [KeepAlive]
-internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock, ILogger<CountsGrain> log) : Grain, ICountsGrain
+internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock, ILogger<CountsGrain> log)
+    : Grain,
+        ICountsGrain
 {
     private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
+
     /// <summary>Nodes that a recount names; more are counted.</summary>
     private const int NamedMost = 20;
+
     /// <summary>Nodes watched at once; a page beyond them is read, and not pushed.</summary>
     private const int WatchedMost = 10_000;
+
     /// <summary>Bytes of one node: its figures, its row, its place in the dictionary.</summary>
     private static readonly int NodeBytes = (Cells.All * sizeof(int)) + 320;
 
@@ -31,11 +36,16 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     {
         await Begin(cancellationToken);
         this.RegisterGrainTimer(
-            static (grain, stop) => grain.Beat(stop), this, new GrainTimerCreationOptions(Every, Every) { KeepAlive = true, Interleave = true });
+            static (grain, stop) => grain.Beat(stop),
+            this,
+            new GrainTimerCreationOptions(Every, Every) { KeepAlive = true, Interleave = true }
+        );
     }
 
     public Task<NodeCounts?> Read(string node, Line line) =>
-        Task.FromResult(_tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Of(_tree, found, line, Here()) : null);
+        Task.FromResult(
+            _tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Of(_tree, found, line, Here()) : null
+        );
 
     public Task<bool> IsBelow(string node, string[] above, Line line)
     {
@@ -104,7 +114,8 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     // One at a time; whoever comes while it folds finds its change folded by the next beat.
-    private Task Beat(CancellationToken cancellation) => _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
+    private Task Beat(CancellationToken cancellation) =>
+        _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
 
     private async Task Follow(CancellationToken cancellation)
     {
@@ -132,7 +143,11 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     private static bool IsAway(Exception fault) =>
-        fault is System.Data.Common.DbException or TimeoutException or InvalidOperationException or OperationCanceledException;
+        fault
+            is System.Data.Common.DbException
+                or TimeoutException
+                or InvalidOperationException
+                or OperationCanceledException;
 
     /// <summary>Folds all that there is, into the tree and those that go with it.</summary>
     private async Task Follow(CountsTree[] beside, CancellationToken cancellation)
@@ -198,7 +213,9 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         };
     }
 
-    /// <summary>Brings both to one position at the end of the log; false where something in bulk came and all is counted anew.</summary>
+    /// <summary>
+    /// Brings both to one position at the end of the log; false where something in bulk came and all is counted anew.
+    /// </summary>
     private async Task<bool> Level(CountsTree fresh, long position)
     {
         var tree = _tree;
@@ -263,6 +280,9 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     [LoggerMessage(Level = LogLevel.Warning, Message = "Counts stand still at {Position}: {Fault}")]
     private partial void LogAway(string fault, long position);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A recount at {Position} found {Figures} figures wrong; they are right again")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "A recount at {Position} found {Figures} figures wrong; they are right again"
+    )]
     private partial void LogDiffers(int figures, long position);
 }

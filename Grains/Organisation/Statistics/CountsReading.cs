@@ -3,25 +3,54 @@ namespace Grains.Organisation;
 /// <summary>Puts answers together from the tree. Pure.</summary>
 internal static class CountsReading
 {
-    /// <summary>Kinds that are organisations of the Party; clusters, alliances, grids and groups are counted apart.</summary>
-    public static readonly NodeKind[] Organisations = [NodeKind.Committee, NodeKind.GeneralBranch, NodeKind.Branch, NodeKind.JointBranch];
+    /// <summary>
+    /// Kinds that are organisations of the Party; clusters, alliances, grids and groups are counted apart.
+    /// </summary>
+    public static readonly NodeKind[] Organisations =
+    [
+        NodeKind.Committee,
+        NodeKind.GeneralBranch,
+        NodeKind.Branch,
+        NodeKind.JointBranch,
+    ];
 
     public static NodeCounts Of(CountsTree tree, CountsNode node, Line line, CountsPosition position)
     {
         var (people, kinds) = (Cells.PeopleOf(line), Cells.KindsOf(line));
-        var cells = Enumerable.Range(0, Cells.People)
+        var cells = Enumerable
+            .Range(0, Cells.People)
             .Where(cell => node.Figures[cell] != 0 || node.Figures[people + cell] != 0)
-            .Select(cell => new CountCell(Cells.At(cell).Category, Cells.At(cell).Relation, node.Figures[cell], node.Figures[people + cell]));
+            .Select(cell => new CountCell(
+                Cells.At(cell).Category,
+                Cells.At(cell).Relation,
+                node.Figures[cell],
+                node.Figures[people + cell]
+            ));
         return new NodeCounts(
-            node.Row.Id, node.Row.Name, node.Row.Kind, line, position,
+            node.Row.Id,
+            node.Row.Name,
+            node.Row.Kind,
+            line,
+            position,
             [.. cells],
-            [.. Enum.GetValues<NodeKind>().Select(kind => new KindCount(kind, node.Figures[kinds + (int)kind])).Where(static kind => kind.Count != 0)],
-            [.. tree.Nodes.Where(other => other.Above(line) == node && other != node).Select(child => Child(child, line))
-                .OrderBy(static child => child.Name, StringComparer.Ordinal).ThenBy(static child => child.Id, StringComparer.Ordinal)],
-            Above(node, line));
+            [
+                .. Enum.GetValues<NodeKind>()
+                    .Select(kind => new KindCount(kind, node.Figures[kinds + (int)kind]))
+                    .Where(static kind => kind.Count != 0),
+            ],
+            [
+                .. tree
+                    .Nodes.Where(other => other.Above(line) == node && other != node)
+                    .Select(child => Child(child, line))
+                    .OrderBy(static child => child.Name, StringComparer.Ordinal)
+                    .ThenBy(static child => child.Id, StringComparer.Ordinal),
+            ],
+            Above(node, line)
+        );
     }
 
-    public static int People(CountsTree tree) => tree.Nodes.Sum(static node => node.Figures.AsSpan(0, Cells.People).ToArray().Sum());
+    public static int People(CountsTree tree) =>
+        tree.Nodes.Sum(static node => node.Figures.AsSpan(0, Cells.People).ToArray().Sum());
 
     /// <summary>The node of each figure that differs.</summary>
     public static IReadOnlyList<string> Differences(CountsTree one, CountsTree other)
@@ -64,8 +93,15 @@ internal static class CountsReading
 
         var kinds = Cells.KindsOf(line);
         return new ChildCounts(
-            node.Row.Id, node.Row.Name, node.Row.Kind, members, registered, activists, all,
-            Organisations.Sum(kind => node.Figures[kinds + (int)kind]));
+            node.Row.Id,
+            node.Row.Name,
+            node.Row.Kind,
+            members,
+            registered,
+            activists,
+            all,
+            Organisations.Sum(kind => node.Figures[kinds + (int)kind])
+        );
     }
 
     private static NodeName[] Above(CountsNode node, Line line)

@@ -71,7 +71,9 @@ internal sealed class CountsTree
         return true;
     }
 
-    /// <summary>Takes nodes as they stand now: new ones, moved ones with their subtrees, merged and dissolved ones.</summary>
+    /// <summary>
+    /// Takes nodes as they stand now: new ones, moved ones with their subtrees, merged and dissolved ones.
+    /// </summary>
     public void Set(IReadOnlyCollection<CountedNode> rows)
     {
         foreach (var row in rows.Where(row => !_nodes.ContainsKey(row.Id)))

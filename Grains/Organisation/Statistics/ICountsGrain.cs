@@ -22,11 +22,15 @@ public interface ICountsGrain : IGrainWithStringKey
     [Alias("where"), AlwaysInterleave, ResponseTimeout(LongCalls.Most)]
     Task<CountsPosition> Where();
 
-    /// <summary>Watchers of the node's page are told when its figures change, at most once a second (lease 30 s).</summary>
+    /// <summary>
+    /// Watchers of the node's page are told when its figures change, at most once a second (lease 30 s).
+    /// </summary>
     [Alias("watch"), AlwaysInterleave]
     Task Watch(string node);
 
-    /// <summary>Something has been committed: fold it now instead of at the next beat. Answers when it is folded.</summary>
+    /// <summary>
+    /// Something has been committed: fold it now instead of at the next beat. Answers when it is folded.
+    /// </summary>
     [Alias("poke"), AlwaysInterleave]
     Task CatchUp();
 
@@ -51,7 +55,8 @@ public sealed record CountsPosition(
     [property: Id(0)] long Seq,
     [property: Id(1)] DateTimeOffset AsOf,
     [property: Id(2)] int Nodes,
-    [property: Id(3)] int Kilobytes);
+    [property: Id(3)] int Kilobytes
+);
 
 /// <summary>A node's figures on one line.</summary>
 [GenerateSerializer, Immutable, Alias("node-counts")]
@@ -64,13 +69,12 @@ public sealed record NodeCounts(
     [property: Id(5)] CountCell[] Cells,
     [property: Id(6)] KindCount[] Kinds,
     [property: Id(7)] ChildCounts[] Children,
-    [property: Id(8)] NodeName[] Above);
+    [property: Id(8)] NodeName[] Above
+);
 
 /// <summary>A node by name.</summary>
 [GenerateSerializer, Immutable, Alias("node-name")]
-public sealed record NodeName(
-    [property: Id(0)] string Id,
-    [property: Id(1)] string Name);
+public sealed record NodeName([property: Id(0)] string Id, [property: Id(1)] string Name);
 
 /// <summary>A node right below, with its whole subtree.</summary>
 /// <param name="Members">The Party's members.</param>
@@ -86,7 +90,8 @@ public sealed record ChildCounts(
     [property: Id(4)] int Registered,
     [property: Id(5)] int Activists,
     [property: Id(6)] int People,
-    [property: Id(7)] int Organisations)
+    [property: Id(7)] int Organisations
+)
 {
     public int Unregistered => Members - Registered;
 
@@ -108,7 +113,8 @@ public sealed record RecountState(
     [property: Id(5)] int People,
     [property: Id(6)] int Differences,
     [property: Id(7)] string[] Where,
-    [property: Id(8)] bool Failed)
+    [property: Id(8)] bool Failed
+)
 {
     /// <summary>None has run since the counts began.</summary>
     public static readonly RecountState None = new(DateTimeOffset.UnixEpoch, null, 0, 0, 0, 0, 0, [], false);

@@ -8,6 +8,7 @@ public enum Line
 {
     /// <summary>属地</summary>
     Territorial,
+
     /// <summary>行业</summary>
     Sector,
 }

@@ -16,8 +16,15 @@ public enum TokenScope
 /// <param name="Node">Set for a bot.</param>
 [method: ExplicitConstructor]
 public sealed record ApiToken(
-    string Id, string Name, [property: JsonIgnore] string ScopeNames, [property: JsonIgnore] string? Member, string? Node, DateTimeOffset At, DateTimeOffset Until,
-    DateTimeOffset? UsedAt)
+    string Id,
+    string Name,
+    [property: JsonIgnore] string ScopeNames,
+    [property: JsonIgnore] string? Member,
+    string? Node,
+    DateTimeOffset At,
+    DateTimeOffset Until,
+    DateTimeOffset? UsedAt
+)
 {
     public TokenScope[] Scopes => [.. ScopeNames.Split(' ').Select(Enum.Parse<TokenScope>)];
 }
@@ -31,25 +38,37 @@ public sealed record NewToken(string? Name, TokenScope[]? Scopes, int Days, stri
 public sealed record ShownOnce(string Secret);
 
 /// <summary>Tokens and bots. The hub keeps only a hash of each.</summary>
-public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMemberChats chats, TimeProvider clock) : IFeature
+public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMemberChats chats, TimeProvider clock)
+    : IFeature
 {
     public const int DaysMost = 365;
+
     /// <summary>For one member, or one node.</summary>
     public const int Most = 10;
+
     /// <summary>Lets scanners for leaked secrets recognise one.</summary>
     private const string Prefix = "hub_";
     private const int NameCodePoints = 20;
     private static readonly TimeSpan TouchEvery = TimeSpan.FromMinutes(1);
 
-    private static Sql Tokens => $"select t.id, t.name, t.scopes as scope_names, t.member, t.node, t.at, t.until, t.used_at from api_token t";
+    private static Sql Tokens =>
+        $"select t.id, t.name, t.scopes as scope_names, t.member, t.node, t.at, t.until, t.used_at from api_token t";
 
     /// <summary>The member's tokens, and the bots of the chats that they lead.</summary>
     public Task<IReadOnlyList<ApiToken>> Of(Actor by, CancellationToken cancellation) =>
-        database.Query<ApiToken>($"{Tokens} where t.until > {clock.Now()} and (t.member = {by.Member} or t.node in {Led(by)}) order by t.at, t.id", cancellation);
+        database.Query<ApiToken>(
+            $"{Tokens} where t.until > {clock.Now()} and (t.member = {by.Member} or t.node in {Led(by)}) order by t.at, t.id",
+            cancellation
+        );
 
     /// <summary>All that work, for operators: without the names, which members chose.</summary>
     public async Task<IEnumerable<ApiToken>> All(CancellationToken cancellation) =>
-        (await database.Query<ApiToken>($"{Tokens} where t.until > {clock.Now()} order by t.at desc, t.id", cancellation)).Select(static it => it with { Name = "" });
+        (
+            await database.Query<ApiToken>(
+                $"{Tokens} where t.until > {clock.Now()} order by t.at desc, t.id",
+                cancellation
+            )
+        ).Select(static it => it with { Name = "" });
 
     /// <summary>The chats that the member may give a bot.</summary>
     public async Task<IEnumerable<BotChat>> BotChats(Actor by, CancellationToken cancellation) =>
@@ -58,45 +77,74 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
     public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken asked)
     {
         var (name, now) = (PlainText.Clean(asked.Name), clock.Now());
-        if (PlainText.CodePoints(name) is 0 or > NameCodePoints || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= DaysMost } || !scopes.All(Enum.IsDefined))
+        if (
+            PlainText.CodePoints(name) is 0 or > NameCodePoints
+            || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= DaysMost }
+            || !scopes.All(Enum.IsDefined)
+        )
         {
             return (TokenRefusals.Form, null);
         }
 
-        if (asked.Node is not null && (scopes is not [TokenScope.Post] || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != asked.Node)))
+        if (
+            asked.Node is not null
+            && (
+                scopes is not [TokenScope.Post]
+                || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != asked.Node)
+            )
+        )
         {
             return (TokenRefusals.Bot, null);
         }
 
         var (id, secret) = (Ids.New(asked.Node is null ? "k-" : Bots.Prefix), Prefix + SessionToken.Create());
-        var (member, owner) = asked.Node is null ? (by.Member, (Sql)$"member = {by.Member}") : (null, (Sql)$"node = {asked.Node}");
+        var (member, owner) = asked.Node is null
+            ? (by.Member, (Sql)$"member = {by.Member}")
+            : (null, (Sql)$"node = {asked.Node}");
         var refusal = await commands.Run(
             new Changes()
                 .May($"delete from api_token where {owner} and until <= {now}")
-                .Must($"""
+                .Must(
+                    $"""
                     insert into api_token (id, hash, name, scopes, member, node, made_by, at, until)
-                    select {id}, {SessionToken.IdOf(secret)}, {name}, {string.Join(' ', scopes.Distinct().Order())}, nullif({member ?? ""}, ''), nullif({asked.Node ?? ""}, ''),
+                    select {id}, {SessionToken.IdOf(secret)}, {name}, {string.Join(
+                        ' ',
+                        scopes.Distinct().Order()
+                    )}, nullif({member ?? ""}, ''), nullif({asked.Node ?? ""}, ''),
                         {by.Member}, {now}, {now.AddDays(asked.Days)}
                     where (select count(*) from api_token where {owner}) < {Most}
-                    """)
+                    """
+                )
                 .Audit(TokenActions.Add, asked.Node ?? by.Member, id),
-            by.Member);
-        return refusal is null ? (null, new ShownOnce(secret)) : (refusal == Rulebook.Overtaken ? TokenRefusals.Most : refusal, null);
+            by.Member
+        );
+        return refusal is null
+            ? (null, new ShownOnce(secret))
+            : (refusal == Rulebook.Overtaken ? TokenRefusals.Most : refusal, null);
     }
 
-    public Task<Refusal?> Revoke(Actor by, string id) => Revoke(by.Member, $"t.id = {id} and (t.member = {by.Member} or t.node in {Led(by)})");
+    public Task<Refusal?> Revoke(Actor by, string id) =>
+        Revoke(by.Member, $"t.id = {id} and (t.member = {by.Member} or t.node in {Led(by)})");
 
     public Task<Refusal?> Revoke(Operator by, string id) => Revoke(by.Id, $"t.id = {id}");
 
-    /// <summary>Finds the token and records its use. Null if it is unknown or expired, its maker's account is locked, or its owner's second factor is overdue.</summary>
+    /// <summary>
+    /// Finds the token and records its use. Null if it is unknown or expired, its maker's account is locked, or its
+    /// owner's second factor is overdue.
+    /// </summary>
     public async Task<ApiToken?> Use(string secret, CancellationToken cancellation)
     {
         var now = clock.Now();
-        var token = await database.First<ApiToken>($"""
+        var token = await database.First<ApiToken>(
+            $"""
             {Tokens} where t.hash = {SessionToken.IdOf(secret)} and t.until > {now}
                 and not exists (select 1 from credential c where c.member = t.made_by and c.locked_at is not null)
-                and not exists (select 1 from factor_duty d where d.member = t.member and d.due_at <= {now} and not {SecondFactors.Has($"d.member")})
-            """, cancellation);
+                and not exists (select 1 from factor_duty d where d.member = t.member and d.due_at <= {now} and not {SecondFactors.Has(
+                $"d.member"
+            )})
+            """,
+            cancellation
+        );
         if (token is not null && !(token.UsedAt > now - TouchEvery))
         {
             await database.Execute($"update api_token set used_at = {now} where id = {token.Id}", cancellation);
@@ -105,14 +153,23 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         return token;
     }
 
-    private static string[] Led(Actor by) => [.. by.Offices.Where(static it => Rights.ModeratorRoles.Contains(it.Role)).Select(static it => it.Node)];
+    private static string[] Led(Actor by) =>
+        [.. by.Offices.Where(static it => Rights.ModeratorRoles.Contains(it.Role)).Select(static it => it.Node)];
 
-    private async Task<Refusal?> Revoke(string by, Sql which) => await database.First<ApiToken>($"{Tokens} where {which}") is not { } token
-        ? Rulebook.NotFound
-        : await commands.Run(new Changes().May($"delete from api_token where id = {token.Id}").Audit(TokenActions.Revoke, token.Node ?? token.Member!, token.Id), by);
+    private async Task<Refusal?> Revoke(string by, Sql which) =>
+        await database.First<ApiToken>($"{Tokens} where {which}") is not { } token
+            ? Rulebook.NotFound
+            : await commands.Run(
+                new Changes()
+                    .May($"delete from api_token where id = {token.Id}")
+                    .Audit(TokenActions.Revoke, token.Node ?? token.Member!, token.Id),
+                by
+            );
 }
 
-/// <summary>A bot is nothing but its token. It has no row among the members, so no roster or count can hold it.</summary>
+/// <summary>
+/// A bot is nothing but its token. It has no row among the members, so no roster or count can hold it.
+/// </summary>
 public static class Bots
 {
     internal const string Prefix = "bot-";
@@ -120,7 +177,8 @@ public static class Bots
     public static bool IsBot(string author) => author.StartsWith(Prefix, StringComparison.Ordinal);
 
     /// <summary>The mark is part of the name, so that it also stands in quotes and search results.</summary>
-    public static Actor ActorOf(ApiToken bot) => new(bot.Id, $"{bot.Name}（机器人）", Category.Guest, Relation.Unknown, "", "", []);
+    public static Actor ActorOf(ApiToken bot) =>
+        new(bot.Id, $"{bot.Name}（机器人）", Category.Guest, Relation.Unknown, "", "", []);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -7,23 +7,22 @@ namespace Grains.Organisation;
 public interface INodeEnds
 {
     /// <summary>Paths that begin with <paramref name="from"/> begin with <paramref name="to"/> from now on.</summary>
-    void Moves(Changes changes, string from, string to)
-    {
-    }
+    void Moves(Changes changes, string from, string to) { }
 
     /// <summary>The node is merged into another one, which takes over what belongs to it.</summary>
-    void Merges(Changes changes, string node, string into, TreeEvent change)
-    {
-    }
+    void Merges(Changes changes, string node, string into, TreeEvent change) { }
 
     /// <summary>The node ends. What still belongs to it ends with it.</summary>
-    void Ends(Changes changes, string node, TreeEvent change)
-    {
-    }
+    void Ends(Changes changes, string node, TreeEvent change) { }
 
-    /// <summary>The node ends without a successor: notices for those who lose something by it. They come before <see cref="Ends"/>.</summary>
+    /// <summary>
+    /// The node ends without a successor: notices for those who lose something by it. They come before
+    /// <see cref="Ends"/>.
+    /// </summary>
     Task<Changes> Farewells(string node, TreeEvent change) => Task.FromResult(new Changes());
 
-    /// <summary>Whether something still depends on the node, so that it cannot be dissolved without naming a successor.</summary>
+    /// <summary>
+    /// Whether something still depends on the node, so that it cannot be dissolved without naming a successor.
+    /// </summary>
     Task<bool> Needs(string node) => Task.FromResult(false);
 }

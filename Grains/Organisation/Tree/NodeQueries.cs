@@ -8,7 +8,9 @@ namespace Grains.Organisation;
 [method: ExplicitConstructor]
 public sealed record Headcount(Category Category, Relation Relation, int Own, int Subtree);
 
-/// <summary>A node with its Party members (activists and guests are counted apart): its own, and with all below.</summary>
+/// <summary>
+/// A node with its Party members (activists and guests are counted apart): its own, and with all below.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record NodeMembers(string Id, NodeKind Kind, string Name, int Members, int Subtree);
 
@@ -16,7 +18,9 @@ public sealed record NodeMembers(string Id, NodeKind Kind, string Name, int Memb
 [method: ExplicitConstructor]
 public sealed record PostHolder(string Name, Role Role);
 
-/// <summary>A person by name, with the path of the roster on which they stand as seen from the node that was asked for.</summary>
+/// <summary>
+/// A person by name, with the path of the roster on which they stand as seen from the node that was asked for.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record PresentMember(string Id, string Name, string Path);
 
@@ -27,44 +31,86 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
         database.First<string>($"select name from node where id = {id}", cancellation);
 
     /// <summary>Who is there, by category and relation.</summary>
-    public Task<IReadOnlyList<Headcount>> Heads(string id, string path, CancellationToken cancellation = default) => database.Query<Headcount>($"""
-        select m.category, m.relation, cast(sum(case when m.node = {id} then 1 else 0 end) as bigint) as own, count(*) as subtree
-        from member m join node n on n.id = m.node
-        where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
-        group by m.category, m.relation order by m.category, m.relation
-        """, cancellation);
+    public Task<IReadOnlyList<Headcount>> Heads(string id, string path, CancellationToken cancellation = default) =>
+        database.Query<Headcount>(
+            $"""
+            select m.category, m.relation, cast(sum(case when m.node = {id} then 1 else 0 end) as bigint) as own,
+                count(*) as subtree
+            from member m join node n on n.id = m.node
+            where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
+            group by m.category, m.relation order by m.category, m.relation
+            """,
+            cancellation
+        );
 
     /// <summary>The nodes directly below, by name, at most <see cref="Paging.Most"/>.</summary>
     public Task<IReadOnlyList<NodeMembers>> Below(string id, CancellationToken cancellation = default) =>
         Nodes($"n.parent = {id} and n.dissolved_at is null order by n.name, n.id", cancellation);
 
-    /// <summary>These nodes and those directly below them, from the top down, at most <see cref="Paging.Most"/>.</summary>
+    /// <summary>
+    /// These nodes and those directly below them, from the top down, at most <see cref="Paging.Most"/>.
+    /// </summary>
     public async Task<IReadOnlyList<NodeMembers>> WithBelow(string[] ids, CancellationToken cancellation = default) =>
-        ids.Length == 0 ? [] : await Nodes($"n.dissolved_at is null and (n.id in {ids} or n.parent in {ids}) order by n.path", cancellation);
+        ids.Length == 0
+            ? []
+            : await Nodes(
+                $"n.dissolved_at is null and (n.id in {ids} or n.parent in {ids}) order by n.path",
+                cancellation
+            );
 
-    /// <summary>Who holds a running post on the node, the secretary first, at most <see cref="Paging.Default"/>.</summary>
-    public async Task<IReadOnlyList<PostHolder>> Officers(string node, DateTimeOffset now, CancellationToken cancellation = default) => [.. (await database.Query<PostHolder>($"""
-        select m.name, o.role from office o join member m on m.id = o.member
-        where o.node = {node} and o.since <= {now} and (o.until is null or o.until > {now})
-        order by m.name, m.id limit {Paging.Default}
-        """, cancellation)).OrderBy(static o => o.Role)];
+    /// <summary>
+    /// Who holds a running post on the node, the secretary first, at most <see cref="Paging.Default"/>.
+    /// </summary>
+    public async Task<IReadOnlyList<PostHolder>> Officers(
+        string node,
+        DateTimeOffset now,
+        CancellationToken cancellation = default
+    ) =>
+        [
+            .. (
+                await database.Query<PostHolder>(
+                    $"""
+                    select m.name, o.role from office o join member m on m.id = o.member
+                    where o.node = {node} and o.since <= {now} and (o.until is null or o.until > {now})
+                    order by m.name, m.id limit {Paging.Default}
+                    """,
+                    cancellation
+                )
+            ).OrderBy(static o => o.Role),
+        ];
 
     /// <summary>Names of members who are online in the node, or on the roster of its gathering.</summary>
     // Who belongs to the very node beside their home stands on its roster, all others on their home's.
-    public async Task<IReadOnlyList<PresentMember>> Present(string node, string[] members, CancellationToken cancellation = default) =>
-        members.Length == 0 ? [] : await database.Query<PresentMember>($"""
-            select m.id, m.name, coalesce(
-                (select max(p.path) from membership s join node p on p.id = s.node where s.member = m.id and s.node = {node} and s.until is null),
-                n.path) as path
-            from member m join node n on n.id = m.node where m.id in {members} order by m.id
-            """, cancellation);
+    public async Task<IReadOnlyList<PresentMember>> Present(
+        string node,
+        string[] members,
+        CancellationToken cancellation = default
+    ) =>
+        members.Length == 0
+            ? []
+            : await database.Query<PresentMember>(
+                $"""
+                select m.id, m.name, coalesce(
+                    (select max(p.path) from membership s join node p on p.id = s.node where s.member = m.id
+                        and s.node = {node} and s.until is null),
+                    n.path) as path
+                from member m join node n on n.id = m.node where m.id in {members} order by m.id
+                """,
+                cancellation
+            );
 
-    private Task<IReadOnlyList<NodeMembers>> Nodes(Sql which, CancellationToken cancellation) => database.Query<NodeMembers>($"""
-        select n.id, n.kind, n.name,
-            (select count(*) from member m where m.node = n.id and m.category in ('Full', 'Probationary', 'Disciplined')) as members,
-            (select count(*) from member m join node s on s.id = m.node
-                where s.path >= n.path and s.path < substr(n.path, 1, length(n.path) - 1) || '0' and s.dissolved_at is null
-                    and m.category in ('Full', 'Probationary', 'Disciplined')) as subtree
-        from node n where {which} limit {Paging.Most}
-        """, cancellation);
+    private Task<IReadOnlyList<NodeMembers>> Nodes(Sql which, CancellationToken cancellation) =>
+        database.Query<NodeMembers>(
+            $"""
+            select n.id, n.kind, n.name,
+                (select count(*) from member m where m.node = n.id and m.category in ('Full', 'Probationary',
+                    'Disciplined')) as members,
+                (select count(*) from member m join node s on s.id = m.node
+                    where s.path >= n.path and s.path < substr(n.path, 1, length(n.path) - 1) || '0'
+                        and s.dissolved_at is null
+                        and m.category in ('Full', 'Probationary', 'Disciplined')) as subtree
+            from node n where {which} limit {Paging.Most}
+            """,
+            cancellation
+        );
 }

@@ -10,14 +10,20 @@ public sealed record OutsideFounded(DateTimeOffset At, string Actor) : RelationW
 {
     public const string Node = "x-outside";
 
-    internal override IEnumerable<RowWrite> Rows() => new Changes()
-        .May($"""
-            insert into node (id, kind, name, path, created_at) values ({Node}, 'Branch', '系统外', '/x-outside/', {At}) on conflict do nothing
-            """)
-        .May($"""
-            insert into organisation_change (at, kind, subject, version, cause, source, actor)
-            select {At}, 'Node', {Node}, 0, 'founded', '', {Actor}
-            where not exists (select 1 from organisation_change where subject = {Node} and kind = 'Node')
-            """)
-        .Rows;
+    internal override IEnumerable<RowWrite> Rows() =>
+        new Changes()
+            .May(
+                $"""
+                insert into node (id, kind, name, path, created_at)
+                    values ({Node}, 'Branch', '系统外', '/x-outside/', {At}) on conflict do nothing
+                """
+            )
+            .May(
+                $"""
+                insert into organisation_change (at, kind, subject, version, cause, source, actor)
+                select {At}, 'Node', {Node}, 0, 'founded', '', {Actor}
+                where not exists (select 1 from organisation_change where subject = {Node} and kind = 'Node')
+                """
+            )
+            .Rows;
 }

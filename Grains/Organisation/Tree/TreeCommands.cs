@@ -6,7 +6,14 @@ namespace Grains.Organisation;
 /// <summary>A new node below <paramref name="Parent"/>.</summary>
 /// <param name="Enterprise">The enterprise that it is founded for, and that it covers from then on.</param>
 public sealed record FoundNode(
-    string? RequestId, NodeKind? Kind, string? Name, string? Parent, string? SectorParent = null, string? Region = null, string? Enterprise = null);
+    string? RequestId,
+    NodeKind? Kind,
+    string? Name,
+    string? Parent,
+    string? SectorParent = null,
+    string? Region = null,
+    string? Enterprise = null
+);
 
 public sealed record RenameNode(string? RequestId, string? Name);
 
@@ -27,7 +34,13 @@ public sealed record SetSector(string? RequestId, [Optional] string? Sector);
 /// <param name="Id">The node or enterprise that was made or changed.</param>
 /// <param name="Nodes">Nodes that went elsewhere; <paramref name="Members"/>: members that did.</param>
 /// <param name="Warnings">What the rules advise against without forbidding it; see <see cref="TreeWarning"/>.</param>
-public sealed record OrganisationAnswer([property: JsonIgnore] Refusal? Refusal, string Id, int Nodes, int Members, string[] Warnings)
+public sealed record OrganisationAnswer(
+    [property: JsonIgnore] Refusal? Refusal,
+    string Id,
+    int Nodes,
+    int Members,
+    string[] Warnings
+)
 {
     /// <summary>As kept with the command.</summary>
     internal static string Text(string id, int nodes = 0, int members = 0, string? warning = null) =>
@@ -36,7 +49,13 @@ public sealed record OrganisationAnswer([property: JsonIgnore] Refusal? Refusal,
     internal static OrganisationAnswer Parse(string text)
     {
         var parts = text.Split(' ');
-        return new OrganisationAnswer(null, parts[0], Number(parts[1]), Number(parts[2]), parts[3].Split(',', StringSplitOptions.RemoveEmptyEntries));
+        return new OrganisationAnswer(
+            null,
+            parts[0],
+            Number(parts[1]),
+            Number(parts[2]),
+            parts[3].Split(',', StringSplitOptions.RemoveEmptyEntries)
+        );
     }
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
@@ -47,9 +66,14 @@ public static class TreeWarning
 {
     /// <summary>A joint branch generally has at most five units.</summary>
     public const string JointUnits = "unit.joint-most";
-    /// <summary>Some of the enterprise's declared members have their relation elsewhere: they need a transfer.</summary>
+
+    /// <summary>
+    /// Some of the enterprise's declared members have their relation elsewhere: they need a transfer.
+    /// </summary>
     public const string TransferNeeded = "unit.transfer-needed";
 }
 
-/// <summary>What every row of a change says of it. <paramref name="Version"/>: the tree's version that the change makes.</summary>
+/// <summary>
+/// What every row of a change says of it. <paramref name="Version"/>: the tree's version that the change makes.
+/// </summary>
 public sealed record TreeEvent(long Version, string Actor, DateTimeOffset At);

@@ -2,25 +2,68 @@ namespace Grains.Organisation;
 
 public static class TreeRefusals
 {
-    public static readonly Refusal Officer = new("tree.officer", "只有上级组织的书记、副书记或组织委员可以这样做。", "Only the secretary, deputy or organisation officer of the organisation above may do this.", 403);
+    public static readonly Refusal Officer = new(
+        "tree.officer",
+        "只有上级组织的书记、副书记或组织委员可以这样做。",
+        "Only the secretary, deputy or organisation officer of the organisation above may do this.",
+        403
+    );
 
-    public static readonly Refusal Name = new("tree.name", "请填写组织名称，最多 60 个字，不含 / 和 >。", "A name is needed, at most 60 characters, without / and >.", 400);
+    public static readonly Refusal Name = new(
+        "tree.name",
+        "请填写组织名称，最多 60 个字，不含 / 和 >。",
+        "A name is needed, at most 60 characters, without / and >.",
+        400
+    );
 
-    public static readonly Refusal NameTaken = new("tree.name-taken", "同一上级下已有同名组织，请先改名。", "There is already an organisation with this name here. Please rename one of them first.");
+    public static readonly Refusal NameTaken = new(
+        "tree.name-taken",
+        "同一上级下已有同名组织，请先改名。",
+        "There is already an organisation with this name here. Please rename one of them first."
+    );
 
-    public static readonly Refusal Kind = new("tree.kind", "这类组织不能设在该上级之下。", "An organisation of this kind can't be placed there.");
+    public static readonly Refusal Kind = new(
+        "tree.kind",
+        "这类组织不能设在该上级之下。",
+        "An organisation of this kind can't be placed there."
+    );
 
     public static readonly Refusal Depth = new("tree.depth", "组织层级最多 12 级。", "The tree has at most 12 levels.");
 
-    public static readonly Refusal Cycle = new("tree.cycle", "不能移到自己或自己的下级之下。", "An organisation can't be moved below itself.");
+    public static readonly Refusal Cycle = new(
+        "tree.cycle",
+        "不能移到自己或自己的下级之下。",
+        "An organisation can't be moved below itself."
+    );
 
-    public static readonly Refusal Same = new("tree.same", "没有变化：已经是这样了。", "Nothing to change: it is already like this.");
+    public static readonly Refusal Same = new(
+        "tree.same",
+        "没有变化：已经是这样了。",
+        "Nothing to change: it is already like this."
+    );
 
-    public static readonly Refusal Root = new("tree.root", "最上级组织不能移动、合并或撤销。", "The topmost organisation cannot be moved, merged or dissolved.");
+    public static readonly Refusal Root = new(
+        "tree.root",
+        "最上级组织不能移动、合并或撤销。",
+        "The topmost organisation cannot be moved, merged or dissolved."
+    );
 
-    public static readonly Refusal NotEmpty = new("tree.not-empty", "组织中还有党员或下级组织，请先写明去向。", "It still has members or organisations below it. Please say where they should go.");
+    public static readonly Refusal NotEmpty = new(
+        "tree.not-empty",
+        "组织中还有党员或下级组织，请先写明去向。",
+        "It still has members or organisations below it. Please say where they should go."
+    );
 
-    public static readonly Refusal Target = new("tree.target", "目标组织不能接收这些党员或下级组织。", "The target can't take these members or organisations.");
+    public static readonly Refusal Target = new(
+        "tree.target",
+        "目标组织不能接收这些党员或下级组织。",
+        "The target can't take these members or organisations."
+    );
 
-    public static readonly Refusal Sector = new("tree.sector", "条线上级应为党委、联盟、集群或网格，党小组不列入条线。", "A sector must be led by a committee, alliance, cluster or grid; groups belong to none.", 400);
+    public static readonly Refusal Sector = new(
+        "tree.sector",
+        "条线上级应为党委、联盟、集群或网格，党小组不列入条线。",
+        "A sector must be led by a committee, alliance, cluster or grid; groups belong to none.",
+        400
+    );
 }

@@ -9,33 +9,58 @@ public static class TreeRules
     /// <summary>Secretary, deputy and organisation officer shape the tree below their node.</summary>
     public static bool Shapes(Role role) => role is Role.Secretary or Role.Deputy or Role.Organisation;
 
-    /// <summary>Whether the officer shapes what stands below <paramref name="path"/>: an office there or above.</summary>
+    /// <summary>
+    /// Whether the officer shapes what stands below <paramref name="path"/>: an office there or above.
+    /// </summary>
     public static Refusal? AskBelow(Actor actor, string path) =>
-        actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : TreeRefusals.Officer;
+        actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal))
+            ? null
+            : TreeRefusals.Officer;
 
-    /// <summary>Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers may.</summary>
+    /// <summary>
+    /// Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers
+    /// may.
+    /// </summary>
     public static Refusal? AskNode(Actor actor, string path) => AskBelow(actor, NodePaths.Above(path) ?? path);
 
     public static int Depth(string path) => path.AsSpan().Count('/') - 1;
 
     public static bool IsWithin(string path, string above) => path.StartsWith(above, StringComparison.Ordinal);
 
-    /// <summary>Kinds that an officer founds; virtual branches and life groups are founded by their members, outside the tree.</summary>
-    public static bool InTree(NodeKind kind) => Enum.IsDefined(kind) && kind is not (NodeKind.Virtual or NodeKind.LifeGroup);
+    /// <summary>
+    /// Kinds that an officer founds; virtual branches and life groups are founded by their members, outside the tree.
+    /// </summary>
+    public static bool InTree(NodeKind kind) =>
+        Enum.IsDefined(kind) && kind is not (NodeKind.Virtual or NodeKind.LifeGroup);
 
-    /// <summary>Kinds that a member may have the formal relation in; alliances, clusters and grids join organisations, not people.</summary>
+    /// <summary>
+    /// Kinds that a member may have the formal relation in; alliances, clusters and grids join organisations, not
+    /// people.
+    /// </summary>
     public static bool HoldsMembers(NodeKind kind) =>
-        kind is NodeKind.Committee or NodeKind.GeneralBranch or NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group;
+        kind
+            is NodeKind.Committee
+                or NodeKind.GeneralBranch
+                or NodeKind.Branch
+                or NodeKind.JointBranch
+                or NodeKind.Group;
 
-    /// <summary>Whether a node may hang on a sector's line below this one: committees, alliances, clusters and grids gather others.</summary>
+    /// <summary>
+    /// Whether a node may hang on a sector's line below this one: committees, alliances, clusters and grids gather
+    /// others.
+    /// </summary>
     public static bool LeadsSector(NodeKind kind) =>
         kind is NodeKind.Committee or NodeKind.Alliance or NodeKind.Cluster or NodeKind.Grid;
 
     /// <summary>Whether a node may take over everything of another one.</summary>
     internal static bool Takes(NodeKind into, NodeKind from, TreeReach reach) =>
-        (reach.Own == 0 || HoldsMembers(into)) && (reach.SectorChildren == 0 || LeadsSector(into)) && (into != NodeKind.Group || from == NodeKind.Group);
+        (reach.Own == 0 || HoldsMembers(into))
+        && (reach.SectorChildren == 0 || LeadsSector(into))
+        && (into != NodeKind.Group || from == NodeKind.Group);
 
-    /// <summary>Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.</summary>
+    /// <summary>
+    /// Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.
+    /// </summary>
     internal static Refusal? AskSector(Actor by, NodeKind kind, TreeNode? sector) =>
         sector is null ? Rulebook.NotFound
         : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? TreeRefusals.Sector
@@ -45,10 +70,11 @@ public static class TreeRules
     public static string Name(string? typed)
     {
         var name = PlainText.Clean(typed);
-        return PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || name.AsSpan().ContainsAny('/', '>', '→') ? "" : name;
+        return PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || name.AsSpan().ContainsAny('/', '>', '→')
+            ? ""
+            : name;
     }
 
     /// <summary>Whether relations are held by nodes of this kind.</summary>
     public static bool TakesMembers(NodeKind kind) => kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group;
-
 }

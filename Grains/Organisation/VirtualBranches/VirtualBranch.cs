@@ -6,10 +6,15 @@ namespace Grains.Organisation;
 public enum VirtualState
 {
     Active,
-    /// <summary>Suspended by the officers in charge: nobody joins, nothing is summoned; leaving stays possible.</summary>
+
+    /// <summary>
+    /// Suspended by the officers in charge: nobody joins, nothing is summoned; leaving stays possible.
+    /// </summary>
     Suspended,
+
     /// <summary>Closed by itself: the last member left.</summary>
     Closed,
+
     /// <summary>Dissolved by the officers in charge.</summary>
     Dissolved,
 }
@@ -26,9 +31,27 @@ public enum VirtualState
 /// <param name="ElectionId">Of the election that was running when the row was read.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualBranchRow(
-    string Node, NodeKind Kind, string Name, string Founder, DateTimeOffset FoundedAt, string Topic, string About, string? County, string? CountyPath,
-    VirtualState State, string? Reason, bool OpenJoining, bool MemberSummons, int Members, string? Secretary, string? Heir, DateTimeOffset SeenAt,
-    DateTimeOffset? DueAt, long Version, string? ElectionId = null)
+    string Node,
+    NodeKind Kind,
+    string Name,
+    string Founder,
+    DateTimeOffset FoundedAt,
+    string Topic,
+    string About,
+    string? County,
+    string? CountyPath,
+    VirtualState State,
+    string? Reason,
+    bool OpenJoining,
+    bool MemberSummons,
+    int Members,
+    string? Secretary,
+    string? Heir,
+    DateTimeOffset SeenAt,
+    DateTimeOffset? DueAt,
+    long Version,
+    string? ElectionId = null
+)
 {
     public VirtualElection? Election { get; init; }
 
@@ -39,8 +62,12 @@ public sealed record VirtualBranchRow(
     /// <summary>The office its leader holds.</summary>
     public Role Post => Kind == NodeKind.LifeGroup ? Role.GroupLeader : Role.Secretary;
 
-    /// <summary>Whether the actor is in charge: an officer of its county or above, or of the root while it is in the central queue.</summary>
-    public bool IsUnder(Actor actor) => (CountyPath is { } county ? Rights.AskOfficer(actor, county) : Rights.AskOperator(actor)) is null;
+    /// <summary>
+    /// Whether the actor is in charge: an officer of its county or above, or of the root while it is in the central
+    /// queue.
+    /// </summary>
+    public bool IsUnder(Actor actor) =>
+        (CountyPath is { } county ? Rights.AskOfficer(actor, county) : Rights.AskOperator(actor)) is null;
 }
 
 /// <summary>A running election of a secretary: self-nomination, one secret vote a member, plurality.</summary>
@@ -48,7 +75,14 @@ public sealed record VirtualBranchRow(
 /// <param name="Candidates">In the order in which they stood; at a tie the earlier one wins.</param>
 /// <param name="Places">Which count of the tally is whose, including candidates who have left.</param>
 public sealed record VirtualElection(
-    string Id, string Cause, DateTimeOffset OpenedAt, DateTimeOffset ClosesAt, int Ballots, string[] Candidates, IReadOnlyDictionary<string, int> Places)
+    string Id,
+    string Cause,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset ClosesAt,
+    int Ballots,
+    string[] Candidates,
+    IReadOnlyDictionary<string, int> Places
+)
 {
     internal SecretTally EmptyTally() => new(Id, VirtualBranchLimits.CandidatesMost);
 }
@@ -60,7 +94,9 @@ internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 
 /// <summary>How a member stands to a virtual branch or life group.</summary>
 /// <param name="Memberships">Running ones of the same kind, anywhere.</param>
-/// <param name="Rules">Latest version of the rules that the member has signed; 0: none. <paramref name="Pledge"/> likewise.</param>
+/// <param name="Rules">
+/// Latest version of the rules that the member has signed; 0: none. <paramref name="Pledge"/> likewise.
+/// </param>
 /// <param name="Elector">Belonged to it when the running election began: who joins later has no part in it.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualPlace(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);

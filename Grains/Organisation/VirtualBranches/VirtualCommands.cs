@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Organisation;
 
-/// <summary>What a member or officer asks of a virtual branch or life group. Sent again under its id it does nothing more.</summary>
+/// <summary>
+/// What a member or officer asks of a virtual branch or life group. Sent again under its id it does nothing more.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("virtual-command")]
 public abstract record VirtualCommand([property: Id(0)] string? RequestId);
 
@@ -20,7 +22,8 @@ public sealed record FoundVirtual(
     [property: Id(4)] bool OpenJoining,
     [property: Id(5)] long Rules,
     [property: Id(6)] long Pledge,
-    [property: Id(7)] string? Id) : VirtualCommand(RequestId);
+    [property: Id(7)] string? Id
+) : VirtualCommand(RequestId);
 
 /// <summary>Asks to join, or joins where joining is open, and signs the rules.</summary>
 [GenerateSerializer, Immutable, Alias("join-virtual")]
@@ -31,7 +34,8 @@ public sealed record TakeBackRequest(string? RequestId) : VirtualCommand(Request
 
 /// <summary>The secretary's answer: agreed makes a member at once.</summary>
 [GenerateSerializer, Immutable, Alias("answer-request")]
-public sealed record AnswerRequest(string? RequestId, [property: Id(0)] string? Member, [property: Id(1)] bool Agree) : VirtualCommand(RequestId);
+public sealed record AnswerRequest(string? RequestId, [property: Id(0)] string? Member, [property: Id(1)] bool Agree)
+    : VirtualCommand(RequestId);
 
 /// <summary>Leaves at once; needs nobody. The last one to leave closes it.</summary>
 [GenerateSerializer, Immutable, Alias("leave-virtual")]
@@ -39,7 +43,8 @@ public sealed record LeaveVirtual(string? RequestId) : VirtualCommand(RequestId)
 
 /// <summary>Signs new versions; 0: not that one.</summary>
 [GenerateSerializer, Immutable, Alias("sign-texts")]
-public sealed record SignTexts(string? RequestId, [property: Id(0)] long Rules, [property: Id(1)] long Pledge) : VirtualCommand(RequestId);
+public sealed record SignTexts(string? RequestId, [property: Id(0)] long Rules, [property: Id(1)] long Pledge)
+    : VirtualCommand(RequestId);
 
 [GenerateSerializer, Immutable, Alias("change-virtual")]
 public sealed record ChangeVirtual(
@@ -48,11 +53,13 @@ public sealed record ChangeVirtual(
     [property: Id(1)] string? Topic,
     [property: Id(2)] string? About,
     [property: Id(3)] bool OpenJoining,
-    [property: Id(4)] bool MemberSummons) : VirtualCommand(RequestId);
+    [property: Id(4)] bool MemberSummons
+) : VirtualCommand(RequestId);
 
 /// <summary>The secretary offers the post to a member; null takes the offer back.</summary>
 [GenerateSerializer, Immutable, Alias("offer-post")]
-public sealed record OfferPost(string? RequestId, [Optional] [property: Id(0)] string? Member) : VirtualCommand(RequestId);
+public sealed record OfferPost(string? RequestId, [Optional] [property: Id(0)] string? Member)
+    : VirtualCommand(RequestId);
 
 /// <summary>The member to whom it was offered takes the post and signs the pledge.</summary>
 [GenerateSerializer, Immutable, Alias("accept-post")]
@@ -67,8 +74,16 @@ public sealed record CastVote(string? RequestId, [property: Id(0)] string? Candi
 
 /// <summary>Puts it under another county (null: the central queue): by its secretary, or by the officers in charge with a reason.</summary>
 [GenerateSerializer, Immutable, Alias("move-county")]
-public sealed record MoveCounty(string? RequestId, [Optional] [property: Id(0)] string? County, [property: Id(1)] string? Reason) : VirtualCommand(RequestId);
+public sealed record MoveCounty(
+    string? RequestId,
+    [Optional] [property: Id(0)] string? County,
+    [property: Id(1)] string? Reason
+) : VirtualCommand(RequestId);
 
 /// <summary>The officers in charge suspend it, let it go on, or dissolve it; each with a reason.</summary>
 [GenerateSerializer, Immutable, Alias("supervise-virtual")]
-public sealed record SuperviseVirtual(string? RequestId, [property: Id(0), JsonIgnore] VirtualState To, [property: Id(1)] string? Reason) : VirtualCommand(RequestId);
+public sealed record SuperviseVirtual(
+    string? RequestId,
+    [property: Id(0), JsonIgnore] VirtualState To,
+    [property: Id(1)] string? Reason
+) : VirtualCommand(RequestId);

@@ -8,7 +8,8 @@ internal sealed partial class VirtualRules
         !Leads(by) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
         : heir is not null && (heir == row.Secretary || !place.Member) ? VirtualRefusals.Heir
-        : Done(by, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir).Save(row, Seen(row) with { Heir = heir });
+        : Done(by, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
+            .Save(row, Seen(row) with { Heir = heir });
 
     private Changes Accept(Actor by, long pledge) =>
         row.Heir != by.Member || !place.Member ? VirtualRefusals.Offer
@@ -33,18 +34,30 @@ internal sealed partial class VirtualRules
             : free >= VirtualBranchLimits.CandidatesMost ? VirtualRefusals.Candidates
             : Done(by, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
-                .Must($"""
-                    insert into virtual_candidate (election, member, at, place) values ({election.Id}, {by.Member}, {now}, {free})
+                .Must(
+                    $"""
+                    insert into virtual_candidate (election, member, at, place)
+                        values ({election.Id}, {by.Member}, {now}, {free})
                     on conflict (election, member) do update set withdrawn = 0
-                    """)
+                    """
+                )
                 .Sign(row, by.Member, SignedText.Pledge, pledge, now);
     }
 
-    /// <summary>An elector's ballot. It is neither audited nor recorded as a command, because that would say who voted and when.</summary>
+    /// <summary>
+    /// An elector's ballot. It is neither audited nor recorded as a command, because that would say who voted and when.
+    /// </summary>
     public Changes Vote(Actor by, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
-        if ((turnout.Tally?.HasVoted(by.Member) == true ? VirtualRefusals.Voted : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate : null) is { } refusal)
+        if (
+            (
+                turnout.Tally?.HasVoted(by.Member) == true ? VirtualRefusals.Voted
+                : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
+                : null
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -57,24 +70,36 @@ internal sealed partial class VirtualRules
         }
 
         tally.Add(by.Member, request, [election.Places[candidate]]);
-        changes.Must($"update virtual_election set ballots = {tally.Ballots} where id = {election.Id} and closed_at is null");
+        changes.Must(
+            $"update virtual_election set ballots = {tally.Ballots} where id = {election.Id} and closed_at is null"
+        );
         return turnout.Waiting.All(member => member == by.Member)
             ? changes.Then(Settle(election, tally))
-            : changes.Save(row, row with { DueAt = election.ClosesAt }).Write(new SealedTally(row.Node, election.Id, tally));
+            : changes
+                .Save(row, row with { DueAt = election.ClosesAt })
+                .Write(new SealedTally(row.Node, election.Id, tally));
     }
 
     /// <summary>Ends the running election if its time is over or everybody has voted.</summary>
-    public Changes Tick(VirtualTurnout turnout) => now >= row.Election!.ClosesAt || turnout.Waiting.Length == 0
-        ? Settle(row.Election, turnout.Tally ?? row.Election.EmptyTally())
-        : new Changes().Save(row, row with { DueAt = row.Election.ClosesAt });
+    public Changes Tick(VirtualTurnout turnout) =>
+        now >= row.Election!.ClosesAt || turnout.Waiting.Length == 0
+            ? Settle(row.Election, turnout.Tally ?? row.Election.EmptyTally())
+            : new Changes().Save(row, row with { DueAt = row.Election.ClosesAt });
 
-    /// <summary>Opens an election unless the secretary has shown up. <paramref name="attended"/>: when they last took part in a gathering.</summary>
+    /// <summary>
+    /// Opens an election unless the secretary has shown up. <paramref name="attended"/>: when they last took part in a
+    /// gathering.
+    /// </summary>
     public Changes Tick(DateTimeOffset? attended)
     {
         var seen = attended > row.SeenAt ? attended.Value : row.SeenAt;
         return row.Secretary is not null && now < seen + options.SilentAfter
             ? new Changes().Save(row, row with { SeenAt = seen, DueAt = seen + options.SilentAfter })
-            : OpenElection(Done(null, "opened", VirtualActions.Election), row, row.Secretary is null ? "vacant" : "silent");
+            : OpenElection(
+                Done(null, "opened", VirtualActions.Election),
+                row,
+                row.Secretary is null ? "vacant" : "silent"
+            );
     }
 
     /// <summary>A sign of life that is worth writing down; null: it is too soon.</summary>
@@ -83,18 +108,33 @@ internal sealed partial class VirtualRules
 
     private Changes OpenElection(Changes changes, VirtualBranchRow after, string cause)
     {
-        var election = new VirtualElection($"{row.Node}.{row.Version + 1}", cause, now, now + options.ElectionLength, 0, [], new Dictionary<string, int>());
-        return changes.Save(row, after with { Election = election, DueAt = election.ClosesAt }).Must($"""
-            insert into virtual_election (id, node, cause, opened_at, closes_at, ballots)
-            values ({election.Id}, {row.Node}, {cause}, {now}, {election.ClosesAt}, 0)
-            """);
+        var election = new VirtualElection(
+            $"{row.Node}.{row.Version + 1}",
+            cause,
+            now,
+            now + options.ElectionLength,
+            0,
+            [],
+            new Dictionary<string, int>()
+        );
+        return changes
+            .Save(row, after with { Election = election, DueAt = election.ClosesAt })
+            .Must(
+                $"""
+                insert into virtual_election (id, node, cause, opened_at, closes_at, ballots)
+                values ({election.Id}, {row.Node}, {cause}, {now}, {election.ClosesAt}, 0)
+                """
+            );
     }
 
     // Plurality; at a tie who stood first. Where no vote counts, because nobody stood or voted or the one chosen has left, it begins anew.
     private Changes Settle(VirtualElection election, SecretTally tally)
     {
-        var changes = Done(null, "settled", VirtualActions.Elected, election.Id, election.Candidates).Write(new SealedTally(row.Node, election.Id, null));
-        if (election.Candidates.Where(c => VotesOf(c) > 0).OrderByDescending(VotesOf).FirstOrDefault() is not { } winner)
+        var changes = Done(null, "settled", VirtualActions.Elected, election.Id, election.Candidates)
+            .Write(new SealedTally(row.Node, election.Id, null));
+        if (
+            election.Candidates.Where(c => VotesOf(c) > 0).OrderByDescending(VotesOf).FirstOrDefault() is not { } winner
+        )
         {
             var anew = election with { OpenedAt = now, ClosesAt = now + options.ElectionLength };
             return changes.Save(row, row with { DueAt = anew.ClosesAt }).Prolong(anew);
@@ -102,7 +142,9 @@ internal sealed partial class VirtualRules
 
         return changes
             .Save(row, Seen(row with { Secretary = winner, Heir = null, Election = null }))
-            .Must($"update virtual_election set closed_at = {now}, winner = {winner} where id = {election.Id} and closed_at is null")
+            .Must(
+                $"update virtual_election set closed_at = {now}, winner = {winner} where id = {election.Id} and closed_at is null"
+            )
             .Then(SecretBoxes.KeepReceipts(tally, now))
             .PassPost(row, winner, now);
 
@@ -113,7 +155,8 @@ internal sealed partial class VirtualRules
         !place.Member ? VirtualRefusals.NotMember
         : row.Election is null || now >= row.Election.ClosesAt ? VirtualRefusals.Election
         : !Rights.IsPartyMember(by.Category) ? RightRefusals.NotMember
-        : place.Elector ? null : VirtualRefusals.Elector;
+        : place.Elector ? null
+        : VirtualRefusals.Elector;
 
     private Refusal? AskPledge(long version) =>
         row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : VirtualRefusals.Texts;

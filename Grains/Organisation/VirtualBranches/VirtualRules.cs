@@ -5,24 +5,31 @@ namespace Grains.Organisation;
 /// options and moment give the same answer.
 /// </summary>
 internal sealed partial class VirtualRules(
-    VirtualBranchRow row, VirtualPlace place, IReadOnlyList<SignedText> texts, VirtualBranchOptions options, DateTimeOffset now)
+    VirtualBranchRow row,
+    VirtualPlace place,
+    IReadOnlyList<SignedText> texts,
+    VirtualBranchOptions options,
+    DateTimeOffset now
+)
 {
-    public Changes Decide(Actor by, VirtualCommand command) => command switch
-    {
-        JoinVirtual join => Join(by, join),
-        TakeBackRequest => !place.Requested ? VirtualRefusals.Request
-            : Done(by, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, by.Member),
-        AnswerRequest answer => Answer(by, answer),
-        LeaveVirtual => Leave(by),
-        SignTexts sign => Sign(by, sign),
-        ChangeVirtual change => Change(by, change),
-        OfferPost offer => Offer(by, offer.Member),
-        AcceptPost accept => Accept(by, accept.Pledge),
-        StandForPost stand => Stand(by, stand.Pledge),
-        MoveCounty move => Move(by, move),
-        SuperviseVirtual supervise => Supervise(by, supervise),
-        _ => Rulebook.Invalid,
-    };
+    public Changes Decide(Actor by, VirtualCommand command) =>
+        command switch
+        {
+            JoinVirtual join => Join(by, join),
+            TakeBackRequest => !place.Requested
+                ? VirtualRefusals.Request
+                : Done(by, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, by.Member),
+            AnswerRequest answer => Answer(by, answer),
+            LeaveVirtual => Leave(by),
+            SignTexts sign => Sign(by, sign),
+            ChangeVirtual change => Change(by, change),
+            OfferPost offer => Offer(by, offer.Member),
+            AcceptPost accept => Accept(by, accept.Pledge),
+            StandForPost stand => Stand(by, stand.Pledge),
+            MoveCounty move => Move(by, move),
+            SuperviseVirtual supervise => Supervise(by, supervise),
+            _ => Rulebook.Invalid,
+        };
 
     private Changes Join(Actor by, JoinVirtual join)
     {
@@ -32,15 +39,19 @@ internal sealed partial class VirtualRules(
         }
 
         var refusal = AskBelonging(row.Kind, by, options)
-            ?? (row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
-            : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
-            : place.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : null);
-        return refusal is not null ? refusal
-            : (row.OpenJoining
-                ? Enter(Done(by, "joined", VirtualActions.Join), by.Member, seen: by.Member == row.Secretary)
-                : Done(by, "requested", VirtualActions.Ask).Save(row, row).Request(row.Node, by.Member, now))
-            .Sign(row, by.Member, SignedText.Rules, join.Rules, now);
+            ?? (
+                row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
+                : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
+                : place.Memberships >= options.Most ? VirtualRefusals.TooMany
+                : null
+            );
+        return refusal is not null
+            ? refusal
+            : (
+                row.OpenJoining
+                    ? Enter(Done(by, "joined", VirtualActions.Join), by.Member, seen: by.Member == row.Secretary)
+                    : Done(by, "requested", VirtualActions.Ask).Save(row, row).Request(row.Node, by.Member, now)
+            ).Sign(row, by.Member, SignedText.Rules, join.Rules, now);
     }
 
     // Here the place is that of the one who asked.
@@ -49,7 +60,10 @@ internal sealed partial class VirtualRules(
         var member = answer.Member ?? "";
         return !Leads(by) ? VirtualRefusals.LeaderOnly
             : !place.Requested ? VirtualRefusals.Request
-            : !answer.Agree ? Done(by, "refused", VirtualActions.Refuse, member, member).Save(row, Seen(row)).DropRequest(row.Node, member)
+            : !answer.Agree
+                ? Done(by, "refused", VirtualActions.Refuse, member, member)
+                    .Save(row, Seen(row))
+                    .DropRequest(row.Node, member)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
             : place.Memberships >= options.Most ? VirtualRefusals.TooMany
             : Enter(Done(by, "agreed", VirtualActions.Agree, member, member), member, seen: true);
@@ -66,7 +80,9 @@ internal sealed partial class VirtualRules(
         var after = row with { Members = row.Members - 1, Heir = row.Heir == member ? null : row.Heir };
         if (after.Members == 0)
         {
-            return Done(by, "closed", VirtualActions.Close).Leave(row.Node, member, now).End(row, after with { State = VirtualState.Closed }, now);
+            return Done(by, "closed", VirtualActions.Close)
+                .Leave(row.Node, member, now)
+                .End(row, after with { State = VirtualState.Closed }, now);
         }
 
         var left = Done(by, "left", VirtualActions.Leave).Leave(row.Node, member, now);
@@ -82,34 +98,48 @@ internal sealed partial class VirtualRules(
 
     private Changes Sign(Actor by, SignTexts sign) =>
         !place.Member ? VirtualRefusals.NotMember
-        : (sign.Rules == 0 && sign.Pledge == 0) || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
-            || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge)) ? VirtualRefusals.Texts
+        : (sign.Rules == 0 && sign.Pledge == 0)
+        || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
+        || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge))
+            ? VirtualRefusals.Texts
         : Done(by, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
-            .Sign(row, by.Member, SignedText.Rules, sign.Rules, now).Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
+            .Sign(row, by.Member, SignedText.Rules, sign.Rules, now)
+            .Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
 
     private Changes Change(Actor by, ChangeVirtual change)
     {
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
         return !Leads(by) ? VirtualRefusals.LeaderOnly
             : AskWords(name, topic, about) is { } refusal ? refusal
-            : Done(by, "changed", VirtualActions.Change).Save(row, Seen(row) with
-            {
-                Name = name, Topic = topic, About = about, OpenJoining = change.OpenJoining, MemberSummons = change.MemberSummons,
-            });
+            : Done(by, "changed", VirtualActions.Change)
+                .Save(
+                    row,
+                    Seen(row) with
+                    {
+                        Name = name,
+                        Topic = topic,
+                        About = about,
+                        OpenJoining = change.OpenJoining,
+                        MemberSummons = change.MemberSummons,
+                    }
+                );
     }
 
     private Changes Move(Actor by, MoveCounty move)
     {
         var reason = PlainText.Clean(move.Reason);
         return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
-            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by)) ? VirtualRefusals.Reason
+            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by))
+                ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
             : Done(by, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
-                .Must($"""
+                .Must(
+                    $"""
                     insert into county_move (node, version, at, from_county, to_county, moved_by, reason)
                     values ({row.Node}, {row.Version + 1}, {now}, {row.County}, {move.County}, {by.Member}, {reason})
-                    """);
+                    """
+                );
     }
 
     private Changes Supervise(Actor by, SuperviseVirtual supervise)
@@ -127,18 +157,24 @@ internal sealed partial class VirtualRules(
             (VirtualState.Suspended, true) => new Changes().Answer("suspended"),
             (VirtualState.Active, _) => Done(by, "resumed", VirtualActions.Resumed).Save(row, after),
             (VirtualState.Suspended, _) => Done(by, "suspended", VirtualActions.Suspended).Save(row, after),
-            (VirtualState.Dissolved, _) => Done(by, "dissolved", VirtualActions.Dissolved).End(row, after with { Members = 0 }, now),
+            (VirtualState.Dissolved, _) => Done(by, "dissolved", VirtualActions.Dissolved)
+                .End(row, after with { Members = 0 }, now),
             _ => Rulebook.Invalid,
         };
     }
 
     public static Refusal? AskBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
-        kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder) ? null
+        kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder)
+            ? null
         : !Rights.IsPartyMember(actor.Category) ? RightRefusals.NotMember
-        : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered ? VirtualRefusals.Mobile
+        : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered
+            ? VirtualRefusals.Mobile
         : null;
 
-    /// <summary>A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by any member.</summary>
+    /// <summary>
+    /// A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by
+    /// any member.
+    /// </summary>
     public static Refusal? AskLeader(NodeKind kind, Actor actor) =>
         kind == NodeKind.Virtual && actor.Category != Category.Full ? VirtualRefusals.Leader : null;
 
@@ -157,9 +193,16 @@ internal sealed partial class VirtualRules(
         return changes.Save(row, seen ? Seen(after) : after).Join(row.Node, row.Kind, member, now, options.Most);
     }
 
-    /// <summary>What was done, on record, and told to who did it, to the secretary, and to <paramref name="others"/>.</summary>
-    private Changes Done(Actor? by, string result, string action, string detail = "", params IEnumerable<string?> others) =>
-        Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(by?.Member));
+    /// <summary>
+    /// What was done, on record, and told to who did it, to the secretary, and to <paramref name="others"/>.
+    /// </summary>
+    private Changes Done(
+        Actor? by,
+        string result,
+        string action,
+        string detail = "",
+        params IEnumerable<string?> others
+    ) => Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(by?.Member));
 
     private Changes Told(Changes changes, IEnumerable<string?> members)
     {
@@ -173,7 +216,11 @@ internal sealed partial class VirtualRules(
     }
 
     private VirtualBranchRow Seen(VirtualBranchRow after) =>
-        after with { SeenAt = now, DueAt = after.Election?.ClosesAt ?? now + options.SilentAfter };
+        after with
+        {
+            SeenAt = now,
+            DueAt = after.Election?.ClosesAt ?? now + options.SilentAfter,
+        };
 
     private bool Leads(Actor actor) => row.Secretary == actor.Member;
 
@@ -206,6 +253,7 @@ public static class VirtualActions
     public const string Stand = "virtual.stand";
     public const string Suspended = "virtual.suspended";
     public const string TakeBack = "virtual.take-back";
+
     /// <summary>Only in old entries: a ballot is not audited.</summary>
     public const string Vote = "virtual.vote";
 }

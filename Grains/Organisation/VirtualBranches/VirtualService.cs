@@ -4,7 +4,14 @@ namespace Grains.Organisation;
 
 /// <summary>A new version of a text that members sign. Without <paramref name="EffectiveAt"/> it is in force at once.</summary>
 public sealed record PublishText(
-    string? Document, long Version, string? TitleZh, string? TitleEn, string? TextZh, string? TextEn, [Optional] long? EffectiveAt);
+    string? Document,
+    long Version,
+    string? TitleZh,
+    string? TitleEn,
+    string? TextZh,
+    string? TextEn,
+    [Optional] long? EffectiveAt
+);
 
 /// <summary>
 /// What is done to virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>). Commands on one come
@@ -12,10 +19,16 @@ public sealed record PublishText(
 /// row, which costs the same whatever the roster holds.
 /// </summary>
 public sealed class VirtualService(
-    VirtualQueries queries, IOrganisationStore organisation, CommandRunner commands, SecretBoxes boxes, TimeProvider clock,
-    IOptions<VirtualBranchOptions> options) : IFeature, IDueSource
+    VirtualQueries queries,
+    IOrganisationStore organisation,
+    CommandRunner commands,
+    SecretBoxes boxes,
+    TimeProvider clock,
+    IOptions<VirtualBranchOptions> options
+) : IFeature, IDueSource
 {
     public const string NoticeKind = "virtual-branch";
+
     /// <summary>Woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenMost = 200;
     private static readonly VirtualPlace Nobody = new(false, false, 0, 0, 0, false);
@@ -41,57 +54,94 @@ public sealed class VirtualService(
         var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t => t.Document == asked.Document);
         string[] titles = [PlainText.Clean(asked.TitleZh), PlainText.Clean(asked.TitleEn)];
         string[] bodies = [PlainText.Clean(asked.TextZh, lines: true), PlainText.Clean(asked.TextEn, lines: true)];
-        if (current is null || asked.Version != current.Version + 1
+        if (
+            current is null
+            || asked.Version != current.Version + 1
             || titles.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TitleCodePoints)
-            || bodies.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TextCodePoints))
+            || bodies.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TextCodePoints)
+        )
         {
             return VirtualRefusals.Text;
         }
 
-        var from = Math.Max(asked.EffectiveAt is { } at and < VirtualQueries.MomentMost ? at : 0, now.ToUnixTimeMilliseconds());
+        var from = Math.Max(
+            asked.EffectiveAt is { } at and < VirtualQueries.MomentMost ? at : 0,
+            now.ToUnixTimeMilliseconds()
+        );
         var refusal = await commands.Run(
             new Changes()
-                .Must($"""
-                    insert into signed_text (document, version, title_zh, title_en, text_zh, text_en, sha256, effective_at, published_by)
+                .Must(
+                    $"""
+                    insert into signed_text (document, version, title_zh, title_en, text_zh, text_en, sha256,
+                        effective_at, published_by)
                     values ({current.Document}, {asked.Version}, {titles[0]}, {titles[1]}, {bodies[0]}, {bodies[1]},
                         {SignedText.Hash(bodies[0], bodies[1])}, {from}, {by.Member})
-                    """)
+                    """
+                )
                 .Audit(VirtualActions.Publish, current.Document, $"version {asked.Version}"),
-            by.Member);
+            by.Member
+        );
         return refusal == Rulebook.Overtaken ? VirtualRefusals.Text : refusal;
     }
 
-    /// <summary>A new one with its first members, the first of whom leads it. They have signed the texts of these versions.</summary>
+    /// <summary>
+    /// A new one with its first members, the first of whom leads it. They have signed the texts of these versions.
+    /// </summary>
     public static IEnumerable<RelationWrite> Founded(
-        VirtualBranchRow row, IReadOnlyList<(string Member, DateTimeOffset At)> roster, long rules, long pledge, int most)
+        VirtualBranchRow row,
+        IReadOnlyList<(string Member, DateTimeOffset At)> roster,
+        long rules,
+        long pledge,
+        int most
+    )
     {
         var changes = new Changes()
-            .Must($"""
-                insert into node (id, parent, kind, name, path, created_at) values ({row.Node}, null, {row.Kind}, {row.Name}, {row.Path}, {row.FoundedAt})
-                """)
-            .Must($"""
-                insert into virtual_branch (node, founder, founded_at, topic, about, county, state, reason, open_joining, member_summons,
+            .Must(
+                $"""
+                insert into node (id, parent, kind, name, path, created_at)
+                    values ({row.Node}, null, {row.Kind}, {row.Name}, {row.Path}, {row.FoundedAt})
+                """
+            )
+            .Must(
+                $"""
+                insert into virtual_branch (node, founder, founded_at, topic, about, county, state, reason,
+                    open_joining, member_summons,
                     members, heir, seen_at, election, due_at, version)
-                values ({row.Node}, {row.Founder}, {row.FoundedAt}, {row.Topic}, {row.About}, {row.County}, {row.State}, null, {row.OpenJoining},
+                values ({row.Node}, {row.Founder}, {row.FoundedAt}, {row.Topic}, {row.About}, {row.County}, {row.State},
+                    null, {row.OpenJoining},
                     {row.MemberSummons}, {row.Members}, null, {row.SeenAt}, null, {row.DueAt}, {row.Version})
-                """);
+                """
+            );
         foreach (var (member, at) in roster)
         {
             changes.Join(row.Node, row.Kind, member, at, most).Sign(row, member, SignedText.Rules, rules, at);
         }
 
-        return changes.PassPost(row, roster[0].Member, row.FoundedAt).Sign(row, roster[0].Member, SignedText.Pledge, pledge, row.FoundedAt).Writes;
+        return changes
+            .PassPost(row, roster[0].Member, row.FoundedAt)
+            .Sign(row, roster[0].Member, SignedText.Pledge, pledge, row.FoundedAt)
+            .Writes;
     }
 
     internal async Task<CommandOutcome> Submit(string id, Actor by, VirtualCommand command) =>
         !OutsideTree.IsId(id) ? new CommandOutcome(VirtualRefusals.Id, "")
-            : command is CastVote vote ? (await Vote(id, by, vote) is { } refusal ? new CommandOutcome(refusal, "") : new CommandOutcome(null, "voted"))
-            : await commands.RunFor(by.Member, command.RequestId, SubjectOf(id, command), now => Decide(id, by, command, now));
+        : command is CastVote vote
+            ? (
+                await Vote(id, by, vote) is { } refusal
+                    ? new CommandOutcome(refusal, "")
+                    : new CommandOutcome(null, "voted")
+            )
+        : await commands.RunFor(by.Member, command.RequestId, SubjectOf(id, command), now =>
+            Decide(id, by, command, now)
+        );
 
     /// <summary>The secretary looked at the page.</summary>
     internal async Task Seen(string id, Actor by)
     {
-        if (await queries.Row(id) is { IsRunning: true } row && new VirtualRules(row, Nobody, [], options.Value, clock.Now()).SeeSecretary(by) is { } changes)
+        if (
+            await queries.Row(id) is { IsRunning: true } row
+            && new VirtualRules(row, Nobody, [], options.Value, clock.Now()).SeeSecretary(by) is { } changes
+        )
         {
             await commands.Run(changes);
         }
@@ -107,15 +157,22 @@ public sealed class VirtualService(
 
         var rules = new VirtualRules(row, Nobody, [], options.Value, now);
         // What is not committed stays due and comes again.
-        await commands.Run(row.Election is { } election
-            ? rules.Tick(await queries.Turnout(id, election))
-            : rules.Tick(row.Secretary is { } secretary ? await queries.LastAttended(id, secretary, row.SeenAt) : null));
+        await commands.Run(
+            row.Election is { } election
+                ? rules.Tick(await queries.Turnout(id, election))
+                : rules.Tick(
+                    row.Secretary is { } secretary ? await queries.LastAttended(id, secretary, row.SeenAt) : null
+                )
+        );
     }
 
     internal async Task<bool> HasVoted(string id, string member) =>
-        await queries.Row(id) is { Election: { } election } && (await queries.Tally(id, election))?.HasVoted(member) == true;
+        await queries.Row(id) is { Election: { } election }
+        && (await queries.Tally(id, election))?.HasVoted(member) == true;
 
-    /// <summary>A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.</summary>
+    /// <summary>
+    /// A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.
+    /// </summary>
     private async Task<Refusal?> Vote(string id, Actor by, CastVote vote)
     {
         if (vote.RequestId is not { } request || !RequestId.IsValid(request))
@@ -131,11 +188,15 @@ public sealed class VirtualService(
         var rules = new VirtualRules(row, await queries.Place(id, by.Member), [], options.Value, clock.Now());
         if (rules.AskElector(by) is { } refusal)
         {
-            return await queries.LastElection(id) is { } last && await boxes.HasTaken(last, by.Member, request) ? null : refusal;
+            return await queries.LastElection(id) is { } last && await boxes.HasTaken(last, by.Member, request)
+                ? null
+                : refusal;
         }
 
         var turnout = await queries.Turnout(id, row.Election!);
-        return turnout.Tally?.HasTaken(by.Member, request) == true ? null : await commands.Run(rules.Vote(by, request, vote.Candidate ?? "", turnout));
+        return turnout.Tally?.HasTaken(by.Member, request) == true
+            ? null
+            : await commands.Run(rules.Vote(by, request, vote.Candidate ?? "", turnout));
     }
 
     private async Task<Changes> Decide(string id, Actor by, VirtualCommand command, DateTimeOffset now)
@@ -160,7 +221,13 @@ public sealed class VirtualService(
         };
         return command is MoveCounty { County: { } county } && !await IsCounty(county)
             ? VirtualRefusals.County
-            : new VirtualRules(row, await queries.Place(id, about), await queries.Texts(now), options.Value, now).Decide(by, command);
+            : new VirtualRules(
+                row,
+                await queries.Place(id, about),
+                await queries.Texts(now),
+                options.Value,
+                now
+            ).Decide(by, command);
     }
 
     private async Task<Changes> Found(string id, Actor by, FoundVirtual found, DateTimeOffset now)
@@ -168,14 +235,17 @@ public sealed class VirtualService(
         var (kind, me, most) = (OutsideTree.KindOf(id), by.Member, options.Value.Most);
         var (name, topic, about) = VirtualRules.Cleaned(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
-        bool Signs(string document, long version) => kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
+        bool Signs(string document, long version) =>
+            kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
         var refusal = VirtualRules.AskBelonging(kind, by, options.Value)
             ?? VirtualRules.AskLeader(kind, by)
             ?? VirtualRules.AskWords(name, topic, about)
-            ?? (!Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
-            : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
-            : (await queries.Place(id, me)).Memberships >= most ? VirtualRefusals.TooMany
-            : null);
+            ?? (
+                !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
+                : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
+                : (await queries.Place(id, me)).Memberships >= most ? VirtualRefusals.TooMany
+                : null
+            );
         if (refusal is not null)
         {
             return refusal;
@@ -183,20 +253,41 @@ public sealed class VirtualService(
 
         // Any member of either summons, until its leader decides otherwise (flash gathering, as the sources name it).
         var row = new VirtualBranchRow(
-            id, kind, name, me, now, topic, about, kind == NodeKind.Virtual ? found.County : null, null, VirtualState.Active, null,
-            found.OpenJoining, MemberSummons: true, Members: 1, me, null, now, now + options.Value.SilentAfter, 1);
-        return new Changes().Write(Founded(row, [(me, now)], found.Rules, found.Pledge, most))
+            id,
+            kind,
+            name,
+            me,
+            now,
+            topic,
+            about,
+            kind == NodeKind.Virtual ? found.County : null,
+            null,
+            VirtualState.Active,
+            null,
+            found.OpenJoining,
+            MemberSummons: true,
+            Members: 1,
+            me,
+            null,
+            now,
+            now + options.Value.SilentAfter,
+            1
+        );
+        return new Changes()
+            .Write(Founded(row, [(me, now)], found.Rules, found.Pledge, most))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
             .Tell(me, NoticeKind, id)
             .Answer("founded");
     }
 
-    private async Task<bool> IsCounty(string node) => await organisation.Node(node, default) is { Kind: NodeKind.Committee };
+    private async Task<bool> IsCounty(string node) =>
+        await organisation.Node(node, default) is { Kind: NodeKind.Committee };
 
-    private static string SubjectOf(string id, VirtualCommand command) => command switch
-    {
-        AnswerRequest answer => $"{id}/answer/{answer.Member}",
-        OfferPost offer => $"{id}/offer/{offer.Member}",
-        _ => $"{id}/{command.GetType().Name}",
-    };
+    private static string SubjectOf(string id, VirtualCommand command) =>
+        command switch
+        {
+            AnswerRequest answer => $"{id}/answer/{answer.Member}",
+            OfferPost offer => $"{id}/offer/{offer.Member}",
+            _ => $"{id}/{command.GetType().Name}",
+        };
 }

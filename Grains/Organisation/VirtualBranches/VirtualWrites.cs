@@ -6,14 +6,20 @@ namespace Grains.Organisation;
 /// </summary>
 internal static class VirtualWrites
 {
-    public static Changes Save(this Changes changes, VirtualBranchRow row, VirtualBranchRow after) => changes
-        .Must($"""
-            update virtual_branch set topic = {after.Topic}, about = {after.About}, county = {after.County}, state = {after.State}, reason = {after.Reason},
-                open_joining = {after.OpenJoining}, member_summons = {after.MemberSummons}, members = {after.Members}, heir = {after.Heir},
-                seen_at = {after.SeenAt}, election = {after.Election?.Id}, due_at = {after.DueAt}, version = version + 1
-            where node = {row.Node} and version = {row.Version} and state in ('Active', 'Suspended')
-            """)
-        .May($"update node set name = {after.Name} where id = {row.Node} and name <> {after.Name}");
+    public static Changes Save(this Changes changes, VirtualBranchRow row, VirtualBranchRow after) =>
+        changes
+            .Must(
+                $"""
+                update virtual_branch set topic = {after.Topic}, about = {after.About}, county = {after.County},
+                    state = {after.State}, reason = {after.Reason},
+                    open_joining = {after.OpenJoining}, member_summons = {after.MemberSummons},
+                        members = {after.Members}, heir = {after.Heir},
+                    seen_at = {after.SeenAt}, election = {after.Election?.Id}, due_at = {after.DueAt},
+                        version = version + 1
+                where node = {row.Node} and version = {row.Version} and state in ('Active', 'Suspended')
+                """
+            )
+            .May($"update node set name = {after.Name} where id = {row.Node} and name <> {after.Name}");
 
     public static Changes Request(this Changes changes, string node, string member, DateTimeOffset at) =>
         changes.Must($"insert into join_request (node, member, at) values ({node}, {member}, {at})");
@@ -21,41 +27,88 @@ internal static class VirtualWrites
     public static Changes DropRequest(this Changes changes, string node, string member) =>
         changes.Must($"delete from join_request where node = {node} and member = {member}");
 
-    /// <summary>A membership begins, unless the member is in <paramref name="most"/> of the kind already. A request is settled by it.</summary>
-    public static Changes Join(this Changes changes, string node, NodeKind kind, string member, DateTimeOffset at, int most) => changes
-        .Must($"""
-            insert into membership (member, node, since, kind) select {member}, {node}, {at}, {OutsideTree.MembershipOf(kind)}
-            where (select count(*) from membership where member = {member} and kind = {OutsideTree.MembershipOf(kind)} and until is null) < {most}
-            """)
-        .May($"delete from join_request where node = {node} and member = {member}");
+    /// <summary>
+    /// A membership begins, unless the member is in <paramref name="most"/> of the kind already. A request is settled
+    /// by it.
+    /// </summary>
+    public static Changes Join(
+        this Changes changes,
+        string node,
+        NodeKind kind,
+        string member,
+        DateTimeOffset at,
+        int most
+    ) =>
+        changes
+            .Must(
+                $"""
+                insert into membership (member, node, since, kind) select {member}, {node}, {at}, {OutsideTree.MembershipOf(
+                    kind
+                )}
+                where (select count(*) from membership where member = {member} and kind = {OutsideTree.MembershipOf(
+                    kind
+                )} and until is null) < {most}
+                """
+            )
+            .May($"delete from join_request where node = {node} and member = {member}");
 
     /// <summary>A membership ends, and with it any office and candidacy there.</summary>
-    public static Changes Leave(this Changes changes, string node, string member, DateTimeOffset at) => changes
-        .Must($"update membership set until = {at} where member = {member} and node = {node} and until is null and kind in ('Virtual', 'Life')")
-        .May($"update office set until = {at}, ended_at = {at} where member = {member} and node = {node} and ended_at is null")
-        .May($"update virtual_candidate set withdrawn = 1 where member = {member} and election = (select election from virtual_branch where node = {node})");
+    public static Changes Leave(this Changes changes, string node, string member, DateTimeOffset at) =>
+        changes
+            .Must(
+                $"update membership set until = {at} where member = {member} and node = {node} and until is null and kind in ('Virtual', 'Life')"
+            )
+            .May(
+                $"update office set until = {at}, ended_at = {at} where member = {member} and node = {node} and ended_at is null"
+            )
+            .May(
+                $"update virtual_candidate set withdrawn = 1 where member = {member} and election = (select election from virtual_branch where node = {node})"
+            );
 
-    /// <summary>The member's signature of a version; signing again changes nothing. Life groups have nothing to sign.</summary>
-    public static Changes Sign(this Changes changes, VirtualBranchRow row, string member, string document, long version, DateTimeOffset at) =>
-        version == 0 || row.Kind == NodeKind.LifeGroup ? changes : changes.May($"""
-            insert into signature (member, document, version, node, sha256, at)
-            select {member}, document, version, {row.Node}, sha256, {at} from signed_text where document = {document} and version = {version}
-            on conflict do nothing
-            """);
+    /// <summary>
+    /// The member's signature of a version; signing again changes nothing. Life groups have nothing to sign.
+    /// </summary>
+    public static Changes Sign(
+        this Changes changes,
+        VirtualBranchRow row,
+        string member,
+        string document,
+        long version,
+        DateTimeOffset at
+    ) =>
+        version == 0 || row.Kind == NodeKind.LifeGroup
+            ? changes
+            : changes.May(
+                $"""
+                insert into signature (member, document, version, node, sha256, at)
+                select {member}, document, version, {row.Node}, sha256, {at} from signed_text
+                    where document = {document} and version = {version}
+                on conflict do nothing
+                """
+            );
 
-    public static Changes PassPost(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) => changes
-        .May($"update office set until = {at}, ended_at = {at} where node = {row.Node} and role = {row.Post} and ended_at is null")
-        .Must($"insert into office (member, node, role, since) values ({to}, {row.Node}, {row.Post}, {at})");
+    public static Changes PassPost(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) =>
+        changes
+            .May(
+                $"update office set until = {at}, ended_at = {at} where node = {row.Node} and role = {row.Post} and ended_at is null"
+            )
+            .Must($"insert into office (member, node, role, since) values ({to}, {row.Node}, {row.Post}, {at})");
 
     /// <summary>Restarts the count. The caller replaces the tally.</summary>
-    public static Changes Prolong(this Changes changes, VirtualElection election) => changes
-        .Must($"update virtual_election set opened_at = {election.OpenedAt}, closes_at = {election.ClosesAt}, ballots = 0 where id = {election.Id} and closed_at is null")
-        .May($"delete from virtual_candidate where election = {election.Id} and withdrawn = 1");
+    public static Changes Prolong(this Changes changes, VirtualElection election) =>
+        changes
+            .Must(
+                $"update virtual_election set opened_at = {election.OpenedAt}, closes_at = {election.ClosesAt}, ballots = 0 where id = {election.Id} and closed_at is null"
+            )
+            .May($"delete from virtual_candidate where election = {election.Id} and withdrawn = 1");
 
-    /// <summary>Closed or dissolved: every membership, office and request ends with it, and an election if one runs.</summary>
+    /// <summary>
+    /// Closed or dissolved: every membership, office and request ends with it, and an election if one runs.
+    /// </summary>
     public static Changes End(this Changes changes, VirtualBranchRow row, VirtualBranchRow after, DateTimeOffset at)
     {
-        changes.Save(row, after with { Secretary = null, Heir = null, Election = null, DueAt = null })
+        changes
+            .Save(row, after with { Secretary = null, Heir = null, Election = null, DueAt = null })
             .Must($"update node set dissolved_at = {at} where id = {row.Node} and dissolved_at is null")
             .May($"update membership set until = {at} where node = {row.Node} and until is null")
             .May($"update office set until = {at}, ended_at = {at} where node = {row.Node} and ended_at is null")

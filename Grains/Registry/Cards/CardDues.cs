@@ -9,7 +9,8 @@ namespace Grains.Registry;
 public sealed record EnterCardDues(string? RequestId, string? Month, long? Fen);
 
 /// <summary>Dues that are noted on a card by hand. A note gives no receipt and reaches no books.</summary>
-public sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar) : IFeature
+public sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar)
+    : IFeature
 {
     private const long FenMost = 10_000_000;
 
@@ -29,30 +30,50 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         }
 
         // A colleague must not learn the amount by trying.
-        if (await database.First<(long, string)?>($"select fen, entered_by from card_dues where card = {id} and month = {asked.Month}")
-            is var (fen, officer))
+        if (
+            await database.First<(long, string)?>(
+                $"select fen, entered_by from card_dues where card = {id} and month = {asked.Month}"
+            )
+            is var (fen, officer)
+        )
         {
             return fen == asked.Fen && officer == by.Member ? new Changes() : CardRefusals.Dues;
         }
 
-        return (await cards.Change(card, CardActions.EnterDues, now)).Must($"""
-            insert into card_dues (card, month, fen, entered_by, at) values ({id}, {asked.Month}, {asked.Fen}, {by.Member}, {now})
+        return (await cards.Change(card, CardActions.EnterDues, now)).Must(
+            $"""
+            insert into card_dues (card, month, fen, entered_by, at)
+                values ({id}, {asked.Month}, {asked.Fen}, {by.Member}, {now})
             on conflict do nothing
-            """);
+            """
+        );
     }
 
     /// <summary>
     /// The card's months with the amounts that the reader knows anyway. To anybody else an amount would tell the member's pay.
     /// </summary>
-    public async Task<IReadOnlyList<CardMonth>> Months(Actor reader, Card card, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IReadOnlyList<CardMonth>> Months(
+        Actor reader,
+        Card card,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
-        var noted = (await database.Query<(string Month, long Fen)>($"""
-            select d.month, d.fen from card_dues d
-            where d.card = {card.Id} and {reader.Member} in (d.entered_by, {card.Member})
-                and {ThreadAccess.IsInSameHands(reader.Member, $"d.at")}
-            """, cancellation)).ToDictionary(static it => it.Month, static it => (long?)it.Fen);
+        var noted = (
+            await database.Query<(string Month, long Fen)>(
+                $"""
+                select d.month, d.fen from card_dues d
+                where d.card = {card.Id} and {reader.Member} in (d.entered_by, {card.Member})
+                    and {ThreadAccess.IsInSameHands(reader.Member, $"d.at")}
+                """,
+                cancellation
+            )
+        ).ToDictionary(static it => it.Month, static it => (long?)it.Fen);
         var months = await cards.Months(card, now, cancellation);
-        return [.. months.Select(it => noted.TryGetValue(it.Month, out var fen) ? it with { Fen = fen, Paid = true } : it)];
+        return
+        [
+            .. months.Select(it => noted.TryGetValue(it.Month, out var fen) ? it with { Fen = fen, Paid = true } : it),
+        ];
     }
 
     private Refusal? Ask(Actor by, Card card, EnterCardDues asked, DateTimeOffset now)
@@ -72,8 +93,16 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
             return CardRefusals.State;
         }
 
-        var isMonth = DateOnly.TryParseExact(asked.Month, "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
-            && first <= calendar.DateOf(now) && first.AddMonths(1) > calendar.DateOf(since);
+        var isMonth =
+            DateOnly.TryParseExact(
+                asked.Month,
+                "yyyy-MM",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var first
+            )
+            && first <= calendar.DateOf(now)
+            && first.AddMonths(1) > calendar.DateOf(since);
         return isMonth && asked.Fen is >= 1 and <= FenMost ? null : CardRefusals.Dues;
     }
 }

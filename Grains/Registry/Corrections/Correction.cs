@@ -9,20 +9,28 @@ public enum CorrectionField
 {
     Name,
     Phone,
+
     /// <summary>Day of joining, <c>yyyy-MM-dd</c>.</summary>
     Joined,
+
     /// <summary>A <see cref="Core.Category"/>.</summary>
     Category,
+
     /// <summary>A <see cref="Core.Relation"/>.</summary>
     Relation,
+
     /// <summary>The member's <see cref="MeetingMark"/> at the gathering that the correction is about.</summary>
     Attendance,
+
     /// <summary>A figure of the member's month.</summary>
     Figure,
+
     /// <summary>The member's 学时 of one kind in one year.</summary>
     Hours,
+
     /// <summary>工号.</summary>
     StaffNumber,
+
     /// <summary>The member's 一线 stints in one year.</summary>
     Stints,
 }
@@ -33,6 +41,7 @@ public enum CorrectionState
     Open,
     Applied,
     Refused,
+
     /// <summary>The member has taken it back.</summary>
     Withdrawn,
 }
@@ -42,14 +51,25 @@ public enum CorrectionState
 /// Of <see cref="CorrectionField.Hours"/>: the year and the kind, such as <c>2026/lesson</c>.
 /// Of <see cref="CorrectionField.Stints"/>: <c>2026/stints</c>.
 /// Asked again after an answer, or where none came in time, it goes one level up, once.</param>
-public sealed record FileCorrection(string? RequestId, [property: JsonRequired] CorrectionField Field, [Optional] string? Wanted, [Optional] string? Reason, [Optional] string? About);
+public sealed record FileCorrection(
+    string? RequestId,
+    [property: JsonRequired] CorrectionField Field,
+    [Optional] string? Wanted,
+    [Optional] string? Reason,
+    [Optional] string? About
+);
 
 /// <summary>The member takes it back.</summary>
 public sealed record WithdrawCorrection(string? RequestId);
 
 /// <summary>An officer applies it or refuses it; a refusal needs its reason in writing, and so does any decision about a figure.</summary>
 /// <param name="Figure">What a disputed figure is to be: a whole number, or for hours a multiple of 0.5.</param>
-public sealed record DecideCorrection(string? RequestId, [property: JsonRequired] bool Apply, [Optional] string? Answer, [Optional] double? Figure);
+public sealed record DecideCorrection(
+    string? RequestId,
+    [property: JsonRequired] bool Apply,
+    [Optional] string? Answer,
+    [Optional] double? Figure
+);
 
 /// <summary>A correction that a member asked for; times are Unix milliseconds.</summary>
 /// <param name="Was">The value on record when it was asked for (for hours, when it was decided); empty where there was none.</param>
@@ -63,10 +83,28 @@ public sealed record DecideCorrection(string? RequestId, [property: JsonRequired
 /// <param name="Member">Whose it is, by name, and their <paramref name="Organisation"/> today: at the desk only.</param>
 [method: ExplicitConstructor]
 public sealed record Correction(
-    string Id, CorrectionField Field, string About, int Level, string Was, string Wanted, string Reason, long FiledAt, long DueAt, CorrectionState State,
-    string? Answer, string? DecidedBy, long? DecidedAt, string? Member, string? Organisation, [property: JsonIgnore] string MemberId,
-    [property: JsonIgnore] string Node, [property: JsonIgnore] NodeKind Kind, [property: JsonIgnore] string Path, [property: JsonIgnore] string? DecidedIn,
-    [property: JsonIgnore] string Barred)
+    string Id,
+    CorrectionField Field,
+    string About,
+    int Level,
+    string Was,
+    string Wanted,
+    string Reason,
+    long FiledAt,
+    long DueAt,
+    CorrectionState State,
+    string? Answer,
+    string? DecidedBy,
+    long? DecidedAt,
+    string? Member,
+    string? Organisation,
+    [property: JsonIgnore] string MemberId,
+    [property: JsonIgnore] string Node,
+    [property: JsonIgnore] NodeKind Kind,
+    [property: JsonIgnore] string Path,
+    [property: JsonIgnore] string? DecidedIn,
+    [property: JsonIgnore] string Barred
+)
 {
     /// <summary>At the desk: it ought to have been decided by now.</summary>
     public bool? Overdue { get; init; }

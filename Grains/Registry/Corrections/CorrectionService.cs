@@ -12,62 +12,88 @@ namespace Grains.Registry;
 /// open and the value is the one it was asked against, so of two officers at once one decides.
 /// </summary>
 public sealed class CorrectionService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, HubCalendar calendar,
-    IEnumerable<ICorrectable> figures, WorkingDays workingDays) : IFeature, IDueSource, IDesk, IDeskDeadlines
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    OfficeService offices,
+    OwnMarks marks,
+    HubCalendar calendar,
+    IEnumerable<ICorrectable> figures,
+    WorkingDays workingDays
+) : IFeature, IDueSource, IDesk, IDeskDeadlines
 {
     private const int ReasonMost = 500;
     internal const string Notice = "correction";
+
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>
     internal const int TermDays = 15;
+
     /// <summary>Who decides is reminded, once, of what nobody has answered for that long.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromDays(7);
+
     /// <summary>Working days in which a disputed figure is decided.</summary>
     internal const int FigureDays = 5;
+
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<CommandOutcome> File(string member, FileCorrection asked) =>
-        FigureOf(asked.Field) is not null || asked.Field == CorrectionField.Attendance ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
-        {
-            if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
+        FigureOf(asked.Field) is not null || asked.Field == CorrectionField.Attendance
+            ? Dispute(member, asked)
+            : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
             {
-                return CorrectionRefusals.Value;
-            }
+                if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
+                {
+                    return CorrectionRefusals.Value;
+                }
 
-            if (!IsReason(asked.Reason, needed: true))
-            {
-                return CorrectionRefusals.Reason;
-            }
+                if (!IsReason(asked.Reason, needed: true))
+                {
+                    return CorrectionRefusals.Reason;
+                }
 
-            var column = Column(asked.Field);
-            if (await organisation.Actor(member, default) is not { } actor
-                || await database.First<string>($"select coalesce({column}, '') from member where id = {member}") is not { } was)
-            {
-                return Rulebook.NotFound;
-            }
+                var column = Column(asked.Field);
+                if (
+                    await organisation.Actor(member, default) is not { } actor
+                    || await database.First<string>($"select coalesce({column}, '') from member where id = {member}")
+                        is not { } was
+                )
+                {
+                    return Rulebook.NotFound;
+                }
 
-            if (was == wanted)
-            {
-                return CorrectionRefusals.Same;
-            }
+                if (was == wanted)
+                {
+                    return CorrectionRefusals.Same;
+                }
 
-            if (await database.First<long>($"select count(*) from correction where member = {member} and field = {asked.Field} and state = 'Open'") > 0)
-            {
-                return CorrectionRefusals.Running;
-            }
+                if (
+                    await database.First<long>(
+                        $"select count(*) from correction where member = {member} and field = {asked.Field} and state = 'Open'"
+                    ) > 0
+                )
+                {
+                    return CorrectionRefusals.Running;
+                }
 
-            var id = $"k-{Guid.NewGuid():N}";
-            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
-                insert into correction (id, member, field, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now},
-                    {calendar.LastMoment(now, TermDays)}, 'Open')
-                """);
-        });
-
+                var id = $"k-{Guid.NewGuid():N}";
+                return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}")
+                    .Must(
+                        $"""
+                        insert into correction (id, member, field, was, wanted, reason, filed_at, due_at, state)
+                        values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now},
+                            {calendar.LastMoment(now, TermDays)}, 'Open')
+                        """
+                    );
+            });
 
     Task IDeskDeadlines.Recount(WorkingDays calendar) =>
-        new StoredDeadline($"correction", $"due_at", $"filed_at", $"state = 'Open'").Recount(database, calendar, FigureDays);
+        new StoredDeadline($"correction", $"due_at", $"filed_at", $"state = 'Open'").Recount(
+            database,
+            calendar,
+            FigureDays
+        );
 
     private Task<CommandOutcome> Dispute(string member, FileCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"file {asked.About}", async now =>
@@ -88,18 +114,37 @@ public sealed class CorrectionService(
                 return CorrectionRefusals.Reason;
             }
 
-            var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id", default);
+            var before = await Query(
+                $"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id",
+                default
+            );
             if (FigureOf(asked.Field) is { KeepsGrowing: true } && before is [.., var last])
             {
                 // Once the figure has changed, a dispute is a new matter and not an appeal.
-                before = last.State == CorrectionState.Open || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was) ? [last] : [];
+                before =
+                    last.State == CorrectionState.Open
+                    || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was)
+                        ? [last]
+                        : [];
             }
 
             var due = workingDays.EndOf(now, FigureDays);
-            if (before is [{ State: CorrectionState.Open, Level: 0 } late] && late.DueAt <= now.ToUnixTimeMilliseconds())
+            if (
+                before is [{ State: CorrectionState.Open, Level: 0 } late]
+                && late.DueAt <= now.ToUnixTimeMilliseconds()
+            )
             {
-                return Change(CorrectionActions.File, late.Id, member, late.Node, $"{late.Id} {asked.Field}", await Above(late.Node))
-                    .Must($"update correction set level = 1, due_at = {due}, reminded_at = null where id = {late.Id} and state = 'Open' and level = 0");
+                return Change(
+                        CorrectionActions.File,
+                        late.Id,
+                        member,
+                        late.Node,
+                        $"{late.Id} {asked.Field}",
+                        await Above(late.Node)
+                    )
+                    .Must(
+                        $"update correction set level = 1, due_at = {due}, reminded_at = null where id = {late.Id} and state = 'Open' and level = 0"
+                    );
             }
 
             if (before.Any(static it => it.State == CorrectionState.Open))
@@ -119,33 +164,58 @@ public sealed class CorrectionService(
 
             var id = $"k-{Guid.NewGuid():N}";
             string[] appealed = [.. before.Select(static it => it.Id)];
-            var deciders = await organisation.Actors([.. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}")], default);
+            var deciders = await organisation.Actors(
+                [
+                    .. await database.Query<string>(
+                        $"select decided_by from correction where id in {appealed} and decided_by <> {member}"
+                    ),
+                ],
+                default
+            );
             string[] barred = [.. before.Select(static it => it.Barred), .. deciders.Keys, .. enteredBy];
-            var decidedIn = deciders.Values.SelectMany(it => DeskScope.NodesOf(it, DataRights.AskRolls)).Intersect(NodePaths.Upwards(actor.Path)).MinBy(it => Array.IndexOf(NodePaths.Upwards(actor.Path), it));
+            var decidedIn = deciders
+                .Values.SelectMany(it => DeskScope.NodesOf(it, DataRights.AskRolls))
+                .Intersect(NodePaths.Upwards(actor.Path))
+                .MinBy(it => Array.IndexOf(NodePaths.Upwards(actor.Path), it));
             var desk = before.Count > 0 ? await Above(decidedIn ?? actor.Node) : null;
-            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}", desk).Then(Touch(asked.Field, about)).Must($"""
-                insert into correction (id, member, field, about, level, barred, decided_in, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {decidedIn}, {count}, {wanted},
-                    {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
-                """);
+            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}", desk)
+                .Then(Touch(asked.Field, about))
+                .Must(
+                    $"""
+                    insert into correction (id, member, field, about, level, barred, decided_in, was, wanted, reason,
+                        filed_at, due_at, state)
+                    values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(
+                        ' ',
+                        barred.Distinct()
+                    )}, {decidedIn}, {count}, {wanted},
+                        {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
+                    """
+                );
         });
 
-    /// <summary>The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.</summary>
+    /// <summary>
+    /// The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.
+    /// </summary>
     private async Task<DisputedFigure?> Disputed(string member, FileCorrection asked)
     {
         if (asked is { Field: CorrectionField.Attendance, About: var gathering })
         {
-            return await marks.Of(gathering ?? "", member) is { } mark ? new DisputedFigure(gathering!, $"{mark}", await marks.EnteredBy(gathering!, member)) : null;
+            return await marks.Of(gathering ?? "", member) is { } mark
+                ? new DisputedFigure(gathering!, $"{mark}", await marks.EnteredBy(gathering!, member))
+                : null;
         }
 
         return await FigureOf(asked.Field)!.Find(member, asked.About);
     }
 
     public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
-        commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
-            await Find(id) is not { } found || found.MemberId != member ? Rulebook.NotFound
+        commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now => await Find(id) is not { } found
+            || found.MemberId != member
+                ? Rulebook.NotFound
             : found.State != CorrectionState.Open ? CorrectionRefusals.Decided
-            : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found)).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
+            : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found))
+                .Then(Touch(found.Field, found.About))
+                .Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
     public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Apply}", async now =>
@@ -167,7 +237,11 @@ public sealed class CorrectionService(
                 return CorrectionRefusals.Reason;
             }
 
-            if (figure is not null && asked.Apply && !(asked.Figure is >= 0 and var value && figure.IsPossible(found.About, value)))
+            if (
+                figure is not null
+                && asked.Apply
+                && !(asked.Figure is >= 0 and var value && figure.IsPossible(found.About, value))
+            )
             {
                 return CorrectionRefusals.Figure;
             }
@@ -188,78 +262,157 @@ public sealed class CorrectionService(
             }
 
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
-            var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}", await DeskOf(found))
-                .Then(Touch(found.Field, found.About)).Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
+            var changes = Change(
+                    CorrectionActions.Decide,
+                    id,
+                    found.MemberId,
+                    found.Node,
+                    $"{id} {found.Field} {state}",
+                    await DeskOf(found)
+                )
+                .Then(Touch(found.Field, found.About))
+                .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
             if (found.Field == CorrectionField.Attendance)
             {
                 changes.May(new Word(found.MemberId, Urgency.Soon, now).Line);
-                return asked.Apply ? changes.Then(await marks.Correct(by, id, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
+                return asked.Apply
+                    ? changes.Then(
+                        await marks.Correct(
+                            by,
+                            id,
+                            found.About,
+                            found.MemberId,
+                            Enum.Parse<MeetingMark>(found.Wanted),
+                            now
+                        )
+                    )
+                    : changes;
             }
 
             if (figure is not null)
             {
                 // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
-                var was = (figure.KeepsGrowing ? await figure.Find(found.MemberId, found.About) : null)?.Count ?? found.Was;
+                var was = (figure.KeepsGrowing ? await figure.Find(found.MemberId, found.About) : null)?.Count
+                    ?? found.Was;
                 var wanted = asked.Apply ? asked.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
-                return changes.Must($"update correction set was = {was}, wanted = {wanted} where id = {id}").May(new Word(found.MemberId, Urgency.Soon, now).Line);
+                return changes
+                    .Must($"update correction set was = {was}, wanted = {wanted} where id = {id}")
+                    .May(new Word(found.MemberId, Urgency.Soon, now).Line);
             }
 
             var column = Column(found.Field);
             return !asked.Apply ? changes
                 : !CorrectionValue.IsStanding(found.Field)
-                ? changes.Must(MemberRows.Correct(found.MemberId, column, found.Was, found.Wanted, EnteredBy(found.Field, by.Member, now)))
+                    ? changes.Must(
+                        MemberRows.Correct(
+                            found.MemberId,
+                            column,
+                            found.Was,
+                            found.Wanted,
+                            EnteredBy(found.Field, by.Member, now)
+                        )
+                    )
                 : await organisation.Standing(found.MemberId, default) is { } standing
-                ? changes.Write(new StandingChange(
-                    standing.Member, standing.Version, standing.Node,
-                    found.Field == CorrectionField.Category ? Enum.Parse<Category>(found.Wanted) : standing.Category,
-                    found.Field == CorrectionField.Relation ? Enum.Parse<Relation>(found.Wanted) : standing.Relation,
-                    now, "correction", id, by.Member))
+                    ? changes.Write(
+                        new StandingChange(
+                            standing.Member,
+                            standing.Version,
+                            standing.Node,
+                            found.Field == CorrectionField.Category
+                                ? Enum.Parse<Category>(found.Wanted)
+                                : standing.Category,
+                            found.Field == CorrectionField.Relation
+                                ? Enum.Parse<Relation>(found.Wanted)
+                                : standing.Relation,
+                            now,
+                            "correction",
+                            id,
+                            by.Member
+                        )
+                    )
                 : Rulebook.NotFound;
         });
 
-    /// <summary>A phone that two people have signs in neither, so giving it to a second could shut out somebody whom this officer may not reset.</summary>
-    private async Task<bool> IsAnOfficersPhone(Actor by, Correction correction) => correction.Field == CorrectionField.Phone
-        && (await organisation.Actors(await database.Query<string>($"select id from member where phone = {correction.Wanted} and id <> {by.Member}"), default)).Values
-            .Any(other => other.Offices.Length > 0 && AccountRules.AskCode(by, other) is not null);
+    /// <summary>
+    /// A phone that two people have signs in neither, so giving it to a second could shut out somebody whom this
+    /// officer may not reset.
+    /// </summary>
+    private async Task<bool> IsAnOfficersPhone(Actor by, Correction correction) =>
+        correction.Field == CorrectionField.Phone
+        && (
+            await organisation.Actors(
+                await database.Query<string>(
+                    $"select id from member where phone = {correction.Wanted} and id <> {by.Member}"
+                ),
+                default
+            )
+        ).Values.Any(other => other.Offices.Length > 0 && AccountRules.AskCode(by, other) is not null);
 
     /// <summary>A company account can get in by these two, so the hub remembers who entered them.</summary>
-    private static Sql EnteredBy(CorrectionField field, string officer, DateTimeOffset now) => field switch
-    {
-        CorrectionField.Phone => $", phone_by = {officer}, phone_at = {now}",
-        CorrectionField.StaffNumber => $", staff_by = {officer}, staff_at = {now}",
-        _ => $"",
-    };
+    private static Sql EnteredBy(CorrectionField field, string officer, DateTimeOffset now) =>
+        field switch
+        {
+            CorrectionField.Phone => $", phone_by = {officer}, phone_at = {now}",
+            CorrectionField.StaffNumber => $", staff_by = {officer}, staff_at = {now}",
+            _ => $"",
+        };
 
     private async Task<bool> WouldAdmit(Correction correction) =>
-        correction.Field == CorrectionField.Category && await organisation.Standing(correction.MemberId, default) is { } standing
+        correction.Field == CorrectionField.Category
+        && await organisation.Standing(correction.MemberId, default) is { } standing
         && Rights.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
 
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
-            ?? (correction.Barred.Split(' ').Contains(by.Member) ? CorrectionRefusals.Entered : null)
-            ?? (correction.About.Length > 0 && Appellation.AnyIn(Folded.Of(correction.Reason), Appellation.Fitting(by.Name, by.Offices.Select(static it => it.Role)))
-                ? CorrectionRefusals.Named : null)
-            ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
+        ?? (correction.Barred.Split(' ').Contains(by.Member) ? CorrectionRefusals.Entered : null)
+        ?? (
+            correction.About.Length > 0
+            && Appellation.AnyIn(
+                Folded.Of(correction.Reason),
+                Appellation.Fitting(by.Name, by.Offices.Select(static it => it.Role))
+            )
+                ? CorrectionRefusals.Named
+                : null
+        )
+        ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
 
-    /// <summary>A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.</summary>
-    public static bool Shows(Actor by, Correction correction) => Ask(by, correction) is not { } refusal || (correction.Level == 0 && refusal != CorrectionRefusals.Named);
+    /// <summary>
+    /// A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.
+    /// </summary>
+    public static bool Shows(Actor by, Correction correction) =>
+        Ask(by, correction) is not { } refusal || (correction.Level == 0 && refusal != CorrectionRefusals.Named);
 
-    /// <summary>An open one that the officer may decide, so that they can see what it is about; null: there is none for them.</summary>
+    /// <summary>
+    /// An open one that the officer may decide, so that they can see what it is about; null: there is none for them.
+    /// </summary>
     public async Task<Correction?> Deciding(Actor by, string id) =>
         await Find(id) is { State: CorrectionState.Open } found && Ask(by, found) is null ? found : null;
 
     /// <summary>The member's own, newest first.</summary>
     public async Task<IReadOnlyList<Correction>> OfMember(string member, CancellationToken cancellation = default) =>
-    [
-        .. (await Query($"where c.member = {member} order by c.filed_at desc, c.id limit {Paging.Most}", cancellation))
-            .Select(static one => one with { Member = null, Organisation = null }),
-    ];
+        [
+            .. (
+                await Query(
+                    $"where c.member = {member} order by c.filed_at desc, c.id limit {Paging.Most}",
+                    cancellation
+                )
+            ).Select(static one => one with { Member = null, Organisation = null }),
+        ];
 
     /// <summary>The member's disputes that an officer has answered, newest first.</summary>
-    public Task<IReadOnlyList<Correction>> AnsweredDisputes(string member, DateTimeOffset since, CancellationToken cancellation) => Query($"""
-        where c.member = {member} and c.about <> '' and c.state <> 'Withdrawn' and c.decided_at > {since} order by c.decided_at desc, c.id limit {Paging.Default}
-        """, cancellation);
+    public Task<IReadOnlyList<Correction>> AnsweredDisputes(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation
+    ) =>
+        Query(
+            $"""
+            where c.member = {member} and c.about <> '' and c.state <> 'Withdrawn' and c.decided_at > {since}
+                order by c.decided_at desc, c.id limit {Paging.Default}
+            """,
+            cancellation
+        );
 
     /// <summary>Those of the subtree: open ones by when they are due, or closed ones, newest first.</summary>
     public Task<IReadOnlyList<Correction>> Below(string path, bool open, CancellationToken cancellation)
@@ -267,87 +420,142 @@ public sealed class CorrectionService(
         Sql below = $"n.path >= {path} and n.path < {Paths.End(path)}";
         return open
             ? Query($"where {below} and c.state = 'Open' order by c.due_at, c.id limit {Paging.Most}", cancellation)
-            : Query($"where {below} and c.state <> 'Open' order by c.decided_at desc, c.id limit {Paging.Most}", cancellation);
+            : Query(
+                $"where {below} and c.state <> 'Open' order by c.decided_at desc, c.id limit {Paging.Most}",
+                cancellation
+            );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Query($"""
-            where c.state = 'Open' and coalesce(d.id, m.node) in ({DeskScope.Near(DeskScope.NodesOf(officer, DataRights.AskRolls))})
-            order by c.due_at, c.id limit {Paging.Most}
-            """, cancellation))
-            .Where(one => Ask(officer, one) is null)
-            .Select(static one => new Matter(MatterKind.Correction, one.Id, null, one.FiledAt.Moment(), one.DueAt.Moment()) { At = IsAbove(one) || one.Barred.Length > 0 ? null : one.Node });
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => (
+            await Query(
+                $"""
+                where c.state = 'Open' and coalesce(d.id, m.node) in ({DeskScope.Near(
+                    DeskScope.NodesOf(officer, DataRights.AskRolls)
+                )})
+                order by c.due_at, c.id limit {Paging.Most}
+                """,
+                cancellation
+            )
+        ).Where(one => Ask(officer, one) is null).Select(static one => new Matter(MatterKind.Correction, one.Id, null, one.FiledAt.Moment(), one.DueAt.Moment()) { At = IsAbove(one) || one.Barred.Length > 0 ? null : one.Node });
 
     /// <summary>Reminds those who decide of what nobody has answered.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        var waiting = await Query($"""
-            where c.state = 'Open' and c.reminded_at is null and (c.filed_at <= {now - Patience} or c.due_at <= {now}) order by c.filed_at, c.id limit {RemindedAtOnce}
-            """, cancellation);
-        var keepers = await offices.Keepers([.. waiting.SelectMany(static one => NodePaths.Upwards(one.Path)).Distinct()], now, cancellation);
-        await Task.WhenAll(waiting.Select(async one =>
-        {
-            var changes = new Changes()
-                .Must($"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null")
-                .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
-                .TellPage(one.Node, Notice, one.Id);
-            foreach (var member in KeeperLine.Nearest(NodePaths.Upwards(one.DecidedIn ?? one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
+        var waiting = await Query(
+            $"""
+            where c.state = 'Open' and c.reminded_at is null and (c.filed_at <= {now
+                - Patience} or c.due_at <= {now}) order by c.filed_at, c.id limit {RemindedAtOnce}
+            """,
+            cancellation
+        );
+        var keepers = await offices.Keepers(
+            [.. waiting.SelectMany(static one => NodePaths.Upwards(one.Path)).Distinct()],
+            now,
+            cancellation
+        );
+        await Task.WhenAll(
+            waiting.Select(async one =>
             {
-                changes.Tell(member, Notice, one.Id);
-            }
+                var changes = new Changes()
+                    .Must(
+                        $"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null"
+                    )
+                    .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
+                    .TellPage(one.Node, Notice, one.Id);
+                foreach (
+                    var member in KeeperLine.Nearest(
+                        NodePaths.Upwards(one.DecidedIn ?? one.Path),
+                        IsAbove(one),
+                        [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))],
+                        one.MemberId
+                    )
+                )
+                {
+                    changes.Tell(member, Notice, one.Id);
+                }
 
-            return await commands.Run(changes);
-        }));
+                return await commands.Run(changes);
+            })
+        );
     }
 
     private Task<Correction?> Find(string id) => database.First<Correction>(Select($"where c.id = {id}"));
 
-    private Task<IReadOnlyList<Correction>> Query(Sql which, CancellationToken cancellation) => database.Query<Correction>(Select(which), cancellation);
+    private Task<IReadOnlyList<Correction>> Query(Sql which, CancellationToken cancellation) =>
+        database.Query<Correction>(Select(which), cancellation);
 
-    private static Sql Select(Sql which) => $"""
-        select c.id, c.field, c.about, c.level, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer, who.name as decided_by, c.decided_at,
-            m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path, d.path as decided_in, c.barred,
-            (select g.topic from gathering g where g.id = c.about) as meeting
-        from correction c join member m on m.id = c.member join node n on n.id = m.node left join member who on who.id = c.decided_by
-            left join node d on d.id = c.decided_in and d.path = substr(n.path, 1, length(d.path))
-        {which}
-        """;
+    private static Sql Select(Sql which) =>
+        $"""
+            select c.id, c.field, c.about, c.level, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer,
+                who.name as decided_by, c.decided_at,
+                m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path,
+                    d.path as decided_in, c.barred,
+                (select g.topic from gathering g where g.id = c.about) as meeting
+            from correction c join member m on m.id = c.member join node n on n.id = m.node
+                left join member who on who.id = c.decided_by
+                left join node d on d.id = c.decided_in and d.path = substr(n.path, 1, length(d.path))
+            {which}
+            """;
 
     private ICorrectable? FigureOf(CorrectionField field) => figures.FirstOrDefault(figure => figure.Field == field);
 
-    private static bool IsAbove(Correction correction) => correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
+    private static bool IsAbove(Correction correction) =>
+        correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
 
-    private static Sql Column(CorrectionField field) => field switch
-    {
-        CorrectionField.Name => $"name",
-        CorrectionField.Phone => $"phone",
-        CorrectionField.StaffNumber => $"staff_number",
-        CorrectionField.Joined => $"joined_on",
-        CorrectionField.Category => $"category",
-        _ => $"relation",
-    };
+    private static Sql Column(CorrectionField field) =>
+        field switch
+        {
+            CorrectionField.Name => $"name",
+            CorrectionField.Phone => $"phone",
+            CorrectionField.StaffNumber => $"staff_number",
+            CorrectionField.Joined => $"joined_on",
+            CorrectionField.Category => $"category",
+            _ => $"relation",
+        };
 
     private static Sql Close(string id, CorrectionState state, string answer, string by, DateTimeOffset now) =>
         $"update correction set state = {state}, answer = {answer}, decided_by = {by}, decided_at = {now} where id = {id} and state = 'Open'";
 
-    private async Task<string?> DeskOf(Correction correction) => correction.Level > 0 ? await Above(NodePaths.Upwards(correction.DecidedIn ?? correction.Path)[0]) : null;
+    private async Task<string?> DeskOf(Correction correction) =>
+        correction.Level > 0 ? await Above(NodePaths.Upwards(correction.DecidedIn ?? correction.Path)[0]) : null;
 
     /// <summary>A group counts to its branch, and the root stands in for its own level above.</summary>
-    private Task<string?> Above(string node) => database.First<string>($"""
-        select coalesce(b.parent, b.id) from node n join node b on b.id = case when n.kind = 'Group' then n.parent else n.id end where n.id = {node}
-        """);
+    private Task<string?> Above(string node) =>
+        database.First<string>(
+            $"""
+            select coalesce(b.parent, b.id) from node n join node b on b.id = case when n.kind = 'Group' then n.parent
+                else n.id end where n.id = {node}
+            """
+        );
 
-    /// <param name="desk">Of a dispute that was taken up. Its lines of the audit are kept there, where those who refused it do not read them.</param>
-    private static Changes Change(string action, string id, string member, string node, string detail, string? desk = null) =>
-        new Changes().Audit(action, desk ?? member, detail).Answer(id).Tell(member, Notice, id).TellPage(node, Notice, id);
+    /// <param name="desk">
+    /// Of a dispute that was taken up. Its lines of the audit are kept there, where those who refused it do not read
+    /// them.
+    /// </param>
+    private static Changes Change(
+        string action,
+        string id,
+        string member,
+        string node,
+        string detail,
+        string? desk = null
+    ) =>
+        new Changes()
+            .Audit(action, desk ?? member, detail)
+            .Answer(id)
+            .Tell(member, Notice, id)
+            .TellPage(node, Notice, id);
 
-    private static Changes Touch(CorrectionField field, string about) => field == CorrectionField.Attendance ? new Changes().TouchGathering(about) : new Changes();
+    private static Changes Touch(CorrectionField field, string about) =>
+        field == CorrectionField.Attendance ? new Changes().TouchGathering(about) : new Changes();
 
     private static bool IsReason(string? text, bool needed)
     {
         var runes = (text ?? "").Trim().EnumerateRunes();
         var count = runes.Count();
-        return count <= ReasonMost && (count > 0 || !needed) && !runes.Any(static rune => Rune.IsControl(rune) && rune.Value is not '\n');
+        return count <= ReasonMost
+            && (count > 0 || !needed)
+            && !runes.Any(static rune => Rune.IsControl(rune) && rune.Value is not '\n');
     }
 }
 

@@ -8,7 +8,9 @@ public static class CorrectionValue
 {
     private const int NameMost = 50;
 
-    /// <summary>The value in the form that is stored; null where it is malformed. Enums come by their names in any case.</summary>
+    /// <summary>
+    /// The value in the form that is stored; null where it is malformed. Enums come by their names in any case.
+    /// </summary>
     /// <param name="today">The day in the hub's calendar.</param>
     public static string? Parse(CorrectionField field, string value, DateOnly today)
     {
@@ -20,19 +22,24 @@ public static class CorrectionValue
 
         return field switch
         {
-            CorrectionField.Name => RosterWords.ToName(text) is { } name && name.EnumerateRunes().Count() <= NameMost ? name : null,
+            CorrectionField.Name => RosterWords.ToName(text) is { } name && name.EnumerateRunes().Count() <= NameMost
+                ? name
+                : null,
             CorrectionField.Phone => RosterWords.ToTypedPhone(text),
             CorrectionField.StaffNumber => RosterWords.ToStaffNumber(text),
             CorrectionField.Joined => RosterWords.ToDate(text) is { } day && day <= today && day >= RosterWords.Earliest
-                ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : null,
+                ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+                : null,
             CorrectionField.Category => Named<Category>(text),
             _ => Named<Relation>(text),
         };
     }
 
     /// <summary>Category and relation decide who votes.</summary>
-    public static bool IsStanding(CorrectionField field) => field is CorrectionField.Category or CorrectionField.Relation;
+    public static bool IsStanding(CorrectionField field) =>
+        field is CorrectionField.Category or CorrectionField.Relation;
 
-    private static string? Named<T>(string text) where T : struct, Enum =>
+    private static string? Named<T>(string text)
+        where T : struct, Enum =>
         Enum.GetNames<T>().FirstOrDefault(name => name.Equals(text, StringComparison.OrdinalIgnoreCase));
 }

@@ -5,7 +5,9 @@ public interface ICorrectable
 {
     CorrectionField Field { get; }
 
-    /// <summary>The figure grows all year. It is decided as it is at that moment, and can be disputed again once it has changed.</summary>
+    /// <summary>
+    /// The figure grows all year. It is decided as it is at that moment, and can be disputed again once it has changed.
+    /// </summary>
     bool KeepsGrowing { get; }
 
     /// <summary>Null if there is no such figure.</summary>

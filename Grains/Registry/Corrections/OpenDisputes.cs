@@ -6,16 +6,26 @@ namespace Grains.Registry;
 /// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
 public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDisputes
 {
-    public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
+    public Task<HashSet<string>> OfMeeting(string gathering) =>
+        Members($"field = {CorrectionField.Attendance} and about = {gathering}");
 
-    public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (await database.Query<(string Member, MeetingMark Was)>($"""
-        select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering} and state = 'Applied' order by decided_at, filed_at
-        """)).DistinctBy(static it => it.Member).ToDictionary();
+    public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (
+            await database.Query<(string Member, MeetingMark Was)>(
+                $"""
+                select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering}
+                    and state = 'Applied' order by decided_at, filed_at
+                """
+            )
+        ).DistinctBy(static it => it.Member).ToDictionary();
 
     public Task<IReadOnlyList<string>> MeetingsOf(string member) =>
-        database.Query<string>($"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'");
+        database.Query<string>(
+            $"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'"
+        );
 
-    public Task<HashSet<string>> OfHours(int year) => Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
+    public Task<HashSet<string>> OfHours(int year) =>
+        Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
 
-    private async Task<HashSet<string>> Members(Sql which) => [.. await database.Query<string>($"select member from correction where state = 'Open' and {which}")];
+    private async Task<HashSet<string>> Members(Sql which) =>
+        [.. await database.Query<string>($"select member from correction where state = 'Open' and {which}")];
 }

@@ -10,17 +10,30 @@ public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppeal
 {
     public DecisionKind Kind => DecisionKind.Correction;
 
-    public Task<IReadOnlyList<Decision>> Against(string member) => database.Query<Decision>($"""
-        select {Kind} as kind, c.id, m.node, c.decided_at as at, c.field as what, c.answer as reason, c.decided_by as decider
-        from correction c join member m on m.id = c.member where c.member = {member} and c.state = {CorrectionState.Refused} and c.about = ''
-        """);
+    public Task<IReadOnlyList<Decision>> Against(string member) =>
+        database.Query<Decision>(
+            $"""
+            select {Kind} as kind, c.id, m.node, c.decided_at as at, c.field as what, c.answer as reason,
+                c.decided_by as decider
+            from correction c join member m on m.id = c.member where c.member = {member}
+                and c.state = {CorrectionState.Refused} and c.about = ''
+            """
+        );
 
     public async Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
-        await database.First<long>($"select count(*) from correction where member = {member.Member} and field = {decision.What} and state = 'Open'") > 0 ? Rulebook.AppealUndo
-        : new Changes().Tell(member.Member, CorrectionService.Notice, decision.Id).TellDesk(member.Node).Must($"""
-            update correction set state = 'Open', barred = decided_by,
-                due_at = {HubCalendar.Usual.LastMoment(now, CorrectionService.TermDays)},
-                answer = null, decided_by = null, decided_at = null, reminded_at = null
-            where id = {decision.Id} and state = {CorrectionState.Refused}
-            """);
+        await database.First<long>(
+            $"select count(*) from correction where member = {member.Member} and field = {decision.What} and state = 'Open'"
+        ) > 0
+            ? Rulebook.AppealUndo
+            : new Changes()
+                .Tell(member.Member, CorrectionService.Notice, decision.Id)
+                .TellDesk(member.Node)
+                .Must(
+                    $"""
+                    update correction set state = 'Open', barred = decided_by,
+                        due_at = {HubCalendar.Usual.LastMoment(now, CorrectionService.TermDays)},
+                        answer = null, decided_by = null, decided_at = null, reminded_at = null
+                    where id = {decision.Id} and state = {CorrectionState.Refused}
+                    """
+                );
 }

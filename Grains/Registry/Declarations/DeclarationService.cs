@@ -21,8 +21,18 @@ public enum DeclarationState
 /// <param name="Region">Six digits of the county where the person lives; absent: not known.</param>
 /// <param name="Grid">The grid whose card opened the form. The declaration waits there, and counts as found by it.</param>
 public sealed record Declare(
-    [Optional] string? Receipt, [Optional] string? RequestId, string? Name, [property: JsonRequired] Category Category, [Optional] string? Joined, [Optional] string? Region, string? Place,
-    string? Employer, [Optional] string? Phone, string? Note, [Optional] string? Grid)
+    [Optional] string? Receipt,
+    [Optional] string? RequestId,
+    string? Name,
+    [property: JsonRequired] Category Category,
+    [Optional] string? Joined,
+    [Optional] string? Region,
+    string? Place,
+    string? Employer,
+    [Optional] string? Phone,
+    string? Note,
+    [Optional] string? Grid
+)
 {
     /// <summary>Never printed: it is personal.</summary>
     public override string ToString() => nameof(Declare);
@@ -30,7 +40,11 @@ public sealed record Declare(
 
 /// <summary>Takes a person into a branch.</summary>
 public sealed record AcceptDeclaration(
-    string? RequestId, string? Branch, [property: JsonRequired] Category Category, [property: JsonRequired] Relation Relation);
+    string? RequestId,
+    string? Branch,
+    [property: JsonRequired] Category Category,
+    [property: JsonRequired] Relation Relation
+);
 
 /// <summary>Answers without taking in.</summary>
 public sealed record AnswerDeclaration(string? RequestId, string? Text);
@@ -40,8 +54,20 @@ public sealed record AnswerDeclaration(string? RequestId, string? Text);
 /// <param name="Node">The organisation at which it waits; <paramref name="NodePath"/>: null once that is gone.</param>
 [method: ExplicitConstructor]
 public sealed record Declaration(
-    string Id, string? Member, string Name, Category Category, DateOnly? Joined, string? Region, string Place, string Employer, string? Phone, string Note,
-    string Node = "", string? NodePath = null, DeclarationState State = DeclarationState.Waiting)
+    string Id,
+    string? Member,
+    string Name,
+    Category Category,
+    DateOnly? Joined,
+    string? Region,
+    string Place,
+    string Employer,
+    string? Phone,
+    string Note,
+    string Node = "",
+    string? NodePath = null,
+    DeclarationState State = DeclarationState.Waiting
+)
 {
     /// <summary>Never printed: it is personal.</summary>
     public override string ToString() => $"{nameof(Declaration)} {Id}";
@@ -50,7 +76,18 @@ public sealed record Declaration(
 /// <summary>A declaration that waits, as the person told it. <paramref name="Member"/>: a member declared, not a new person.</summary>
 [method: ExplicitConstructor]
 public sealed record DeclarationLine(
-    string Id, bool Member, string Name, Category Category, string? Joined, string? Region, string Place, string Employer, string? Phone, string Note, long At)
+    string Id,
+    bool Member,
+    string Name,
+    Category Category,
+    string? Joined,
+    string? Region,
+    string Place,
+    string Employer,
+    string? Phone,
+    string Note,
+    long At
+)
 {
     /// <summary>Until when the desk is to take the person in or to answer.</summary>
     public long Due { get; init; }
@@ -58,24 +95,43 @@ public sealed record DeclarationLine(
 
 /// <summary>What became of a declaration. <paramref name="Number"/>: the new person's own, until the account is first opened.</summary>
 [method: ExplicitConstructor]
-public sealed record DeclarationStatus(DeclarationState State, long At, string Desk, string? Answer, string? Branch, string? Number);
+public sealed record DeclarationStatus(
+    DeclarationState State,
+    long At,
+    string Desk,
+    string? Answer,
+    string? Branch,
+    string? Number
+);
 
 /// <summary>
 /// People who say that they have no organisation, and the officers who take them in. A number is issued before the change
 /// that uses it: where that fails there is a gap among the numbers, never a second holder.
 /// </summary>
 public sealed class DeclarationService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, NumberMint numbers, HubCalendar calendar, IOptions<TransferOptions> steps, WorkingDays workingDays, TimeProvider clock)
-    : IFeature, IDesk
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    NumberMint numbers,
+    HubCalendar calendar,
+    IOptions<TransferOptions> steps,
+    WorkingDays workingDays,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     /// <summary>Declarations without a session that may wait at one desk: a flood fills no more than this.</summary>
     private const int WaitingMost = 2_000;
     private const int LinesMost = 100;
     private const int AnswerCodePoints = 500;
-    /// <summary>Under which numbers are issued where neither the branch nor the person names a county: no region of its own.</summary>
+
+    /// <summary>
+    /// Under which numbers are issued where neither the branch nor the person names a county: no region of its own.
+    /// </summary>
     private const string RegionUnknown = "999999";
 
-    /// <param name="id">Comes of the receipt that the person holds, so that a lost answer can be asked for again.</param>
+    /// <param name="id">
+    /// Comes of the receipt that the person holds, so that a lost answer can be asked for again.
+    /// </param>
     /// <param name="by">Null for a new person.</param>
     /// <param name="credential">Hash of the code that will open a new person's account.</param>
     public async Task<Refusal?> Declare(string id, Actor? by, Declare asked, string? credential)
@@ -89,37 +145,55 @@ public sealed class DeclarationService(
 
         if (await Find(id) is { } known)
         {
-            return said == known with { Node = said.Node, NodePath = said.NodePath, State = said.State } ? null : Rulebook.Conflict;
+            return said == known with { Node = said.Node, NodePath = said.NodePath, State = said.State }
+                ? null
+                : Rulebook.Conflict;
         }
 
-        if (by is not null && await database.First<long>($"select count(*) from declaration where member = {by.Member} and state = 'Waiting'") > 0)
+        if (
+            by is not null
+            && await database.First<long>(
+                $"select count(*) from declaration where member = {by.Member} and state = 'Waiting'"
+            ) > 0
+        )
         {
             return DeclarationRefusals.Once;
         }
 
         // A card outlives its grid, and then opens the form like any other link.
-        var grid = await database.First<string>($"select id from node where id = {asked.Grid ?? ""} and kind = 'Grid' and dissolved_at is null");
+        var grid = await database.First<string>(
+            $"select id from node where id = {asked.Grid ?? ""} and kind = 'Grid' and dissolved_at is null"
+        );
         if ((grid ?? await DeskOf(said.Region)) is not { } node)
         {
             return DeclarationRefusals.Nowhere;
         }
 
-        if (by is null
-            && await database.First<long>($"select count(*) from declaration where node = {node} and state = 'Waiting' and member is null") >= WaitingMost)
+        if (
+            by is null
+            && await database.First<long>(
+                $"select count(*) from declaration where node = {node} and state = 'Waiting' and member is null"
+            ) >= WaitingMost
+        )
         {
             return DeclarationRefusals.Full;
         }
 
         return await commands.Run(
             new Changes()
-                .Must($"""
-                    insert into declaration (id, member, name, category, joined, region, place, employer, phone, note, credential, node, at, state, grid)
-                    values ({id}, {said.Member}, {said.Name}, {said.Category}, {said.Joined}, {said.Region}, {said.Place}, {said.Employer},
+                .Must(
+                    $"""
+                    insert into declaration (id, member, name, category, joined, region, place, employer, phone, note,
+                        credential, node, at, state, grid)
+                    values ({id}, {said.Member}, {said.Name}, {said.Category}, {said.Joined}, {said.Region},
+                        {said.Place}, {said.Employer},
                         {said.Phone}, {said.Note}, {credential}, {node}, {now}, 'Waiting', {grid})
-                    """)
+                    """
+                )
                 .Audit(DeclarationActions.Made, id, node)
                 .TellPage(node, NoticeKinds.Declarations, node),
-            by?.Member ?? "");
+            by?.Member ?? ""
+        );
     }
 
     public Task<Refusal?> Accept(Actor by, string id, AcceptDeclaration asked) =>
@@ -132,7 +206,13 @@ public sealed class DeclarationService(
 
             var declaration = await Find(id);
             var branch = await organisation.Node(asked.Branch!, default);
-            if ((DeclarationRules.AskSettle(by, declaration) ?? DeclarationRules.AskAccept(by, asked, declaration!, branch)) is { } refusal)
+            if (
+                (
+                    DeclarationRules.AskSettle(by, declaration)
+                    ?? DeclarationRules.AskAccept(by, asked, declaration!, branch)
+                ) is
+                { } refusal
+            )
             {
                 return refusal;
             }
@@ -142,9 +222,23 @@ public sealed class DeclarationService(
                 return await Begin(by, declaration, asked, branch!, now);
             }
 
-            return await organisation.Standing(member, default) is { } standing && DeclarationRules.AskMember(standing.Category, standing.Relation) is null
-                ? Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch!.Id).Write(new StandingChange(
-                    member, standing.Version, branch.Id, standing.Category, standing.Relation, now, "declared", id, by.Member))
+            return
+                await organisation.Standing(member, default) is { } standing
+                && DeclarationRules.AskMember(standing.Category, standing.Relation) is null
+                ? Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch!.Id)
+                    .Write(
+                        new StandingChange(
+                            member,
+                            standing.Version,
+                            branch.Id,
+                            standing.Category,
+                            standing.Relation,
+                            now,
+                            "declared",
+                            id,
+                            by.Member
+                        )
+                    )
                 : DeclarationRefusals.Registered;
         });
 
@@ -175,79 +269,167 @@ public sealed class DeclarationService(
 
     // Joining a branch takes a desk as long as a step of a transfer.
 
-    private static Sql CodeOf(string declaration) => $"select credential as hash from declaration where id = {declaration} and credential is not null";
+    private static Sql CodeOf(string declaration) =>
+        $"select credential as hash from declaration where id = {declaration} and credential is not null";
 
     private async Task<IReadOnlyList<DeclarationLine>> Waiting(Sql nodes, CancellationToken cancellation) =>
-    [
-        .. (await database.Query<DeclarationLine>($"""
-            select id, case when member is null then 0 else 1 end as member, name, category, substr(joined, 1, 7) as joined, region, place, employer, phone, note, at
-            from declaration where state = 'Waiting' and node in ({nodes}) order by at, id limit {LinesMost}
-            """, cancellation))
-            .Select(line => line with { Due = workingDays.EndOf(line.At.Moment(), steps.Value.StepDays).ToUnixTimeMilliseconds() }),
-    ];
+        [
+            .. (
+                await database.Query<DeclarationLine>(
+                    $"""
+                    select id, case when member is null then 0 else 1 end as member, name, category,
+                        substr(joined, 1, 7) as joined, region, place, employer, phone, note, at
+                    from declaration where state = 'Waiting' and node in ({nodes}) order by at, id limit {LinesMost}
+                    """,
+                    cancellation
+                )
+            ).Select(line =>
+                line with
+                {
+                    Due = workingDays.EndOf(line.At.Moment(), steps.Value.StepDays).ToUnixTimeMilliseconds(),
+                }
+            ),
+        ];
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var lines = await Waiting(DeskScope.Near(DeskScope.NodesOf(officer)), cancellation);
-        var desks = lines.Count == 0 ? [] : (await database.Query<(string Id, string Node)>(
-            $"select id, node from declaration where id in {lines.Select(static it => it.Id).ToArray()}", cancellation)).ToDictionary();
-        return lines.Select(line => new Matter(MatterKind.Declaration, line.Id, null, line.At.Moment(), line.Due.Moment()) { At = desks.GetValueOrDefault(line.Id) });
+        var desks =
+            lines.Count == 0
+                ? []
+                : (
+                    await database.Query<(string Id, string Node)>(
+                        $"select id, node from declaration where id in {lines.Select(static it => it.Id).ToArray()}",
+                        cancellation
+                    )
+                ).ToDictionary();
+        return lines.Select(line => new Matter(
+            MatterKind.Declaration,
+            line.Id,
+            null,
+            line.At.Moment(),
+            line.Due.Moment()
+        )
+        {
+            At = desks.GetValueOrDefault(line.Id),
+        });
     }
 
-    private Task<Declaration?> Find(string id) => database.First<Declaration>($"""
-        select d.id, d.member, d.name, d.category, d.joined, d.region, d.place, d.employer, d.phone, d.note, d.node, n.path as node_path, d.state
-        from declaration d left join node n on n.id = d.node and n.dissolved_at is null
-        where d.id = {id}
-        """);
+    private Task<Declaration?> Find(string id) =>
+        database.First<Declaration>(
+            $"""
+            select d.id, d.member, d.name, d.category, d.joined, d.region, d.place, d.employer, d.phone, d.note, d.node,
+                n.path as node_path, d.state
+            from declaration d left join node n on n.id = d.node and n.dissolved_at is null
+            where d.id = {id}
+            """
+        );
 
     // The number is told to who holds the receipt until the account is first opened, and to nobody afterwards.
-    private Task<DeclarationStatus?> Status(Sql which, CancellationToken cancellation) => database.First<DeclarationStatus>($"""
-        select d.state, d.at, coalesce(n.name, '') as desk, nullif(d.answer, '') as answer, b.name as branch, m.number
-        from declaration d
-        left join node n on n.id = d.node
-        left join node b on b.id = d.branch
-        left join credential c on c.member = d.accepted and c.must_change = 1 and d.member is null
-        left join member m on m.id = c.member
-        {which}
-        """, cancellation);
+    private Task<DeclarationStatus?> Status(Sql which, CancellationToken cancellation) =>
+        database.First<DeclarationStatus>(
+            $"""
+            select d.state, d.at, coalesce(n.name, '') as desk, nullif(d.answer, '') as answer, b.name as branch,
+                m.number
+            from declaration d
+            left join node n on n.id = d.node
+            left join node b on b.id = d.branch
+            left join credential c on c.member = d.accepted and c.must_change = 1 and d.member is null
+            left join member m on m.id = c.member
+            {which}
+            """,
+            cancellation
+        );
 
-    /// <summary>Where a declaration waits: the highest committee of the county, else the root. Null: there is no tree yet.</summary>
+    /// <summary>
+    /// Where a declaration waits: the highest committee of the county, else the root. Null: there is no tree yet.
+    /// </summary>
     private async Task<string?> DeskOf(string? region) =>
-        (region is null ? null : await database.First<string>($"""
-            select id from node where region = {region} and kind = 'Committee' and dissolved_at is null order by length(path), path limit 1
-            """))
-        ?? await database.First<string>($"""
+        (
+            region is null
+                ? null
+                : await database.First<string>(
+                    $"""
+                    select id from node where region = {region} and kind = 'Committee' and dissolved_at is null
+                        order by length(path), path limit 1
+                    """
+                )
+        )
+        ?? await database.First<string>(
+            $"""
             select id from node where parent is null and substr(path, 1, 3) = '/b-' and dissolved_at is null
             order by case kind when 'Committee' then 0 else 1 end, path limit 1
-            """);
+            """
+        );
 
     private static Changes Settle(
-        Actor by, Declaration declaration, DeclarationState state, string answer, DateTimeOffset now, string? accepted, string? branch)
+        Actor by,
+        Declaration declaration,
+        DeclarationState state,
+        string answer,
+        DateTimeOffset now,
+        string? accepted,
+        string? branch
+    )
     {
         var changes = new Changes()
-            .Must($"""
-                update declaration set state = {state}, answer = {answer}, decided_by = {by.Member}, decided_at = {now}, accepted = {accepted}, branch = {branch}
+            .Must(
+                $"""
+                update declaration set state = {state}, answer = {answer}, decided_by = {by.Member}, decided_at = {now},
+                    accepted = {accepted}, branch = {branch}
                 where id = {declaration.Id} and state = 'Waiting'
-                """)
-            .Audit(state == DeclarationState.Accepted ? DeclarationActions.Accept : DeclarationActions.Answer, declaration.Id, branch ?? "")
+                """
+            )
+            .Audit(
+                state == DeclarationState.Accepted ? DeclarationActions.Accept : DeclarationActions.Answer,
+                declaration.Id,
+                branch ?? ""
+            )
             .TellPage(declaration.Node, NoticeKinds.Declarations, declaration.Node);
         return (accepted ?? declaration.Member) is { } member ? changes.Tell(member, NoticeKinds.Me, member) : changes;
     }
 
     // A person comes onto a roster for the first time, with a number that was never used.
-    private async Task<Changes> Begin(Actor by, Declaration declaration, AcceptDeclaration asked, NodeRow branch, DateTimeOffset now)
+    private async Task<Changes> Begin(
+        Actor by,
+        Declaration declaration,
+        AcceptDeclaration asked,
+        NodeRow branch,
+        DateTimeOffset now
+    )
     {
         var lineage = branch.Path.Split('/', StringSplitOptions.RemoveEmptyEntries);
-        var regions = await database.Query<string>($"select region from node where id in {lineage} and region is not null order by length(path) desc");
+        var regions = await database.Query<string>(
+            $"select region from node where id in {lineage} and region is not null order by length(path) desc"
+        );
         var region = regions.FirstOrDefault(DeclarationRules.IsRegion) ?? declaration.Region ?? RegionUnknown;
         var joined = Rights.IsPartyMember(asked.Category) ? declaration.Joined : null;
         var phone = RosterWords.ToTypedPhone(declaration.Phone) ?? declaration.Phone;
         var month = joined ?? calendar.DateOf(now);
-        var number = (await numbers.MintAsync(int.Parse(region, CultureInfo.InvariantCulture), month.Year, month.Month))[0];
+        var number = (
+            await numbers.MintAsync(int.Parse(region, CultureInfo.InvariantCulture), month.Year, month.Month)
+        )[0];
         // The same id however often it is tried: a second acceptance collides instead of making a second person.
         var member = "m-" + declaration.Id["d-".Length..];
         return Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch.Id)
-            .Then(MemberRows.Add(new NewMember(member, number, declaration.Name, asked.Category, asked.Relation, phone, joined, branch.Id), "declared", declaration.Id, by.Member, now))
+            .Then(
+                MemberRows.Add(
+                    new NewMember(
+                        member,
+                        number,
+                        declaration.Name,
+                        asked.Category,
+                        asked.Relation,
+                        phone,
+                        joined,
+                        branch.Id
+                    ),
+                    "declared",
+                    declaration.Id,
+                    by.Member,
+                    now
+                )
+            )
             // The code opens the account once; with the declaration it is of no more use.
             .Must(AccountRows.Open(member, CodeOf(declaration.Id)))
             .Must($"update declaration set credential = null where id = {declaration.Id}");

@@ -6,7 +6,12 @@ public sealed class AdmissionNoticeSource(Admissions admissions) : IFeature, INo
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var decided = await admissions.Decided(request.Member, request.Since);
-        return decided.Select(static admission =>
-                new NoticeView(admission.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved, admission.Id, "", admission.NodeName, admission.DecidedAt!.Value));
+        return decided.Select(static admission => new NoticeView(
+            admission.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved,
+            admission.Id,
+            "",
+            admission.NodeName,
+            admission.DecidedAt!.Value
+        ));
     }
 }

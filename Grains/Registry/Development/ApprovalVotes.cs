@@ -4,7 +4,11 @@ using Grains.Organisation;
 namespace Grains.Registry;
 
 /// <summary>The approving committee's vote on a branch's 决议. The result and the new standing are one commit.</summary>
-public sealed class ApprovalVotes(IOrganisationStore organisation, DevelopmentService development, Admissions admissions) : IVoteTopic, IFeature
+public sealed class ApprovalVotes(
+    IOrganisationStore organisation,
+    DevelopmentService development,
+    Admissions admissions
+) : IVoteTopic, IFeature
 {
     public const string Topic = "approval";
 
@@ -14,37 +18,65 @@ public sealed class ApprovalVotes(IOrganisationStore organisation, DevelopmentSe
     {
         if (await Find(meeting, asked.Subject) is { } found)
         {
-            return new Motion(Title(found, found.Name), VoteRule.Personnel) { HallTitle = Title(found, name: null), Secret = true };
+            return new Motion(Title(found, found.Name), VoteRule.Personnel)
+            {
+                HallTitle = Title(found, name: null),
+                Secret = true,
+            };
         }
 
-        var lapsed = await admissions.Of(asked.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
+        var lapsed =
+            await admissions.Of(asked.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
             && last.Path.StartsWith(meeting.Charter.NodePath, StringComparison.Ordinal);
         return lapsed ? DevelopmentRefusals.AdmissionLapsed : VoteRefusals.Topic;
     }
 
     public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)
     {
-        if (await Find(meeting, vote.Subject) is not { } found || await organisation.Actor(vote.Subject, default) is not { } person)
+        if (
+            await Find(meeting, vote.Subject) is not { } found
+            || await organisation.Actor(vote.Subject, default) is not { } person
+        )
         {
             return new Conclusion(DevelopmentRefusals.AdmissionLapsed);
         }
 
         var state = vote.Passed ? AdmissionState.Approved : AdmissionState.Rejected;
         var changes = new Changes()
-            .Must($"update admission set state = {state}, decided_in = {meeting.Charter.Id}, decided_at = {meeting.Now} where id = {found.Id} and state = 'Waiting'")
+            .Must(
+                $"update admission set state = {state}, decided_in = {meeting.Charter.Id}, decided_at = {meeting.Now} where id = {found.Id} and state = 'Waiting'"
+            )
             .May(new Word(person.Member, Urgency.Soon, meeting.Now).Line);
-        return new Conclusion(changes.Then(vote.Passed
-            ? await development.Apply(person, TakeStep.Voted(found.Step, found.Day, found.Months), meeting.Charter.Summoner, meeting.Now)
-            : DevelopmentService.Notify(person)));
+        return new Conclusion(
+            changes.Then(
+                vote.Passed
+                    ? await development.Apply(
+                        person,
+                        TakeStep.Voted(found.Step, found.Day, found.Months),
+                        meeting.Charter.Summoner,
+                        meeting.Now
+                    )
+                    : DevelopmentService.Notify(person)
+            )
+        );
     }
 
     public async Task<IEnumerable<VoteOffer>> Offers(Meeting meeting) =>
-        (await Waiting(meeting)).Select(static one => new VoteOffer(Topic, one.Member, Title(one, one.Name), Secret: true));
+        (await Waiting(meeting)).Select(static one => new VoteOffer(
+            Topic,
+            one.Member,
+            Title(one, one.Name),
+            Secret: true
+        ));
 
-    private async Task<Admission?> Find(Meeting meeting, string member) => Array.Find(await Waiting(meeting), one => one.Member == member);
+    private async Task<Admission?> Find(Meeting meeting, string member) =>
+        Array.Find(await Waiting(meeting), one => one.Member == member);
 
     private async Task<Admission[]> Waiting(Meeting meeting) =>
-        meeting.Charter.Type == GatheringType.PartyCommittee ? await admissions.WaitingFor(meeting.Charter.Node, meeting.Charter.NodePath, meeting.Day) : [];
+        meeting.Charter.Type == GatheringType.PartyCommittee
+            ? await admissions.WaitingFor(meeting.Charter.Node, meeting.Charter.NodePath, meeting.Day)
+            : [];
 
-    private static string Title(Admission one, string? name) => $"批准{one.NodeName}的决议：{Resolutions.Title(one.Step, name, one.Months)}";
+    private static string Title(Admission one, string? name) =>
+        $"批准{one.NodeName}的决议：{Resolutions.Title(one.Step, name, one.Months)}";
 }

@@ -4,10 +4,18 @@ using Storage;
 
 namespace Grains.Registry;
 
-/// <summary>A branch's secret votes on one person. One that passes writes a 决议; the standing changes only with <see cref="ApprovalVotes"/>.</summary>
+/// <summary>
+/// A branch's secret votes on one person. One that passes writes a 决议; the standing changes only with
+/// <see cref="ApprovalVotes"/>.
+/// </summary>
 public sealed class BranchVotes(
-    HubDatabase database, IOrganisationStore organisation, DevelopmentService development, Admissions admissions, AdmissionReviews reviews, VoteQueries votes)
-    : IVoteTopic, IFeature
+    HubDatabase database,
+    IOrganisationStore organisation,
+    DevelopmentService development,
+    Admissions admissions,
+    AdmissionReviews reviews,
+    VoteQueries votes
+) : IVoteTopic, IFeature
 {
     public const string Admission = VoteTopics.Admission;
     public const string Conversion = VoteTopics.Conversion;
@@ -31,14 +39,20 @@ public sealed class BranchVotes(
             return VoteRefusals.Topic;
         }
 
-        var (person, step) = ((await organisation.Actor(asked.Subject, default))!, StepOf(meeting, asked.Topic, asked.Months));
-        var refusal = await Ask(meeting, person, asked.Topic, step) ?? (asked.Note.Length == 0 ? DevelopmentRefusals.AdmissionConduct : null);
-        return refusal is not null ? refusal : new Motion(Resolutions.Title(step.Step, person.Name, step.Months), VoteRule.Admission)
-        {
-            HallTitle = Resolutions.Title(step.Step, name: null, step.Months),
-            Secret = true,
-            Months = step.Months,
-        };
+        var (person, step) = (
+            (await organisation.Actor(asked.Subject, default))!,
+            StepOf(meeting, asked.Topic, asked.Months)
+        );
+        var refusal = await Ask(meeting, person, asked.Topic, step)
+            ?? (asked.Note.Length == 0 ? DevelopmentRefusals.AdmissionConduct : null);
+        return refusal is not null
+            ? refusal
+            : new Motion(Resolutions.Title(step.Step, person.Name, step.Months), VoteRule.Admission)
+            {
+                HallTitle = Resolutions.Title(step.Step, name: null, step.Months),
+                Secret = true,
+                Months = step.Months,
+            };
     }
 
     public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)
@@ -49,26 +63,48 @@ public sealed class BranchVotes(
         }
 
         var person = (await organisation.Actor(vote.Subject, default))!;
-        var (file, step) = (await development.File(person.Member, person.Category), StepOf(meeting, vote.Topic, vote.Months));
+        var (file, step) = (
+            await development.File(person.Member, person.Category),
+            StepOf(meeting, vote.Topic, vote.Months)
+        );
         var resolution = Resolutions.OfBranch(meeting, vote);
-        var changes = Admissions.Store(file, step, meeting.Charter.Node, meeting.Charter.Id, resolution, AdmissionState.Waiting, meeting.Now);
+        var changes = Admissions.Store(
+            file,
+            step,
+            meeting.Charter.Node,
+            meeting.Charter.Id,
+            resolution,
+            AdmissionState.Waiting,
+            meeting.Now
+        );
         return new Conclusion(changes.Then(DevelopmentService.Notify(person))) { Resolution = resolution };
     }
 
     public async Task<IEnumerable<VoteOffer>> Offers(Meeting meeting)
     {
-        var ready = await database.Query<string>($"""
+        var ready = await database.Query<string>(
+            $"""
             select m.id {People(meeting)} and (
                 exists (select 1 from admission_review r where r.member = m.id)
                 or (m.category = 'Probationary' and m.joined_on <= {meeting.Day.AddYears(-1)})
-                or exists (select 1 from development d where d.member = m.id and d.stage = 'Probationary' and d.due <= {meeting.Day}))
-            """);
+                or exists (select 1 from development d where d.member = m.id and d.stage = 'Probationary'
+                    and d.due <= {meeting.Day}))
+            """
+        );
         var offers = new List<VoteOffer>();
-        foreach (var person in (await organisation.Actors(ready, default)).Values.OrderBy(static one => one.Member, StringComparer.Ordinal))
+        foreach (
+            var person in (await organisation.Actors(ready, default)).Values.OrderBy(
+                static one => one.Member,
+                StringComparer.Ordinal
+            )
+        )
         {
             foreach (var (topic, step) in Steps)
             {
-                if (await Ask(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.ExtensionMonthsLeast)) is null)
+                if (
+                    await Ask(meeting, person, topic, StepOf(meeting, topic, DevelopmentRules.ExtensionMonthsLeast))
+                    is null
+                )
                 {
                     offers.Add(new VoteOffer(topic, person.Member, Resolutions.Title(step, person.Name), Secret: true));
                 }
@@ -79,13 +115,17 @@ public sealed class BranchVotes(
     }
 
     // Only the members' meeting of the person's own branch decides.
-    private static Sql People(Meeting meeting) => $"""
-        from node n join member m on m.node = n.id
-        where {meeting.Charter.Type == GatheringType.BranchMeeting} = 1 and (m.category <> 'Probationary' or m.relation = 'Registered')
-            and ((n.id = {meeting.Charter.Node} and n.kind <> 'Group') or (n.parent = {meeting.Charter.Node} and n.kind = 'Group'))
-        """;
+    private static Sql People(Meeting meeting) =>
+        $"""
+            from node n join member m on m.node = n.id
+            where {meeting.Charter.Type
+                == GatheringType.BranchMeeting} = 1 and (m.category <> 'Probationary' or m.relation = 'Registered')
+                and ((n.id = {meeting.Charter.Node} and n.kind <> 'Group') or (n.parent = {meeting.Charter.Node}
+                    and n.kind = 'Group'))
+            """;
 
-    private static TakeStep StepOf(Meeting meeting, string topic, int months) => TakeStep.Voted(Steps[topic], meeting.Day, topic == Extension ? months : 0);
+    private static TakeStep StepOf(Meeting meeting, string topic, int months) =>
+        TakeStep.Voted(Steps[topic], meeting.Day, topic == Extension ? months : 0);
 
     private async Task<Refusal?> Ask(Meeting meeting, Actor person, string topic, TakeStep step)
     {
@@ -96,11 +136,18 @@ public sealed class BranchVotes(
         }
 
         var earlier = await Earlier(person.Member);
-        if (earlier.Any(static vote => vote.State == VoteState.Open)
-            || meeting.Votes.Any(vote => vote.Subject == person.Member && vote.State == VoteState.Closed && (vote.Topic == topic || vote.Passed))
+        if (
+            earlier.Any(static vote => vote.State == VoteState.Open)
+            || meeting.Votes.Any(vote =>
+                vote.Subject == person.Member && vote.State == VoteState.Closed && (vote.Topic == topic || vote.Passed)
+            )
             // A meeting entered later must not be dated before a vote that it would overrule or follow.
-            || (meeting.Late && await votes.VotedSince(person.Member, meeting.Charter.OpensAt, except: meeting.Charter.Id))
-            || (await admissions.Of(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting))
+            || (
+                meeting.Late
+                && await votes.VotedSince(person.Member, meeting.Charter.OpensAt, except: meeting.Charter.Id)
+            )
+            || (await admissions.Of(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting)
+        )
         {
             return DevelopmentRefusals.AdmissionDecided;
         }

@@ -2,21 +2,34 @@ using Storage;
 
 namespace Grains.Registry;
 
-/// <summary>A committee's refusal to approve an admission or a conversion can be appealed against. Undone, the resolution waits for approval again.</summary>
-public sealed class RefusedApprovals(HubDatabase database, Admissions admissions, HubCalendar calendar) : IFeature, IAppealable
+/// <summary>
+/// A committee's refusal to approve an admission or a conversion can be appealed against. Undone, the resolution waits
+/// for approval again.
+/// </summary>
+public sealed class RefusedApprovals(HubDatabase database, Admissions admissions, HubCalendar calendar)
+    : IFeature,
+        IAppealable
 {
-    /// <summary>The longest that a committee may take in a special case (发展党员工作细则). After that the resolution has lapsed.</summary>
+    /// <summary>
+    /// The longest that a committee may take in a special case (发展党员工作细则). After that the resolution has lapsed.
+    /// </summary>
     private const int MonthsMost = 6;
 
     public DecisionKind Kind => DecisionKind.Approval;
 
     public async Task<IReadOnlyList<Decision>> Against(string member)
     {
-        var refusals = await database.Query<Decision>($"""
-            select {Kind} as kind, a.id, g.node, a.decided_at as at, a.step as what, '' as reason, g.summoner as decider from admission a join gathering g on g.id = a.decided_in
-            where a.member = {member} and a.state = {AdmissionState.Rejected} and a.step in ({DevelopmentStep.Admitted}, {DevelopmentStep.Converted})
-            """);
-        return await Task.WhenAll(refusals.Select(async it => it with { TookPart = await admissions.Deciders(member, it.At) }));
+        var refusals = await database.Query<Decision>(
+            $"""
+            select {Kind} as kind, a.id, g.node, a.decided_at as at, a.step as what, '' as reason, g.summoner as decider
+                from admission a join gathering g on g.id = a.decided_in
+            where a.member = {member} and a.state = {AdmissionState.Rejected} and a.step in ({DevelopmentStep.Admitted},
+                {DevelopmentStep.Converted})
+            """
+        );
+        return await Task.WhenAll(
+            refusals.Select(async it => it with { TookPart = await admissions.Deciders(member, it.At) })
+        );
     }
 
     public async Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now)
@@ -24,9 +37,15 @@ public sealed class RefusedApprovals(HubDatabase database, Admissions admissions
         var all = await admissions.Of(member.Member, calendar.DateOf(now));
         // A later resolution has taken its place.
         var state = all[^1].Id == decision.Id ? AdmissionState.Waiting : AdmissionState.Lapsed;
-        return DevelopmentService.Notify(member).Must($"""
-            update admission set state = {state}, due = {all.Single(it => it.Id == decision.Id).Day.AddMonths(MonthsMost)}, decided_in = null, decided_at = null
-            where id = {decision.Id} and state = {AdmissionState.Rejected}
-            """);
+        return DevelopmentService
+            .Notify(member)
+            .Must(
+                $"""
+                update admission set state = {state}, due = {all.Single(it => it.Id == decision.Id).Day.AddMonths(
+                    MonthsMost
+                )}, decided_in = null, decided_at = null
+                where id = {decision.Id} and state = {AdmissionState.Rejected}
+                """
+            );
     }
 }

@@ -2,7 +2,9 @@ using Grains.Gatherings;
 
 namespace Grains.Registry;
 
-/// <summary>The wording of motions and resolutions on people. They go into the archive, so they are in Chinese only.</summary>
+/// <summary>
+/// The wording of motions and resolutions on people. They go into the archive, so they are in Chinese only.
+/// </summary>
 internal static class Resolutions
 {
     /// <param name="name">Null for the hall screen.</param>
@@ -21,7 +23,8 @@ internal static class Resolutions
     public static string OfBranch(Meeting meeting, VoteRecord vote)
     {
         var result = vote.Result!;
-        var written = result.Written > 0 ? $"（含书面意见 {result.Written} 份）"
+        var written =
+            result.Written > 0 ? $"（含书面意见 {result.Written} 份）"
             : result.Unopened > 0 ? $"（另有书面意见 {result.Unopened} 份，不影响结果，为保密未计入）"
             : "";
         return $"{meeting.Charter.NodeName}于 {Date(meeting.Day)}召开党员大会。本人主要表现：{vote.Note.TrimEnd('。')}。"

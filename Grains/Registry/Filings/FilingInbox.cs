@@ -8,7 +8,13 @@ namespace Grains.Registry;
 /// Whom a filing goes to. Of a transfer the source's superior and the target's; of a month the centre and a county's
 /// committee. The names are stored; never rename one.
 /// </summary>
-public enum FilingTo { Source, Target, Centre, County }
+public enum FilingTo
+{
+    Source,
+    Target,
+    Centre,
+    County,
+}
 
 /// <summary>
 /// A notice to one addressee: of an accepted transfer, or of a month. Queued in the transaction of what it tells,
@@ -16,9 +22,19 @@ public enum FilingTo { Source, Target, Centre, County }
 /// </summary>
 /// <param name="Body">Ids, dates and sums as JSON; no name, no number.</param>
 [method: ExplicitConstructor]
-public sealed record Filing(string Id, FilingTo To, string Addressee, string Body, DateTimeOffset? NextAt, int Attempts, string? Receipt)
+public sealed record Filing(
+    string Id,
+    FilingTo To,
+    string Addressee,
+    string Body,
+    DateTimeOffset? NextAt,
+    int Attempts,
+    string? Receipt
+)
 {
-    /// <summary>The file that goes with it, where there is one. It may be larger than memory, so it is written while it is sent.</summary>
+    /// <summary>
+    /// The file that goes with it, where there is one. It may be larger than memory, so it is written while it is sent.
+    /// </summary>
     public FilingFile? File { get; init; }
 }
 
@@ -43,7 +59,8 @@ public interface IFilingPort
 public sealed class FilingInbox(HubDatabase database, TimeProvider clock) : IFilingPort
 {
     private const string TakeSql = """
-        insert into filing_inbox (id, addressee, body, receipt, at) values (@Id, @Addressee, @Body, @Receipt, @At) on conflict do nothing
+        insert into filing_inbox (id, addressee, body, receipt, at) values (@Id, @Addressee, @Body, @Receipt, @At)
+            on conflict do nothing
         """;
 
     public async Task<string> Deliver(Filing filing, CancellationToken cancellation)
@@ -55,11 +72,20 @@ public sealed class FilingInbox(HubDatabase database, TimeProvider clock) : IFil
 
         using (var lease = await database.WriteAsync(cancellation))
         {
-            var row = new { filing.Id, filing.Addressee, filing.Body, Receipt = Ids.New("r-"), At = clock.Now() };
+            var row = new
+            {
+                filing.Id,
+                filing.Addressee,
+                filing.Body,
+                Receipt = Ids.New("r-"),
+                At = clock.Now(),
+            };
             await lease.Connection.ExecuteAsync(new CommandDefinition(TakeSql, row, cancellationToken: cancellation));
         }
 
-        return (await database.First<string>($"select receipt from filing_inbox where id = {filing.Id}", cancellation))!;
+        return (
+            await database.First<string>($"select receipt from filing_inbox where id = {filing.Id}", cancellation)
+        )!;
     }
 }
 

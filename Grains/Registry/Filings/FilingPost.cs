@@ -4,18 +4,34 @@ using Storage;
 
 namespace Grains.Registry;
 
-/// <summary>Tries once to deliver a filing. The caller stores the result, in one transaction with everything that depends on it.</summary>
-public sealed partial class FilingPost(IFilingPort port, RestoreHold hold, IOptions<TransferOptions> options, ILogger<FilingPost> log) : IFeature
+/// <summary>
+/// Tries once to deliver a filing. The caller stores the result, in one transaction with everything that depends on it.
+/// </summary>
+public sealed partial class FilingPost(
+    IFilingPort port,
+    RestoreHold hold,
+    IOptions<TransferOptions> options,
+    ILogger<FilingPost> log
+) : IFeature
 {
     private static readonly TimeSpan LongestRetry = TimeSpan.FromHours(1);
 
     /// <summary>Whether there is a receipt now, and what is to be written down: that, or when to try again.</summary>
     // A filing that was delivered and whose receipt was not written down is delivered again, under the same id.
-    public async Task<(bool IsReceipted, Changes Noted)> Send(Filing filing, DateTimeOffset now, CancellationToken cancellation = default)
+    public async Task<(bool IsReceipted, Changes Noted)> Send(
+        Filing filing,
+        DateTimeOffset now,
+        CancellationToken cancellation = default
+    )
     {
         if (await hold.IsOn())
         {
-            return (false, new Changes().Must($"update filing set next_at = {now + options.Value.FilingRetry} where id = {filing.Id} and receipt is null"));
+            return (
+                false,
+                new Changes().Must(
+                    $"update filing set next_at = {now + options.Value.FilingRetry} where id = {filing.Id} and receipt is null"
+                )
+            );
         }
 
         string? receipt = null;
@@ -28,20 +44,29 @@ public sealed partial class FilingPost(IFilingPort port, RestoreHold hold, IOpti
             LogUndelivered(filing.Id, fault.GetType().Name);
         }
 
-        var wait = TimeSpan.FromTicks(Math.Min(LongestRetry.Ticks, options.Value.FilingRetry.Ticks << Math.Min(filing.Attempts, 16)));
-        DateTimeOffset? next = receipt is null ? now + wait : null, receiptAt = receipt is null ? null : now;
-        return (receipt is not null, new Changes().Must($"""
-            update filing set attempts = {filing.Attempts + 1}, next_at = {next}, receipt = {receipt}, receipt_at = {receiptAt}
-            where id = {filing.Id} and receipt is null
-            """));
+        var wait = TimeSpan.FromTicks(
+            Math.Min(LongestRetry.Ticks, options.Value.FilingRetry.Ticks << Math.Min(filing.Attempts, 16))
+        );
+        DateTimeOffset? next = receipt is null ? now + wait : null,
+            receiptAt = receipt is null ? null : now;
+        return (
+            receipt is not null,
+            new Changes().Must(
+                $"""
+                update filing set attempts = {filing.Attempts
+                    + 1}, next_at = {next}, receipt = {receipt}, receipt_at = {receiptAt}
+                where id = {filing.Id} and receipt is null
+                """
+            )
+        );
     }
 
-
     /// <summary>Puts a filing into the queue, once.</summary>
-    public static Sql Queue(string id, string matter, FilingTo to, string addressee, string body, DateTimeOffset at) => $"""
-        insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
-        values ({id}, {matter}, {to}, {addressee}, {body}, {at}, {at}, 0) on conflict do nothing
-        """;
+    public static Sql Queue(string id, string matter, FilingTo to, string addressee, string body, DateTimeOffset at) =>
+        $"""
+            insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
+            values ({id}, {matter}, {to}, {addressee}, {body}, {at}, {at}, 0) on conflict do nothing
+            """;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Filing {Id} was not delivered: {Fault}")]
     private partial void LogUndelivered(string id, string fault);

@@ -5,8 +5,18 @@ public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, 
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var invitation = request.By.Relation == Relation.Registered ? null : await invitations.Open(request.Member, request.Now, cancellation);
+        var invitation =
+            request.By.Relation == Relation.Registered
+                ? null
+                : await invitations.Open(request.Member, request.Now, cancellation);
         return invitation is { Answer: null } && invitation.At > request.Since
-            ? [new NoticeView(NoticeKind.TransferInvitation, invitation.Transfer, "", "", invitation.At) { Title = invitation.TargetName }] : [];
+            ?
+            [
+                new NoticeView(NoticeKind.TransferInvitation, invitation.Transfer, "", "", invitation.At)
+                {
+                    Title = invitation.TargetName,
+                },
+            ]
+            : [];
     }
 }

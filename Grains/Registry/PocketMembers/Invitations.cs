@@ -6,7 +6,12 @@ using Storage;
 namespace Grains.Registry;
 
 /// <summary>What a member says to an invitation. The names are stored; never rename one.</summary>
-public enum InvitationAnswer { Accept, Later, Elsewhere }
+public enum InvitationAnswer
+{
+    Accept,
+    Later,
+    Elsewhere,
+}
 
 /// <summary>请他转入.</summary>
 /// <param name="Target">The branch; absent: the one on whose roster the member stands.</param>
@@ -19,45 +24,83 @@ public sealed record AnswerInvitation(string? RequestId, InvitationAnswer? Answe
 /// <param name="Transfer">The id that the case gets.</param>
 [method: ExplicitConstructor]
 public sealed record Invitation(
-    [property: JsonIgnore] string Id, string Transfer, [property: JsonIgnore] string Node, [property: JsonIgnore] string Target, string TargetName,
-    [property: JsonIgnore] string MadeBy, string ByName, DateTimeOffset At, InvitationAnswer? Answer);
+    [property: JsonIgnore] string Id,
+    string Transfer,
+    [property: JsonIgnore] string Node,
+    [property: JsonIgnore] string Target,
+    string TargetName,
+    [property: JsonIgnore] string MadeBy,
+    string ByName,
+    DateTimeOffset At,
+    InvitationAnswer? Answer
+);
 
 /// <summary>
 /// Invitations to transfer in. One is no case yet, so it holds up neither the member's own transfer nor that of their
 /// unit; accepting it opens the case and sends it off.
 /// </summary>
-public sealed class Invitations(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, PrivacyService privacy, TransferService transfers, TransferQueries cases)
-    : IFeature, INodeEnds
+public sealed class Invitations(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    PrivacyService privacy,
+    TransferService transfers,
+    TransferQueries cases
+) : IFeature, INodeEnds
 {
     private const string Notice = "transfer";
 
-    public Task<Refusal?> Invite(Actor by, string member, InviteMember asked) => commands.Run(by.Member, asked.RequestId, $"{member}/invite", async now =>
-    {
-        if (await organisation.Actor(member, default) is not { } it || !TransferRights.Covers(by, it.Path)
-            || !Privacy.Shows(by, new Subject(member, it.Path), await privacy.OfAsync(member)))
+    public Task<Refusal?> Invite(Actor by, string member, InviteMember asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{member}/invite", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await organisation.Actor(member, default) is not { } it
+                || !TransferRights.Covers(by, it.Path)
+                || !Privacy.Shows(by, new Subject(member, it.Path), await privacy.OfAsync(member))
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var target = await organisation.Node(asked.Target ?? it.Node, default);
-        return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation) ? TransferRefusals.Pocket
-            : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path) ? TransferRefusals.Target
-            : await cases.RunningOf(member) is not null ? TransferRefusals.Running
-            : await cases.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
-            : new Changes()
-                .Must(PocketService.Sought(by, asked.RequestId!, OutreachWay.Invitation, "", Ids.New("t-"), member, it.Node, now, target.Id))
-                .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
-                .Audit(PocketActions.Invite, member, target.Id).Tell(member, Notice, member);
-    });
+            var target = await organisation.Node(asked.Target ?? it.Node, default);
+            return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation)
+                    ? TransferRefusals.Pocket
+                : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path)
+                    ? TransferRefusals.Target
+                : await cases.RunningOf(member) is not null ? TransferRefusals.Running
+                : await cases.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
+                : new Changes()
+                    .Must(
+                        PocketService.Sought(
+                            by,
+                            asked.RequestId!,
+                            OutreachWay.Invitation,
+                            "",
+                            Ids.New("t-"),
+                            member,
+                            it.Node,
+                            now,
+                            target.Id
+                        )
+                    )
+                    .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
+                    .Audit(PocketActions.Invite, member, target.Id)
+                    .Tell(member, Notice, member);
+        });
 
     public async Task<Refusal?> Answer(Actor by, string transfer, AnswerInvitation asked, DateTimeOffset now)
     {
         if (asked.Answer == InvitationAnswer.Accept)
         {
             // A second tap finds the case that the first one opened.
-            return (await Open(by.Member, now) is { } open && open.Transfer == transfer ? open.Target : null) is { } target
-                ? await transfers.Begin(by, new BeginTransfer(asked.RequestId, transfer, target, "", TransferReason.Work, "", true, null))
-                : (await cases.Find(transfer))?.Member == by.Member ? null : Rulebook.NotFound;
+            return (await Open(by.Member, now) is { } open && open.Transfer == transfer ? open.Target : null)
+                    is { } target
+                    ? await transfers.Begin(
+                        by,
+                        new BeginTransfer(asked.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
+                    )
+                : (await cases.Find(transfer))?.Member == by.Member ? null
+                : Rulebook.NotFound;
         }
 
         return await commands.Run(by.Member, asked.RequestId, $"{transfer}/{asked.Answer}", async at =>
@@ -67,29 +110,45 @@ public sealed class Invitations(CommandRunner commands, HubDatabase database, IO
                 : asked.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
                 : PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints ? TransferRefusals.Text
                 : new Changes()
-                    .Must($"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')")
-                    .Audit(PocketActions.Answer, by.Member, $"{answer}").Tell(by.Member, Notice, transfer).Tell(it.MadeBy, Notice, transfer);
+                    .Must(
+                        $"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')"
+                    )
+                    .Audit(PocketActions.Answer, by.Member, $"{answer}")
+                    .Tell(by.Member, Notice, transfer)
+                    .Tell(it.MadeBy, Notice, transfer);
         });
     }
 
     /// <summary>The member's latest invitation, as long as they can accept it.</summary>
-    public Task<Invitation?> Open(string member, DateTimeOffset now, CancellationToken cancellation = default) => database.First<Invitation>($"""
-        select o.id, o.transfer, o.node, o.target, n.name as target_name, o.made_by, o.made_by_name as by_name, o.at, o.answer
-        from outreach o join node n on n.id = o.target join member m on m.id = o.member
-        where o.member = {member} and o.counts_until > {now} and (o.answer is null or o.answer = 'Later') and n.dissolved_at is null and {PocketService.IsAway}
-            and not exists (select 1 from outreach later where later.member = o.member and later.at > o.at and later.target is not null)
-            and not exists (select 1 from transfer t where t.id = o.transfer)
-            and not exists (select 1 from transfer_member x where x.member = o.member and x.running = 1)
-        """, cancellation);
+    public Task<Invitation?> Open(string member, DateTimeOffset now, CancellationToken cancellation = default) =>
+        database.First<Invitation>(
+            $"""
+            select o.id, o.transfer, o.node, o.target, n.name as target_name, o.made_by, o.made_by_name as by_name,
+                o.at, o.answer
+            from outreach o join node n on n.id = o.target join member m on m.id = o.member
+            where o.member = {member} and o.counts_until > {now} and (o.answer is null or o.answer = 'Later')
+                and n.dissolved_at is null and {PocketService.IsAway}
+                and not exists (select 1 from outreach later where later.member = o.member and later.at > o.at
+                    and later.target is not null)
+                and not exists (select 1 from transfer t where t.id = o.transfer)
+                and not exists (select 1 from transfer_member x where x.member = o.member and x.running = 1)
+            """,
+            cancellation
+        );
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update outreach set node = {into}, target = case when target = {node} then {into} else target end where node = {node}")
-        .May($"update declaration set grid = {into} where grid = {node}")
-        .May($"update declaration set node = {into} where node = {node} and state = 'Waiting'");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May(
+                $"update outreach set node = {into}, target = case when target = {node} then {into} else target end where node = {node}"
+            )
+            .May($"update declaration set grid = {into} where grid = {node}")
+            .May($"update declaration set node = {into} where node = {node} and state = 'Waiting'");
 
     // Who came by the card of a grid that ends is still owed an answer.
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
-        changes.May($"update declaration set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = 'Waiting'");
+        changes.May(
+            $"update declaration set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = 'Waiting'"
+        );
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

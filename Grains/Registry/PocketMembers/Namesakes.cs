@@ -12,46 +12,91 @@ public sealed record TellApart(string? RequestId);
 /// <param name="OtherNodeName">Absent where the reader may not see the other one.</param>
 [method: ExplicitConstructor]
 public sealed record Namesake(
-    string? Member, string? Name, Relation Relation, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] string Other, string? OtherNodeName,
-    [property: JsonIgnore] string OtherPath);
+    string? Member,
+    string? Name,
+    Relation Relation,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    [property: JsonIgnore] string Other,
+    string? OtherNodeName,
+    [property: JsonIgnore] string OtherPath
+);
 
 /// <summary>Members on two rosters with the same name and phone. The hub says so and never merges them.</summary>
-public sealed class Namesakes(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, DistrictTotals districts) : IFeature, ITallies
+public sealed class Namesakes(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    DistrictTotals districts
+) : IFeature, ITallies
 {
     public Task<IReadOnlyList<Namesake>> Below(string path, ListMark after, CancellationToken cancellation = default) =>
-        districts.Page(path, Any, static any => any, after, stretch => Read(stretch, after, cancellation), cancellation: cancellation);
+        districts.Page(
+            path,
+            Any,
+            static any => any,
+            after,
+            stretch => Read(stretch, after, cancellation),
+            cancellation: cancellation
+        );
 
     IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Any];
 
     /// <summary>Holds for both of a pair, so it takes an officer who keeps the files of one of them.</summary>
-    public Task<Refusal?> TellApart(Actor by, string member, TellApart asked) => commands.Run(by.Member, asked.RequestId, $"{member}/apart", async now =>
-    {
-        if (await organisation.Actor(member, default) is not { } it || Rights.AskPersonnel(by, it.Path) is not null || member == by.Member)
+    public Task<Refusal?> TellApart(Actor by, string member, TellApart asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{member}/apart", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await organisation.Actor(member, default) is not { } it
+                || Rights.AskPersonnel(by, it.Path) is not null
+                || member == by.Member
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var others = await database.Query<string>($"select y.id from member m join member y on y.phone = m.phone where m.id = {member} and y.id in (select x.id {Others(it.Path)})");
-        return new Changes().Audit(PocketActions.Namesakes, member).Insert(
-            $"namesake (member, other, decided_by, at)", others.SelectMany(other => new[] { (One: member, Other: other), (One: other, Other: member) }),
-            pair => $"{pair.One}, {pair.Other}, {by.Member}, {now}", $"on conflict do nothing");
-    });
+            var others = await database.Query<string>(
+                $"select y.id from member m join member y on y.phone = m.phone where m.id = {member} and y.id in (select x.id {Others(it.Path)})"
+            );
+            return new Changes()
+                .Audit(PocketActions.Namesakes, member)
+                .Insert(
+                    $"namesake (member, other, decided_by, at)",
+                    others.SelectMany(other => new[] { (One: member, Other: other), (One: other, Other: member) }),
+                    pair => $"{pair.One}, {pair.Other}, {by.Member}, {now}",
+                    $"on conflict do nothing"
+                );
+        });
 
     /// <summary>The members <c>x</c> of the same tree who are perhaps one person with the member <c>m</c>.</summary>
-    internal static Sql Others(string path) => $"""
-        from member x cross join node r
-        where x.phone = m.phone and x.name = m.name and x.id <> m.id and r.id = x.node and substr(r.path, 2, length({Subtree.RootOf(path)})) = {Subtree.RootOf(path)}
-            and not exists (select 1 from namesake s where s.member = m.id and s.other = x.id)
-        """;
+    internal static Sql Others(string path) =>
+        $"""
+            from member x cross join node r
+            where x.phone = m.phone and x.name = m.name and x.id <> m.id and r.id = x.node and substr(r.path, 2, length({Subtree.RootOf(
+                path
+            )})) = {Subtree.RootOf(path)}
+                and not exists (select 1 from namesake s where s.member = m.id and s.other = x.id)
+            """;
 
-    private Tally<bool> Any => new("namesakes", async (stretch, _) => (await Read(stretch, ListMark.Start, default)).Count > 0);
+    private Tally<bool> Any =>
+        new("namesakes", async (stretch, _) => (await Read(stretch, ListMark.Start, default)).Count > 0);
 
-    private Task<IReadOnlyList<Namesake>> Read(Stretch stretch, ListMark after, CancellationToken cancellation) => database.Query<Namesake>($"""
-        select p.member, p.name, p.relation, p.node_name, p.path, p.other, k.name as other_node_name, k.path as other_path
-        from (
-            select m.id as member, m.name, m.relation, n.name as node_name, n.path, (select min(x.id) {Others(stretch.From)}) as other
-            from node n cross join member m where {after.After(stretch, $"m.id")} and m.node = n.id and exists (select 1 {Others(stretch.From)})
-            order by n.path, m.id limit {ListMark.PageSize}) p
-        join member y on y.id = p.other join node k on k.id = y.node order by p.path, p.member
-        """, cancellation);
+    private Task<IReadOnlyList<Namesake>> Read(Stretch stretch, ListMark after, CancellationToken cancellation) =>
+        database.Query<Namesake>(
+            $"""
+            select p.member, p.name, p.relation, p.node_name, p.path, p.other, k.name as other_node_name,
+                k.path as other_path
+            from (
+                select m.id as member, m.name, m.relation, n.name as node_name, n.path, (select min(x.id) {Others(
+                stretch.From
+            )}) as other
+                from node n cross join member m where {after.After(
+                stretch,
+                $"m.id"
+            )} and m.node = n.id and exists (select 1 {Others(stretch.From)})
+                order by n.path, m.id limit {ListMark.PageSize}) p
+            join member y on y.id = p.other join node k on k.id = y.node order by p.path, p.member
+            """,
+            cancellation
+        );
 }

@@ -25,7 +25,12 @@ public sealed record AddPartner(string? Card);
 /// Signs what this installation says to another, and checks what another has said (ECDSA P-256). The two never call each other:
 /// people carry the text, as a QR code or pasted.
 /// </summary>
-public sealed class Partners(HubDatabase database, CommandRunner commands, IOptions<InboxOptions> hub, TimeProvider clock) : IFeature
+public sealed class Partners(
+    HubDatabase database,
+    CommandRunner commands,
+    IOptions<InboxOptions> hub,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>What fits into a QR code.</summary>
     private const int TextMost = 2_300;
@@ -34,37 +39,60 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
     // Chinese stays unescaped, which halves the QR code.
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectNullableAnnotations = true,
         Converters = { new JsonStringEnumConverter(allowIntegerValues: false) },
     };
 
-    public Task<IReadOnlyList<Partner>> All() => database.Query<Partner>($"select id, name, url, public_key from partner order by name, id");
+    public Task<IReadOnlyList<Partner>> All() =>
+        database.Query<Partner>($"select id, name, url, public_key from partner order by name, id");
 
     public async Task<PartnersView> Read()
     {
-        var name = await database.First<string>($"select name from node where parent is null and substr(id, 1, 2) = 'b-' order by created_at limit 1");
+        var name = await database.First<string>(
+            $"select name from node where parent is null and substr(id, 1, 2) = 'b-' order by created_at limit 1"
+        );
         var key = (await Key()).Public;
-        return new PartnersView(Encode(new OwnCard(name ?? hub.Value.Url.Host, hub.Value.Url.GetLeftPart(UriPartial.Authority), key)), IdOf(key), await All());
+        return new PartnersView(
+            Encode(new OwnCard(name ?? hub.Value.Url.Host, hub.Value.Url.GetLeftPart(UriPartial.Authority), key)),
+            IdOf(key),
+            await All()
+        );
     }
 
     public async Task<Refusal?> Add(Operator by, AddPartner asked)
     {
-        if (Decode<OwnCard>(asked.Card?.Trim()) is not { Name: not null, Key: not null } card || !IsKey(card.Key) || card.Key == (await Key()).Public
-            || !Uri.TryCreate(card.Url, UriKind.Absolute, out var url) || url is not { Scheme: "https" or "http", UserInfo: "" }
-            || PlainText.Clean(card.Name) is var name && PlainText.CodePoints(name) is 0 or > TransferLimits.PlaceCodePoints)
+        if (
+            Decode<OwnCard>(asked.Card?.Trim()) is not { Name: not null, Key: not null } card
+            || !IsKey(card.Key)
+            || card.Key == (await Key()).Public
+            || !Uri.TryCreate(card.Url, UriKind.Absolute, out var url)
+            || url is not { Scheme: "https" or "http", UserInfo: "" }
+            || PlainText.Clean(card.Name) is var name
+                && PlainText.CodePoints(name) is 0 or > TransferLimits.PlaceCodePoints
+        )
         {
             return TransferRefusals.PartnerCard;
         }
 
         return await commands.Run(
-            new Changes().Audit(PartnerActions.Add, IdOf(card.Key), url.Host).Must($"""
-                insert into partner (id, name, url, public_key, at) values ({IdOf(card.Key)}, {name}, {url.GetLeftPart(UriPartial.Authority)}, {card.Key}, {clock.Now()})
-                on conflict (id) do update set name = excluded.name, url = excluded.url
-                """),
-            by.Id);
+            new Changes()
+                .Audit(PartnerActions.Add, IdOf(card.Key), url.Host)
+                .Must(
+                    $"""
+                    insert into partner (id, name, url, public_key, at) values ({IdOf(
+                        card.Key
+                    )}, {name}, {url.GetLeftPart(UriPartial.Authority)}, {card.Key}, {clock.Now()})
+                    on conflict (id) do update set name = excluded.name, url = excluded.url
+                    """
+                ),
+            by.Id
+        );
     }
 
-    public Task<Refusal?> Remove(Operator by, string id) => commands.Run(new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id), by.Id);
+    public Task<Refusal?> Remove(Operator by, string id) =>
+        commands.Run(new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id), by.Id);
 
     /// <summary>A link that opens the message at the partner. It follows the #, so no server's log gets it.</summary>
     internal async Task<string> Sign(Partner to, LetterMessage message)
@@ -86,7 +114,11 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
     /// <summary>Takes a link, or what follows its #.</summary>
     internal async Task<(Refusal? Refusal, Partner From, LetterMessage Message)> Verify(string? text)
     {
-        if (text?.Trim().Split('#')[^1].Split('.') is not [var body, var signature] || Decode<LetterMessage>(body) is not { } message || !Base64Url.IsValid(signature))
+        if (
+            text?.Trim().Split('#')[^1].Split('.') is not [var body, var signature]
+            || Decode<LetterMessage>(body) is not { } message
+            || !Base64Url.IsValid(signature)
+        )
         {
             return (TransferRefusals.LetterForged, null!, null!);
         }
@@ -96,12 +128,12 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
             return (TransferRefusals.LetterStranger, null!, null!);
         }
 
-        var refusal = !Verifies(from.PublicKey, body, Base64Url.DecodeFromChars(signature)) ? TransferRefusals.LetterForged
+        var refusal =
+            !Verifies(from.PublicKey, body, Base64Url.DecodeFromChars(signature)) ? TransferRefusals.LetterForged
             : message.To != IdOf((await Key()).Public) ? TransferRefusals.LetterElsewhere
             : null;
         return (refusal, from, message);
     }
-
 
     public static Sql ForgetKey => $"delete from letter_key";
 
@@ -127,10 +159,14 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
         }
 
         using var made = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        await database.Execute($"""
+        await database.Execute(
+            $"""
             insert into letter_key (id, public_key, secret)
-            values (1, {Convert.ToBase64String(made.ExportSubjectPublicKeyInfo())}, {Convert.ToBase64String(made.ExportPkcs8PrivateKey())}) on conflict do nothing
-            """);
+            values (1, {Convert.ToBase64String(made.ExportSubjectPublicKeyInfo())}, {Convert.ToBase64String(
+                made.ExportPkcs8PrivateKey()
+            )}) on conflict do nothing
+            """
+        );
         return await Key();
     }
 
@@ -148,16 +184,20 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
         }
     }
 
-    private static string IdOf(string key) => Convert.ToHexStringLower(SHA256.HashData(Convert.FromBase64String(key)), 0, FingerprintBytes);
+    private static string IdOf(string key) =>
+        Convert.ToHexStringLower(SHA256.HashData(Convert.FromBase64String(key)), 0, FingerprintBytes);
 
-    private static string Encode<T>(T value) => Base64Url.EncodeToString(JsonSerializer.SerializeToUtf8Bytes(value, Json));
+    private static string Encode<T>(T value) =>
+        Base64Url.EncodeToString(JsonSerializer.SerializeToUtf8Bytes(value, Json));
 
     private static T? Decode<T>(string? text)
         where T : class
     {
         try
         {
-            return text is { Length: <= TextMost } ? JsonSerializer.Deserialize<T>(Base64Url.DecodeFromChars(text), Json) : null;
+            return text is { Length: <= TextMost }
+                ? JsonSerializer.Deserialize<T>(Base64Url.DecodeFromChars(text), Json)
+                : null;
         }
         catch (Exception fault) when (fault is FormatException or JsonException)
         {

@@ -10,7 +10,11 @@ public sealed class TransferDossiers : IFeature, ISensitiveData
     public Sql Count(string member) => $"select count(*) from transfer_paper where {Dossiers(member)}";
 
     public Task<Changes> Forget(Actor by) =>
-        Task.FromResult(new Changes().May(MediaStore.Remove(Dossiers(by.Member))).May($"delete from transfer_paper where {Dossiers(by.Member)}"));
+        Task.FromResult(
+            new Changes()
+                .May(MediaStore.Remove(Dossiers(by.Member)))
+                .May($"delete from transfer_paper where {Dossiers(by.Member)}")
+        );
 
     private static Sql Dossiers(string member) => $"transfer in (select id from transfer where member = {member})";
 }

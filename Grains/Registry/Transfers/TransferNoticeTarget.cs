@@ -9,7 +9,9 @@ public sealed class TransferNoticeTarget : IFeature, INoticeTarget, IWaitingPlac
 
     public NoticeKind Kind => NoticeKind.Transfer;
 
-    public Sql Title(string member, DateTimeOffset now) => $"select f.target_name from transfer f where f.id = i.place and f.member = i.member";
+    public Sql Title(string member, DateTimeOffset now) =>
+        $"select f.target_name from transfer f where f.id = i.place and f.member = i.member";
 
-    public string? Link(string place, string line, Urgency urgency) => place.StartsWith(Prefix, StringComparison.Ordinal) ? $"/transfer/{place}" : null;
+    public string? Link(string place, string line, Urgency urgency) =>
+        place.StartsWith(Prefix, StringComparison.Ordinal) ? $"/transfer/{place}" : null;
 }

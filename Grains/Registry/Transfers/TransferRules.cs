@@ -5,37 +5,66 @@ using Grains.Organisation;
 
 namespace Grains.Registry;
 
-/// <summary>Decides about a case: who may, and what comes of it. Pure. No changes and no refusal: it has been done already.</summary>
+/// <summary>
+/// Decides about a case: who may, and what comes of it. Pure. No changes and no refusal: it has been done already.
+/// </summary>
 /// <param name="standings">Of those who move, as they are now.</param>
 internal sealed class TransferRules(
-    Transfer it, TransferMap map, IReadOnlyList<TransferPaper> papers, IReadOnlyList<Standing> standings, TransferOptions options, WorkingDays days,
-    HubCalendar calendar, DateTimeOffset now)
+    Transfer it,
+    TransferMap map,
+    IReadOnlyList<TransferPaper> papers,
+    IReadOnlyList<Standing> standings,
+    TransferOptions options,
+    WorkingDays days,
+    HubCalendar calendar,
+    DateTimeOffset now
+)
 {
     private const string Notice = "transfer";
-    private static readonly JsonSerializerOptions AbsentNulls = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions AbsentNulls = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     private DateTimeOffset NewExpiry => calendar.LastMoment(now, TransferLimits.ExpiryDays);
 
     /// <summary>Also before the clock has had its turn.</summary>
     private bool HasExpired => TransferPath.IsRunning(it.State) && it.ExpiresAt <= now;
 
-    public Changes Decide(Actor by, TransferCommand command) => command switch
-    {
-        SendTransfer when HasExpired && by.Member == it.Member => TransferRefusals.Closed,
-        SendTransfer => Send(by),
-        AdvanceTransfer { From: { } from } advance => Advance(by, from, (advance.Letter ?? "").Trim(), advance.Days ?? TransferLimits.LetterDays),
-        ReturnTransfer back => Return(by, PlainText.Clean(back.Why)),
-        WithdrawTransfer => Withdraw(by),
-        PutPaper { Slot: { } slot, Media: { } media } put when Enum.IsDefined(slot) => Put(by, new TransferPaper(slot, media, put.Sha256, now, by.Member)),
-        CheckPaper { Slot: { } slot, Accepted: { } accepted } check => Check(by, slot, accepted, PlainText.Clean(check.Why)),
-        ReachOut { Way: { } way } reach => Reach(by, way, PlainText.Clean(reach.Note), reach.RequestId!),
-        _ => Rulebook.Invalid,
-    };
+    public Changes Decide(Actor by, TransferCommand command) =>
+        command switch
+        {
+            SendTransfer when HasExpired && by.Member == it.Member => TransferRefusals.Closed,
+            SendTransfer => Send(by),
+            AdvanceTransfer { From: { } from } advance => Advance(
+                by,
+                from,
+                (advance.Letter ?? "").Trim(),
+                advance.Days ?? TransferLimits.LetterDays
+            ),
+            ReturnTransfer back => Return(by, PlainText.Clean(back.Why)),
+            WithdrawTransfer => Withdraw(by),
+            PutPaper { Slot: { } slot, Media: { } media } put when Enum.IsDefined(slot) => Put(
+                by,
+                new TransferPaper(slot, media, put.Sha256, now, by.Member)
+            ),
+            CheckPaper { Slot: { } slot, Accepted: { } accepted } check => Check(
+                by,
+                slot,
+                accepted,
+                PlainText.Clean(check.Why)
+            ),
+            ReachOut { Way: { } way } reach => Reach(by, way, PlainText.Clean(reach.Note), reach.RequestId!),
+            _ => Rulebook.Invalid,
+        };
 
     /// <summary>Opens the case and passes these states at once: none for a draft.</summary>
     public Changes Open(Actor by, IEnumerable<string> members, params TransferState[] states)
     {
-        var place = it.Kind == TransferKind.Unit ? map.Source.FirstOrDefault(node => TransferRights.Holds(by, node.Id))?.Name : null;
+        var place =
+            it.Kind == TransferKind.Unit
+                ? map.Source.FirstOrDefault(node => TransferRights.Holds(by, node.Id))?.Name
+                : null;
         var changes = Pass(it with { ExpiresAt = NewExpiry }, by, place ?? "", states);
         foreach (var member in members)
         {
@@ -66,31 +95,68 @@ internal sealed class TransferRules(
 
         if (!it.Reminded && it.Deadline > now)
         {
-            return Save(it with { Reminded = true, AlarmAt = it.Deadline }, null, ("reminded", it.State, it.DeskName ?? "", ""));
+            return Save(
+                it with
+                {
+                    Reminded = true,
+                    AlarmAt = it.Deadline,
+                },
+                null,
+                ("reminded", it.State, it.DeskName ?? "", "")
+            );
         }
 
         var above = map.Above(it.Turn, it.Above ?? desk, it.Member);
-        var next = above is null ? it with { AlarmAt = null } : it with { Above = above.Id, AboveName = above.Name, AlarmAt = days.EndOf(now, options.StepDays) };
+        var next = above is null
+            ? it with
+            {
+                AlarmAt = null,
+            }
+            : it with
+            {
+                Above = above.Id,
+                AboveName = above.Name,
+                AlarmAt = days.EndOf(now, options.StepDays),
+            };
         return Save(next, null, ("escalated", it.State, above?.Name ?? it.DeskName ?? "", ""));
     }
 
-    /// <summary>The case was given up here, but its letter has been accepted elsewhere. Nobody is registered twice, so the member leaves.</summary>
+    /// <summary>
+    /// The case was given up here, but its letter has been accepted elsewhere. Nobody is registered twice, so the
+    /// member leaves.
+    /// </summary>
     public Changes AcceptLate(Actor by) =>
         by.Member == it.Member ? TransferRefusals.Self
-        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id) ? TransferRefusals.Hands
-        : new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}").Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
+        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id)
+            ? TransferRefusals.Hands
+        : new Changes()
+            .Must($"update transfer_member set running = 1 where transfer = {it.Id}")
+            .Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
 
     /// <summary>Its return was annulled on appeal: it waits again in the state in which it was returned.</summary>
-    public Changes Resume(Actor reviewer, TransferState state) => new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}")
-        .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = NewExpiry }, reviewer, "", state));
+    public Changes Resume(Actor reviewer, TransferState state) =>
+        new Changes()
+            .Must($"update transfer_member set running = 1 where transfer = {it.Id}")
+            .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = NewExpiry }, reviewer, "", state));
 
     /// <summary>Both addressees have receipted.</summary>
-    public Changes File() => Save(it with { State = TransferState.Filed, Since = now, ClosedAt = now }, null, ("filed", TransferState.Filed, "", ""));
+    public Changes File() =>
+        Save(
+            it with
+            {
+                State = TransferState.Filed,
+                Since = now,
+                ClosedAt = now,
+            },
+            null,
+            ("filed", TransferState.Filed, "", "")
+        );
 
     private Changes Send(Actor by) =>
         by.Member != it.Member ? TransferRefusals.Owner
         : it.State == TransferState.Draft ? Pass(it, by, "", TransferPath.Yes(it.Kind, it.State, paper: false))
-        : TransferPath.IsPast(TransferState.Draft, it.State) ? new Changes() : TransferRefusals.Closed;
+        : TransferPath.IsPast(TransferState.Draft, it.State) ? new Changes()
+        : TransferRefusals.Closed;
 
     private Changes Advance(Actor by, TransferState from, string letter, int validity)
     {
@@ -101,21 +167,33 @@ internal sealed class TransferRules(
 
         var (issues, receives) = (it.State == TransferState.SourceBranchOk, it.State == TransferState.InTransit);
         var shown = papers.Any(static p => p is { Slot: PaperSlot.CommitteeLetter, Accepted: not false });
-        var refusal = TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
+        var refusal =
+            TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
             : from != it.State ? TransferRefusals.State
-            : AskHands(by) ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
-            ?? (letter.Length > TransferLimits.LetterLength || letter.Any(char.IsControl)
-                || (issues && letter.Length > 0 && validity is < 1 or > TransferLimits.LetterDays)
-                || (issues && letter.Length == 0 && it.Kind == TransferKind.Out)
-                || (receives && letter.Length == 0 && it.Kind == TransferKind.In && !shown) ? TransferRefusals.Letter : null);
+            : AskHands(by)
+                ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
+                ?? (
+                    letter.Length > TransferLimits.LetterLength
+                    || letter.Any(char.IsControl)
+                    || (issues && letter.Length > 0 && validity is < 1 or > TransferLimits.LetterDays)
+                    || (issues && letter.Length == 0 && it.Kind == TransferKind.Out)
+                    || (receives && letter.Length == 0 && it.Kind == TransferKind.In && !shown)
+                        ? TransferRefusals.Letter
+                        : null
+                );
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var next = letter.Length > 0 && (issues || receives)
-            ? it with { LetterNumber = letter, LetterUntil = issues ? now.AddDays(validity) : it.LetterUntil }
-            : it;
+        var next =
+            letter.Length > 0 && (issues || receives)
+                ? it with
+                {
+                    LetterNumber = letter,
+                    LetterUntil = issues ? now.AddDays(validity) : it.LetterUntil,
+                }
+                : it;
         var place = it.Above is not null && !TransferRights.Holds(by, it.Desk) ? it.AboveName! : it.DeskName ?? "";
         var yes = TransferPath.Yes(it.Kind, it.State, letter.Length > 0);
         return yes[^1] == TransferState.TargetBranchAccepted ? Accept(next, by, place) : Pass(next, by, place, yes);
@@ -131,7 +209,9 @@ internal sealed class TransferRules(
     private Changes Withdraw(Actor by)
     {
         // A unit's case belongs to the committee of its source, and to the officer above who opened it.
-        var own = it.Member is { } member ? member == by.Member : TransferRights.Holds(by, it.SourceOffice) || TransferRights.Opened(by, it, map.Source);
+        var own = it.Member is { } member
+            ? member == by.Member
+            : TransferRights.Holds(by, it.SourceOffice) || TransferRights.Opened(by, it, map.Source);
         return !own ? TransferRefusals.Owner
             : it.State == TransferState.Withdrawn ? new Changes()
             : !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
@@ -140,7 +220,8 @@ internal sealed class TransferRules(
 
     private Changes Put(Actor by, TransferPaper paper) =>
         !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
-        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AskHands(by) is not null ? TransferRefusals.Hands
+        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AskHands(by) is not null
+            ? TransferRefusals.Hands
         : papers.Any(held => held.Slot == paper.Slot && held.Accepted == true) ? TransferRefusals.Paper
         : Place(paper, by, "paper", $"{paper.Slot}");
 
@@ -155,26 +236,50 @@ internal sealed class TransferRules(
             : !accepted && PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? TransferRefusals.Reason
             : paper.Accepted == accepted ? new Changes()
             : Place(
-                paper with { Accepted = accepted, CheckedBy = by.Member, CheckedName = by.Name, CheckedAt = now, Why = accepted ? null : why },
-                by, accepted ? "verified" : "rejected", accepted ? $"{slot}" : why);
+                paper with
+                {
+                    Accepted = accepted,
+                    CheckedBy = by.Member,
+                    CheckedName = by.Name,
+                    CheckedAt = now,
+                    Why = accepted ? null : why,
+                },
+                by,
+                accepted ? "verified" : "rejected",
+                accepted ? $"{slot}" : why
+            );
     }
 
-    private Changes Place(TransferPaper paper, Actor by, string action, string note) => Save(it, by, (action, it.State, "", note)).Must($"""
-        insert into transfer_paper (transfer, slot, media, sha256, at, put_by, accepted, checked_by, checked_name, checked_at, why)
-        values ({it.Id}, {paper.Slot}, {paper.Media}, {paper.Sha256}, {paper.At}, {paper.PutBy}, {paper.Accepted}, {paper.CheckedBy}, {paper.CheckedName},
-            {paper.CheckedAt}, {paper.Why})
-        on conflict (transfer, slot) do update set media = excluded.media, sha256 = excluded.sha256, at = excluded.at, put_by = excluded.put_by,
-            accepted = excluded.accepted, checked_by = excluded.checked_by, checked_name = excluded.checked_name, checked_at = excluded.checked_at,
-            why = excluded.why
-        """);
+    private Changes Place(TransferPaper paper, Actor by, string action, string note) =>
+        Save(it, by, (action, it.State, "", note))
+            .Must(
+                $"""
+                insert into transfer_paper (transfer, slot, media, sha256, at, put_by, accepted, checked_by,
+                    checked_name, checked_at, why)
+                values ({it.Id}, {paper.Slot}, {paper.Media}, {paper.Sha256}, {paper.At}, {paper.PutBy},
+                    {paper.Accepted}, {paper.CheckedBy}, {paper.CheckedName},
+                    {paper.CheckedAt}, {paper.Why})
+                on conflict (transfer, slot) do update set media = excluded.media, sha256 = excluded.sha256,
+                    at = excluded.at, put_by = excluded.put_by,
+                    accepted = excluded.accepted, checked_by = excluded.checked_by,
+                        checked_name = excluded.checked_name, checked_at = excluded.checked_at,
+                    why = excluded.why
+                """
+            );
 
     private Changes Reach(Actor by, OutreachWay way, string note, string request)
     {
-        var pocket = it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
-        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
-            : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice) ? TransferRefusals.Hands
+        var pocket =
+            it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
+        return !Enum.IsDefined(way)
+            || way == OutreachWay.Invitation
+            || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints
+                ? TransferRefusals.Text
+            : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice)
+                ? TransferRefusals.Hands
             : !pocket || it.Member is null ? TransferRefusals.Pocket
-            : Save(it, by, ("sought", it.State, "", note)).Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));
+            : Save(it, by, ("sought", it.State, "", note))
+                .Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));
     }
 
     private Refusal? AskHands(Actor by) =>
@@ -193,32 +298,59 @@ internal sealed class TransferRules(
                 TransferState.Submitted => next with { SubmittedAt = now, ExpiresAt = NewExpiry },
                 TransferState.SourceCommitteeIssued => next with { IssuedAt = now, ExpiresAt = NewExpiry },
                 TransferState.TargetCommitteeReceived => next with { ReceivedAt = now },
-                TransferState.TargetBranchAccepted => next with { AcceptedAt = now, ReceivedAt = next.ReceivedAt ?? now, ExpiresAt = null },
+                TransferState.TargetBranchAccepted => next with
+                {
+                    AcceptedAt = now,
+                    ReceivedAt = next.ReceivedAt ?? now,
+                    ExpiresAt = null,
+                },
                 _ => next,
             };
         }
 
-        var desk = map.AgreedBy(states.Contains(TransferState.SourceBranchOk) ? by.Member : null).DeskOf(next.Turn, it.Member);
+        var desk = map.AgreedBy(states.Contains(TransferState.SourceBranchOk) ? by.Member : null)
+            .DeskOf(next.Turn, it.Member);
         return Save(
             next with
             {
-                Desk = desk?.Id, DeskName = desk?.Name, Above = null, AboveName = null, Reminded = false,
+                Desk = desk?.Id,
+                DeskName = desk?.Name,
+                Above = null,
+                AboveName = null,
+                Reminded = false,
                 Deadline = desk is null ? null : days.EndOf(now, options.StepDays),
                 AlarmAt = desk is null ? null : days.EndOf(now, options.StepDays - options.RemindDays),
             },
-            by, [.. states.Select(state => ("passed", state, place, ""))]);
+            by,
+            [.. states.Select(state => ("passed", state, place, ""))]
+        );
     }
 
-    private Changes End(TransferState state, string action, Actor? by, string place, string why) => Release(Save(
-        it with
-        {
-            State = state, Since = now, ClosedAt = now, Why = why.Length > 0 ? why : null, Desk = null, DeskName = null, Above = null, AboveName = null,
-            Deadline = null, AlarmAt = null, ExpiresAt = null,
-        },
-        by, (action, state, place, why)));
+    private Changes End(TransferState state, string action, Actor? by, string place, string why) =>
+        Release(
+            Save(
+                it with
+                {
+                    State = state,
+                    Since = now,
+                    ClosedAt = now,
+                    Why = why.Length > 0 ? why : null,
+                    Desk = null,
+                    DeskName = null,
+                    Above = null,
+                    AboveName = null,
+                    Deadline = null,
+                    AlarmAt = null,
+                    ExpiresAt = null,
+                },
+                by,
+                (action, state, place, why)
+            )
+        );
 
     /// <summary>The case holds its members no longer.</summary>
-    private Changes Release(Changes changes) => changes.Must($"update transfer_member set running = 0 where transfer = {it.Id} and running = 1");
+    private Changes Release(Changes changes) =>
+        changes.Must($"update transfer_member set running = 0 where transfer = {it.Id} and running = 1");
 
     /// <summary>Roster, rights, dues and filing change here, together with the step itself.</summary>
     private Changes Accept(Transfer next, Actor by, string place)
@@ -244,25 +376,56 @@ internal sealed class TransferRules(
 
         foreach (var standing in standings)
         {
-            var relation = it.Target is null ? Relation.Unknown : it.Kind == TransferKind.Unit ? standing.Relation : Relation.Registered;
+            var relation =
+                it.Target is null ? Relation.Unknown
+                : it.Kind == TransferKind.Unit ? standing.Relation
+                : Relation.Registered;
             if (standing.Node != target || standing.Relation != relation)
             {
-                changes.Write(new StandingChange(standing.Member, standing.Version, target, standing.Category, relation, now, "transfer", it.Id, by.Member));
+                changes.Write(
+                    new StandingChange(
+                        standing.Member,
+                        standing.Version,
+                        target,
+                        standing.Category,
+                        relation,
+                        now,
+                        "transfer",
+                        it.Id,
+                        by.Member
+                    )
+                );
             }
 
-            changes.Write(OfficeService.Leave(standing.Member, standing.Node, target, now), new CardsFollow(standing.Member, target, now));
+            changes.Write(
+                OfficeService.Leave(standing.Member, standing.Node, target, now),
+                new CardsFollow(standing.Member, target, now)
+            );
             if (relation == Relation.Registered)
             {
-                changes.Must($"""
-                    insert into dues_route (member, month, node, source) values ({standing.Member}, {first}, {target}, {it.Id})
+                changes.Must(
+                    $"""
+                    insert into dues_route (member, month, node, source)
+                        values ({standing.Member}, {first}, {target}, {it.Id})
                     on conflict (member, month) do update set node = excluded.node, source = excluded.source
-                    """);
+                    """
+                );
             }
         }
 
         var body = JsonSerializer.Serialize(
-            new { @case = it.Id, kind = $"{it.Kind}", from = it.Source, to = it.Target, at = now.ToUnixTimeMilliseconds(), members = it.Count, duesFrom = first },
-            AbsentNulls);
+            new
+            {
+                @case = it.Id,
+                kind = $"{it.Kind}",
+                from = it.Source,
+                to = it.Target,
+                at = now.ToUnixTimeMilliseconds(),
+                members = it.Count,
+                duesFrom = first,
+            },
+            AbsentNulls
+        );
         foreach (var (to, addressee) in Addressees())
         {
             var id = $"{it.Id}/{to}";
@@ -272,7 +435,10 @@ internal sealed class TransferRules(
         return Release(changes);
     }
 
-    /// <summary>Who is told of an acceptance: the superiors of both sides. One superior of both is one addressee; the other receipt is the centre's.</summary>
+    /// <summary>
+    /// Who is told of an acceptance: the superiors of both sides. One superior of both is one addressee; the other
+    /// receipt is the centre's.
+    /// </summary>
     private (FilingTo To, string Addressee)[] Addressees()
     {
         var centre = (map.Target.Count > 0 ? map.Target : map.Source)[^1].Id;
@@ -282,48 +448,75 @@ internal sealed class TransferRules(
         string Superior(IReadOnlyList<NodeRow> line) => line.Count == 0 ? centre : line[Math.Min(1, line.Count - 1)].Id;
     }
 
-    /// <summary>The case as it is to be, with the steps that lead there. Where it has changed in between, nothing is written.</summary>
-    private Changes Save(Transfer next, Actor? by, params (string Action, TransferState State, string Place, string Note)[] steps)
+    /// <summary>
+    /// The case as it is to be, with the steps that lead there. Where it has changed in between, nothing is written.
+    /// </summary>
+    private Changes Save(
+        Transfer next,
+        Actor? by,
+        params (string Action, TransferState State, string Place, string Note)[] steps
+    )
     {
         var changes = new Changes();
         if (it.Version < 0)
         {
             steps = [("opened", TransferState.Draft, "", ""), .. steps];
             // The row is there before the rest of it, so that one statement writes what changes.
-            changes.Must($"""
-                insert into transfer (id, kind, member, member_name, source, source_name, source_office, target, target_name, target_office,
+            changes.Must(
+                $"""
+                insert into transfer (id, kind, member, member_name, source, source_name, source_office, target,
+                    target_name, target_office,
                     reason, note, opened_at, members, state, version, since, reminded)
-                values ({it.Id}, {it.Kind}, {it.Member}, {it.MemberName}, {it.Source}, {it.SourceName}, {it.SourceOffice}, {it.Target}, {it.TargetName},
-                    {it.TargetOffice}, {it.Reason}, {it.Note}, {it.OpenedAt}, {it.Count}, {it.State}, {it.Version}, {now}, 0)
-                """);
+                values ({it.Id}, {it.Kind}, {it.Member}, {it.MemberName}, {it.Source}, {it.SourceName},
+                    {it.SourceOffice}, {it.Target}, {it.TargetName},
+                    {it.TargetOffice}, {it.Reason}, {it.Note}, {it.OpenedAt}, {it.Count}, {it.State}, {it.Version},
+                        {now}, 0)
+                """
+            );
         }
 
-        changes.Must($"""
-            update transfer set state = {next.State}, version = version + 1, since = {next.Since}, desk = {next.Desk}, desk_name = {next.DeskName},
-                above = {next.Above}, above_name = {next.AboveName}, reminded = {next.Reminded}, deadline = {next.Deadline}, alarm_at = {next.AlarmAt},
-                expires_at = {next.ExpiresAt}, submitted_at = {next.SubmittedAt}, issued_at = {next.IssuedAt}, received_at = {next.ReceivedAt},
-                accepted_at = {next.AcceptedAt}, closed_at = {next.ClosedAt}, letter_number = {next.LetterNumber}, letter_until = {next.LetterUntil},
+        changes.Must(
+            $"""
+            update transfer set state = {next.State}, version = version + 1, since = {next.Since}, desk = {next.Desk},
+                desk_name = {next.DeskName},
+                above = {next.Above}, above_name = {next.AboveName}, reminded = {next.Reminded},
+                    deadline = {next.Deadline}, alarm_at = {next.AlarmAt},
+                expires_at = {next.ExpiresAt}, submitted_at = {next.SubmittedAt}, issued_at = {next.IssuedAt},
+                    received_at = {next.ReceivedAt},
+                accepted_at = {next.AcceptedAt}, closed_at = {next.ClosedAt}, letter_number = {next.LetterNumber},
+                    letter_until = {next.LetterUntil},
                 dues_from = {next.DuesFrom}, why = {next.Why}
             where id = {it.Id} and version = {it.Version}
-            """);
+            """
+        );
         // It was told for as long as the transfer runs.
-        changes.May($"delete from transfer_contact where transfer = {it.Id} and {TransferPath.IsClosed(next.State)} = 1");
+        changes.May(
+            $"delete from transfer_contact where transfer = {it.Id} and {TransferPath.IsClosed(next.State)} = 1"
+        );
         var seq = it.Steps;
         foreach (var (action, state, place, note) in steps)
         {
             seq++;
-            changes.Must($"""
+            changes.Must(
+                $"""
                 insert into transfer_step (transfer, seq, at, action, state, actor, actor_name, place, note)
                 values ({it.Id}, {seq}, {now}, {action}, {state}, {by?.Member}, {by?.Name ?? ""}, {place}, {note})
-                """);
+                """
+            );
             if (next.IsSent)
             {
                 changes.Audit(TransferActions.Of(action), it.Id, $"{state}");
             }
         }
 
-        if (it.Member is { } member && by?.Member != member
-            && (TransferPath.IsRunning(it.State) != TransferPath.IsRunning(next.State) || steps.Any(static step => step.Action == "rejected")))
+        if (
+            it.Member is { } member
+            && by?.Member != member
+            && (
+                TransferPath.IsRunning(it.State) != TransferPath.IsRunning(next.State)
+                || steps.Any(static step => step.Action == "rejected")
+            )
+        )
         {
             changes.May(Word.Reply(member, it.Id, now));
         }
@@ -340,7 +533,9 @@ internal sealed class TransferRules(
         }
 
         var nodes = new[] { it.Source, it.SourceOffice, it.Target, it.TargetOffice, next.Desk, next.Above };
-        var people = map.Officers.Where(o => nodes.Contains(o.Node) || o.Member == it.OpenedBy).Select(static o => o.Member);
+        var people = map
+            .Officers.Where(o => nodes.Contains(o.Node) || o.Member == it.OpenedBy)
+            .Select(static o => o.Member);
         foreach (var member in people.Append(it.Member).OfType<string>().Distinct())
         {
             changes.Tell(member, Notice, it.Id);

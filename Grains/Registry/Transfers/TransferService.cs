@@ -10,8 +10,18 @@ namespace Grains.Registry;
 /// decided on, so two who click at once are put in order and neither can be done half. The log gets ids and outcomes.
 /// </summary>
 public sealed class TransferService(
-    CommandRunner commands, HubDatabase database, TransferQueries queries, IOrganisationStore organisation, OfficeService offices, FilingPost post,
-    IOptions<TransferOptions> options, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock, IOfficeGuard guard) : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    TransferQueries queries,
+    IOrganisationStore organisation,
+    OfficeService offices,
+    FilingPost post,
+    IOptions<TransferOptions> options,
+    WorkingDays workingDays,
+    HubCalendar calendar,
+    TimeProvider clock,
+    IOfficeGuard guard
+) : IFeature, IDueSource
 {
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenAtOnce = 200;
@@ -21,134 +31,205 @@ public sealed class TransferService(
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
     public Task<Refusal?> Begin(Actor by, BeginTransfer asked) => Begin(by, by, asked);
 
-    /// <summary>An officer prepares a member's case. The member is notified, and sends it off or withdraws it.</summary>
-    internal Task<Refusal?> Draft(Actor officer, Actor member, BeginTransfer asked) => Begin(officer, member, asked with { Submit = false, Contact = null });
+    /// <summary>
+    /// An officer prepares a member's case. The member is notified, and sends it off or withdraws it.
+    /// </summary>
+    internal Task<Refusal?> Draft(Actor officer, Actor member, BeginTransfer asked) =>
+        Begin(officer, member, asked with { Submit = false, Contact = null });
 
     /// <param name="by">Whose case it is.</param>
-    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer asked) => commands.Run(opener.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginTransfer)}", async now =>
-    {
-        if (!IsTransferId(asked.Id) || asked.Contact?.Contains(null) == true || (asked.Target is not null && !RequestId.IsValid(asked.Target)) || asked.Reason is not { } reason)
+    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer asked) =>
+        commands.Run(opener.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginTransfer)}", async now =>
         {
-            return Rulebook.Invalid;
-        }
+            if (
+                !IsTransferId(asked.Id)
+                || asked.Contact?.Contains(null) == true
+                || (asked.Target is not null && !RequestId.IsValid(asked.Target))
+                || asked.Reason is not { } reason
+            )
+            {
+                return Rulebook.Invalid;
+            }
 
-        if (await queries.Find(asked.Id!) is { } held)
+            if (await queries.Find(asked.Id!) is { } held)
+            {
+                return held.Member != by.Member ? Rulebook.NotFound
+                    : held.Target == asked.Target ? new Changes()
+                    : Rulebook.Conflict;
+            }
+
+            var (place, note) = (PlainText.Clean(asked.Place), PlainText.Clean(asked.Note));
+            var contact = Array.FindAll(
+                Array.ConvertAll(asked.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }),
+                static line => line.Text.Length > 0
+            );
+            if (
+                PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints
+                || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints
+                || !Enum.IsDefined(reason)
+                || contact.DistinctBy(static line => line.Field).Count() < contact.Length
+                || Array.Exists(contact, static line =>
+                    PlainText.CodePoints(line.Text) > TransferLimits.PlaceCodePoints || !Enum.IsDefined(line.Field)
+                )
+            )
+            {
+                return TransferRefusals.Text;
+            }
+
+            if (
+                await organisation.Standing(by.Member, default) is not { } standing
+                || !Rights.IsPartyMember(standing.Category)
+            )
+            {
+                return TransferRefusals.Member;
+            }
+
+            if (await queries.RunningOf(by.Member) is { } running)
+            {
+                // A second tap may have opened this very case meanwhile.
+                return running == asked.Id ? new Changes() : TransferRefusals.Running;
+            }
+
+            var here = standing.Relation == Relation.Registered;
+            var source = await queries.Line(here ? standing.Node : null);
+            var target = await queries.Line(asked.Target);
+            if (
+                asked.Target is null
+                    ? !here || place.Length == 0
+                    : !TakesIn(target, asked.Target) || (here && asked.Target == standing.Node)
+            )
+            {
+                return TransferRefusals.Target;
+            }
+
+            var it = new Transfer
+            {
+                Id = asked.Id!,
+                Kind =
+                    asked.Target is null ? TransferKind.Out
+                    : here ? TransferKind.Inside
+                    : TransferKind.In,
+                Member = by.Member,
+                MemberName = by.Name,
+                Source = here ? standing.Node : null,
+                SourceName = here ? source[0].Name : place,
+                SourceOffice = OfficeOf(source),
+                Target = asked.Target,
+                TargetName = asked.Target is null ? place : target[0].Name,
+                TargetOffice = OfficeOf(target),
+                Reason = reason,
+                Note = note,
+                OpenedAt = now,
+                Count = 1,
+            };
+            var changes = (await Rules(it, now)).Open(
+                opener,
+                [by.Member],
+                asked.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false)
+            );
+            if (opener.Member != by.Member)
+            {
+                changes.May(Word.Reply(by.Member, it.Id, now));
+            }
+
+            foreach (var (field, text) in contact)
+            {
+                changes.Must($"insert into transfer_contact (transfer, field, text) values ({it.Id}, {field}, {text})");
+            }
+
+            return changes;
+        });
+
+    /// <summary>
+    /// Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.
+    /// </summary>
+    public Task<Refusal?> BeginUnit(Actor by, BeginUnit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginUnit)}", async now =>
         {
-            return held.Member != by.Member ? Rulebook.NotFound : held.Target == asked.Target ? new Changes() : Rulebook.Conflict;
-        }
+            if (!IsTransferId(asked.Id) || !RequestId.IsValid(asked.Source) || !RequestId.IsValid(asked.Target))
+            {
+                return Rulebook.Invalid;
+            }
 
-        var (place, note) = (PlainText.Clean(asked.Place), PlainText.Clean(asked.Note));
-        var contact = Array.FindAll(Array.ConvertAll(asked.Contact ?? [], static line => line with { Text = PlainText.Clean(line.Text) }), static line => line.Text.Length > 0);
-        if (PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints || !Enum.IsDefined(reason)
-            || contact.DistinctBy(static line => line.Field).Count() < contact.Length
-            || Array.Exists(contact, static line => PlainText.CodePoints(line.Text) > TransferLimits.PlaceCodePoints || !Enum.IsDefined(line.Field)))
+            if (await queries.Find(asked.Id!) is { } held)
+            {
+                return held.Source == asked.Source && held.Target == asked.Target ? new Changes() : Rulebook.Conflict;
+            }
+
+            var note = PlainText.Clean(asked.Note);
+            var (source, target) = (await queries.Line(asked.Source), await queries.Line(asked.Target));
+            if (source.Count == 0 || source[0].Id != asked.Source || !TransferRights.Covers(by, source[0].Path))
+            {
+                return Rulebook.NotFound;
+            }
+
+            var roster = await queries.Roster(asked.Source!);
+            var refusal =
+                !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
+                : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+                : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
+                : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
+                : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var it = new Transfer
+            {
+                Id = asked.Id!,
+                Kind = TransferKind.Unit,
+                Source = asked.Source,
+                SourceName = source[0].Name,
+                SourceOffice = OfficeOf(source),
+                Target = asked.Target,
+                TargetName = target[0].Name,
+                TargetOffice = OfficeOf(target),
+                Reason = TransferReason.Other,
+                Note = note,
+                OpenedAt = now,
+                OpenedBy = by.Member,
+                Count = roster.Count,
+            };
+            return (await Rules(it, now)).Open(
+                by,
+                roster.Select(static s => s.Member),
+                TransferState.Submitted,
+                TransferState.SourceBranchOk,
+                TransferState.SourceCommitteeIssued,
+                TransferState.InTransit,
+                TransferState.TargetCommitteeReceived
+            );
+        });
+
+    public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) =>
+        commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
         {
-            return TransferRefusals.Text;
-        }
+            if (await queries.Find(id) is not { } it)
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (await organisation.Standing(by.Member, default) is not { } standing || !Rights.IsPartyMember(standing.Category))
-        {
-            return TransferRefusals.Member;
-        }
-
-        if (await queries.RunningOf(by.Member) is { } running)
-        {
-            // A second tap may have opened this very case meanwhile.
-            return running == asked.Id ? new Changes() : TransferRefusals.Running;
-        }
-
-        var here = standing.Relation == Relation.Registered;
-        var source = await queries.Line(here ? standing.Node : null);
-        var target = await queries.Line(asked.Target);
-        if (asked.Target is null ? !here || place.Length == 0 : !TakesIn(target, asked.Target) || (here && asked.Target == standing.Node))
-        {
-            return TransferRefusals.Target;
-        }
-
-        var it = new Transfer
-        {
-            Id = asked.Id!, Kind = asked.Target is null ? TransferKind.Out : here ? TransferKind.Inside : TransferKind.In, Member = by.Member, MemberName = by.Name,
-            Source = here ? standing.Node : null, SourceName = here ? source[0].Name : place, SourceOffice = OfficeOf(source),
-            Target = asked.Target, TargetName = asked.Target is null ? place : target[0].Name, TargetOffice = OfficeOf(target),
-            Reason = reason, Note = note, OpenedAt = now, Count = 1,
-        };
-        var changes = (await Rules(it, now)).Open(opener, [by.Member], asked.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false));
-        if (opener.Member != by.Member)
-        {
-            changes.May(Word.Reply(by.Member, it.Id, now));
-        }
-
-        foreach (var (field, text) in contact)
-        {
-            changes.Must($"insert into transfer_contact (transfer, field, text) values ({it.Id}, {field}, {text})");
-        }
-
-        return changes;
-    });
-
-    /// <summary>Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.</summary>
-    public Task<Refusal?> BeginUnit(Actor by, BeginUnit asked) => commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginUnit)}", async now =>
-    {
-        if (!IsTransferId(asked.Id) || !RequestId.IsValid(asked.Source) || !RequestId.IsValid(asked.Target))
-        {
-            return Rulebook.Invalid;
-        }
-
-        if (await queries.Find(asked.Id!) is { } held)
-        {
-            return held.Source == asked.Source && held.Target == asked.Target ? new Changes() : Rulebook.Conflict;
-        }
-
-        var note = PlainText.Clean(asked.Note);
-        var (source, target) = (await queries.Line(asked.Source), await queries.Line(asked.Target));
-        if (source.Count == 0 || source[0].Id != asked.Source || !TransferRights.Covers(by, source[0].Path))
-        {
-            return Rulebook.NotFound;
-        }
-
-        var roster = await queries.Roster(asked.Source!);
-        var refusal = !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
-            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
-            : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
-            : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
-            : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var it = new Transfer
-        {
-            Id = asked.Id!, Kind = TransferKind.Unit, Source = asked.Source, SourceName = source[0].Name, SourceOffice = OfficeOf(source),
-            Target = asked.Target, TargetName = target[0].Name, TargetOffice = OfficeOf(target), Reason = TransferReason.Other, Note = note, OpenedAt = now,
-            OpenedBy = by.Member, Count = roster.Count,
-        };
-        return (await Rules(it, now)).Open(
-            by, roster.Select(static s => s.Member),
-            TransferState.Submitted, TransferState.SourceBranchOk, TransferState.SourceCommitteeIssued, TransferState.InTransit,
-            TransferState.TargetCommitteeReceived);
-    });
-
-    public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) => commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
-    {
-        if (await queries.Find(id) is not { } it)
-        {
-            return Rulebook.NotFound;
-        }
-
-        var changes = (await Rules(it, now)).Decide(by, asked);
-        return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? TransferRefusals.LetterOut
-            : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? TransferRefusals.PocketSoon
-            // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
-            : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
-            : changes;
-    });
+            var changes = (await Rules(it, now)).Decide(by, asked);
+            return asked is WithdrawTransfer
+                && by.Member == it.Member
+                && TransferPath.IsRunning(it.State)
+                && await queries.HasLeft(id)
+                    ? TransferRefusals.LetterOut
+                : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now)
+                    ? TransferRefusals.PocketSoon
+                // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
+                : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work
+                    ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
+                : changes;
+        });
 
     public async Task RecountDeadlines()
     {
         var (step, remind) = (options.Value.StepDays, options.Value.RemindDays);
-        Sql escalated = $"(select max(s.at) from transfer_step s where s.transfer = transfer.id and s.action = 'escalated')";
+        Sql escalated =
+            $"(select max(s.at) from transfer_step s where s.transfer = transfer.id and s.action = 'escalated')";
         await Recount($"deadline", $"since", $"closed_at is null", step);
         await Recount($"alarm_at", $"since", $"above is null and reminded = 0", step - remind);
         await Recount($"alarm_at", $"since", $"above is null and reminded = 1", step);
@@ -179,7 +260,11 @@ public sealed class TransferService(
         {
             var now = clock.Now();
             // Several alarms may be due after a long sleep; each is a step of its own.
-            for (var alarm = 0; alarm < AlarmsAtOnce && await queries.Find(id) is { } it && (await Rules(it, now)).Tick() is { } due; alarm++)
+            for (
+                var alarm = 0;
+                alarm < AlarmsAtOnce && await queries.Find(id) is { } it && (await Rules(it, now)).Tick() is { } due;
+                alarm++
+            )
             {
                 await commands.Run(due);
             }
@@ -210,18 +295,33 @@ public sealed class TransferService(
     internal async Task<TransferRules> Rules(Transfer it, DateTimeOffset now)
     {
         var (source, target) = (await queries.Line(it.Source), await queries.Line(it.Target));
-        var officers = await offices.Keepers([.. source.Concat(target).Select(static n => n.Id).Distinct()], now, default);
+        var officers = await offices.Keepers(
+            [.. source.Concat(target).Select(static n => n.Id).Distinct()],
+            now,
+            default
+        );
         var agreed = await database.First<string>(
-            $"select actor from transfer_step where transfer = {it.Id} and action = 'passed' and state = 'SourceBranchOk' order by seq limit 1");
+            $"select actor from transfer_step where transfer = {it.Id} and action = 'passed' and state = 'SourceBranchOk' order by seq limit 1"
+        );
         var map = new TransferMap(source, target, officers).AgreedBy(agreed);
         return new TransferRules(
-            it, map, await queries.Papers(it.Id), await queries.Standings(it.Id), options.Value, workingDays, calendar, now);
+            it,
+            map,
+            await queries.Papers(it.Id),
+            await queries.Standings(it.Id),
+            options.Value,
+            workingDays,
+            calendar,
+            now
+        );
     }
 
     internal static bool TakesIn(IReadOnlyList<NodeRow> line, string? target) =>
         line.Count > 0 && line[0].Id == target && TreeRules.TakesMembers(line[0].Kind);
 
-    internal static string? OfficeOf(IReadOnlyList<NodeRow> line) => line.ElementAtOrDefault(TransferMap.OfficeOf(line))?.Id;
+    internal static string? OfficeOf(IReadOnlyList<NodeRow> line) =>
+        line.ElementAtOrDefault(TransferMap.OfficeOf(line))?.Id;
 
-    private static bool IsTransferId(string? id) => id is { Length: 24 } && id.StartsWith("t-", StringComparison.Ordinal) && RequestId.IsValid(id);
+    private static bool IsTransferId(string? id) =>
+        id is { Length: 24 } && id.StartsWith("t-", StringComparison.Ordinal) && RequestId.IsValid(id);
 }

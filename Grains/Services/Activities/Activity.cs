@@ -4,10 +4,26 @@ using Dapper;
 namespace Grains.Services;
 
 /// <summary>路演, 对接会, 分享会, 参访, 救助, 演出 and others. The names are stored; never rename one.</summary>
-public enum ActivityKind { Roadshow, Matching, Sharing, Visit, Aid, Show, Other }
+public enum ActivityKind
+{
+    Roadshow,
+    Matching,
+    Sharing,
+    Visit,
+    Aid,
+    Show,
+    Other,
+}
 
 /// <summary>自办, 轮值, 领办, 合办 and 竞办. The names are stored; never rename one.</summary>
-public enum HostingWay { Own, Rota, Claim, Joint, Bid }
+public enum HostingWay
+{
+    Own,
+    Rota,
+    Claim,
+    Joint,
+    Bid,
+}
 
 /// <summary>The names are stored; never rename one.</summary>
 public enum ActivityState
@@ -15,9 +31,11 @@ public enum ActivityState
     /// <summary>Its organisers have yet to say how a host is found.</summary>
     Proposed,
     Seeking,
+
     /// <summary>The bids are open, and jurors mark them.</summary>
     Judging,
     Judged,
+
     /// <summary>It has its hosts, and people sign up.</summary>
     Open,
     Declined,
@@ -25,13 +43,25 @@ public enum ActivityState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum HostState { Asked, Agreed, Declined }
+public enum HostState
+{
+    Asked,
+    Agreed,
+    Declined,
+}
 
 /// <summary>A task or a time, with places of its own. Times are Unix milliseconds.</summary>
 public sealed record ActivityOption(string Title, long StartsAt, long EndsAt, int Places);
 
 /// <summary>It has no field for the households that are helped: they are never named.</summary>
-public sealed record ActivityPlan([property: JsonRequired] ActivityKind Kind, string Title, string About, string Place, bool MembersOnly, ActivityOption[] Options);
+public sealed record ActivityPlan(
+    [property: JsonRequired] ActivityKind Kind,
+    string Title,
+    string About,
+    string Place,
+    bool MembersOnly,
+    ActivityOption[] Options
+);
 
 /// <summary>A step that needs nothing but its id.</summary>
 public sealed record ActivityRequest(string? RequestId);
@@ -50,19 +80,49 @@ public sealed record ActivityHost(string Node, string Name, HostState State, str
 
 [method: ExplicitConstructor]
 internal sealed record ActivityRow(
-    string Id, string Node, string NodeName, string Path, ActivityKind Kind, string Title, string About, string Place, bool MembersOnly, DateTimeOffset StartsAt,
-    DateTimeOffset EndsAt, string Proposer, DateTimeOffset At, ActivityState State, HostingWay? Way, DateTimeOffset? DueAt, string Reason, long Revision, long Version)
+    string Id,
+    string Node,
+    string NodeName,
+    string Path,
+    ActivityKind Kind,
+    string Title,
+    string About,
+    string Place,
+    bool MembersOnly,
+    DateTimeOffset StartsAt,
+    DateTimeOffset EndsAt,
+    string Proposer,
+    DateTimeOffset At,
+    ActivityState State,
+    HostingWay? Way,
+    DateTimeOffset? DueAt,
+    string Reason,
+    long Revision,
+    long Version
+)
 {
-    public bool Runs(DateTimeOffset now) => State is not (ActivityState.Declined or ActivityState.Cancelled) && now < EndsAt;
+    public bool Runs(DateTimeOffset now) =>
+        State is not (ActivityState.Declined or ActivityState.Cancelled) && now < EndsAt;
 
     public bool IsOrganiser(Actor by) => Hosts.Organises(by, Path);
 
-    /// <summary>Puts all changes of one activity in a row. Those that the state allows side by side, such as sign-ups, need no second try.</summary>
-    public Changes Lock() => Told().Must($"update activity set version = version + 1 where id = {Id} and state = {State} and coalesce(way, '') = {Way?.ToString() ?? ""}");
+    /// <summary>
+    /// Puts all changes of one activity in a row. Those that the state allows side by side, such as sign-ups, need no
+    /// second try.
+    /// </summary>
+    public Changes Lock() =>
+        Told()
+            .Must(
+                $"update activity set version = version + 1 where id = {Id} and state = {State} and coalesce(way, '') = {Way?.ToString() ?? ""}"
+            );
 
     /// <summary>Holds only if nothing at all has changed since it was read.</summary>
     public Changes Becomes(ActivityState state) =>
-        Told().TellDesk(Node).Must($"update activity set state = {state}, version = version + 1 where id = {Id} and version = {Version}");
+        Told()
+            .TellDesk(Node)
+            .Must(
+                $"update activity set state = {state}, version = version + 1 where id = {Id} and version = {Version}"
+            );
 
     private Changes Told() => new Changes().TellOpenPages(ActivityNotices.Activity, Id);
 }

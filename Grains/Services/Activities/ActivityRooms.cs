@@ -9,20 +9,33 @@ namespace Grains.Services;
 
 /// <summary>The live part of an activity: a 闪聚 of a host, whose roster is the activity's.</summary>
 public sealed class ActivityRooms(
-    HubDatabase database, ActivityStore store, ActivityPlaces places, Summoning summoning, IOrganisationStore organisation, IGrainFactory grains, TimeProvider clock) : IFeature
+    HubDatabase database,
+    ActivityStore store,
+    ActivityPlaces places,
+    Summoning summoning,
+    IOrganisationStore organisation,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IFeature
 {
     internal static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
 
     /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
     public async Task<CommandOutcome> Open(Actor by, string id)
     {
-        if (await store.Visible(by, id) is not { } row || await store.HostedBy(by, row) is not { } host || await organisation.Node(host, default) is not { } node)
+        if (
+            await store.Visible(by, id) is not { } row
+            || await store.HostedBy(by, row) is not { } host
+            || await organisation.Node(host, default) is not { } node
+        )
         {
             return new CommandOutcome(Rulebook.NotFound, "");
         }
 
         var now = clock.Now();
-        var rooms = await database.Query<(string Id, GatheringState State)>($"select id, state from gathering where activity = {id}");
+        var rooms = await database.Query<(string Id, GatheringState State)>(
+            $"select id, state from gathering where activity = {id}"
+        );
         if (rooms.FirstOrDefault(static it => it.State == GatheringState.Open).Id is { } open)
         {
             return new CommandOutcome(null, open);
@@ -34,15 +47,30 @@ public sealed class ActivityRooms(
         }
 
         // Hosts who tap at once name the same gathering.
-        var room = "g-" + Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes($"{id} {rooms.Count(static it => it.State != GatheringState.Planned)}")).AsSpan(0, 16));
+        var room =
+            "g-"
+            + Base64Url.EncodeToString(
+                SHA256
+                    .HashData(
+                        Encoding.UTF8.GetBytes($"{id} {rooms.Count(static it => it.State != GatheringState.Planned)}")
+                    )
+                    .AsSpan(0, 16)
+            );
         var charter = summoning.Charter(by, node, GatheringType.Flash) with
         {
-            Id = room, Activity = id, Topic = row.Title, Place = row.Place, Guests = !row.MembersOnly,
+            Id = room,
+            Activity = id,
+            Topic = row.Title,
+            Place = row.Place,
+            Guests = !row.MembersOnly,
         };
-        var length = TimeSpan.FromTicks(Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks));
+        var length = TimeSpan.FromTicks(
+            Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks)
+        );
         var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(by, charter, length);
         return new CommandOutcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
     }
 
-    internal static bool IsOn(OptionView option, DateTimeOffset now) => option.StartsAt - Early <= now && now < option.EndsAt;
+    internal static bool IsOn(OptionView option, DateTimeOffset now) =>
+        option.StartsAt - Early <= now && now < option.EndsAt;
 }

@@ -17,37 +17,63 @@ internal static partial class ActivityRules
     public static string? Line(string? typed, bool needed = true) => Within(PlainText.Clean(typed), TitleMost, needed);
 
     /// <inheritdoc cref="Line" />
-    public static string? Text(string? typed, bool needed = true) => Within(PlainText.Clean(typed, lines: true), TextMost, needed);
+    public static string? Text(string? typed, bool needed = true) =>
+        Within(PlainText.Clean(typed, lines: true), TextMost, needed);
 
     /// <summary>The plan with its texts cleaned, or what is wrong with it.</summary>
     public static (ActivityPlan Plan, Refusal? Refusal) Check(ActivityPlan? plan, DateTimeOffset now)
     {
-        if (plan is not { Options: { Length: >= 1 and <= OptionsMost } options } || options.Any(static it => it is null))
+        if (
+            plan is not { Options: { Length: >= 1 and <= OptionsMost } options }
+            || options.Any(static it => it is null)
+        )
         {
             return (plan!, ActivityRefusals.Options);
         }
 
-        if ((Line(plan.Title), Text(plan.About, needed: false), Line(plan.Place)) is not ({ } title, { } about, { } place)
-            || options.Any(static it => Line(it.Title, needed: false) is null))
+        if (
+            (Line(plan.Title), Text(plan.About, needed: false), Line(plan.Place))
+                is not
+                ({ } title, { } about, { } place)
+            || options.Any(static it => Line(it.Title, needed: false) is null)
+        )
         {
             return (plan, ActivityRefusals.Text);
         }
 
-        plan = plan with { Title = title, About = about, Place = place, Options = [.. options.Select(static it => it with { Title = PlainText.Clean(it.Title) })] };
-        return (plan, options.Any(static it => it.Places is < 1 or > PlacesMost) ? ActivityRefusals.Options
-            : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms() ? ActivityRefusals.Time
-            : plan.Kind == ActivityKind.Aid && plan.Options.Select(static it => it.Title).Concat([title, about, place]).Any(NamesHousehold) ? ActivityRefusals.Household
-            : null);
+        plan = plan with
+        {
+            Title = title,
+            About = about,
+            Place = place,
+            Options = [.. options.Select(static it => it with { Title = PlainText.Clean(it.Title) })],
+        };
+        return (
+            plan,
+            options.Any(static it => it.Places is < 1 or > PlacesMost) ? ActivityRefusals.Options
+            : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms()
+                ? ActivityRefusals.Time
+            : plan.Kind == ActivityKind.Aid
+            && plan.Options.Select(static it => it.Title).Concat([title, about, place]).Any(NamesHousehold)
+                ? ActivityRefusals.Household
+            : null
+        );
     }
 
-    /// <summary>No program recognises a name, but it does recognise an identity number and the number of a flat.</summary>
+    /// <summary>
+    /// No program recognises a name, but it does recognise an identity number and the number of a flat.
+    /// </summary>
     private static bool NamesHousehold(string text) => Household().IsMatch(PlainText.HalfWidth(text));
 
     private static bool IsTimed(ActivityOption it, DateTimeOffset now) =>
-        Moments.Is(it.StartsAt) && it.EndsAt > it.StartsAt && it.EndsAt - it.StartsAt <= Longest.TotalMilliseconds
-        && it.StartsAt > (now - Ahead).Ms() && it.StartsAt < (now + Ahead).Ms();
+        Moments.Is(it.StartsAt)
+        && it.EndsAt > it.StartsAt
+        && it.EndsAt - it.StartsAt <= Longest.TotalMilliseconds
+        && it.StartsAt > (now - Ahead).Ms()
+        && it.StartsAt < (now + Ahead).Ms();
 
-    private static string? Within(string text, int most, bool needed) => PlainText.CodePoints(text) > most || (needed && text.Length == 0) ? null : text;
+    private static string? Within(string text, int most, bool needed) =>
+        PlainText.CodePoints(text) > most || (needed && text.Length == 0) ? null : text;
 
     [GeneratedRegex(@"[0-9]{17}[0-9Xx]|单元\s*[0-9]{3,4}")]
     private static partial Regex Household();

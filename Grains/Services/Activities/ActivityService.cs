@@ -10,132 +10,241 @@ public sealed record ProposeActivity(string? RequestId, string? Node, ActivityPl
 public sealed record ChangeActivity(string? RequestId, long Revision, ActivityPlan? Plan);
 
 /// <summary>An activity is proposed, changed and cancelled.</summary>
-public sealed class ActivityService(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts, ActivityPlaces places, ActivityNotices notices)
-    : IFeature, INodeEnds
+public sealed class ActivityService(
+    CommandRunner commands,
+    HubDatabase database,
+    ActivityStore store,
+    Hosts hosts,
+    ActivityPlaces places,
+    ActivityNotices notices
+) : IFeature, INodeEnds
 {
     private const int ProposalsMost = 5;
 
     /// <summary>Answers the activity's id.</summary>
-    public Task<CommandOutcome> Propose(Actor by, ProposeActivity asked) => commands.RunFor(by.Member, asked.RequestId, $"propose activity {asked.Node}", async now =>
-    {
-        var organises = await database.First<string>($"select n.id from node n where n.id = {asked.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}") is not null;
-        var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
-        Sql waiting = $"select count(*) from activity where proposer = {by.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
-        refusal = !organises && (await hosts.Over(by)).All(it => it.Id != asked.Node) ? Rulebook.NotFound
-            : refusal ?? (!organises && await database.First<long>(waiting) >= ProposalsMost ? ActivityRefusals.Proposals : null);
-        if (refusal is not null)
+    public Task<CommandOutcome> Propose(Actor by, ProposeActivity asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"propose activity {asked.Node}", async now =>
         {
-            return refusal;
-        }
+            var organises =
+                await database.First<string>(
+                    $"select n.id from node n where n.id = {asked.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}"
+                )
+                is not null;
+            var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
+            Sql waiting =
+                $"select count(*) from activity where proposer = {by.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
+            refusal =
+                !organises && (await hosts.Over(by)).All(it => it.Id != asked.Node)
+                    ? Rulebook.NotFound
+                    : refusal
+                        ?? (
+                            !organises && await database.First<long>(waiting) >= ProposalsMost
+                                ? ActivityRefusals.Proposals
+                                : null
+                        );
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var id = Ids.New("ac-");
-        var changes = Insert(id, asked.Node!, plan, by.Member, now).Answer(id).TellDesk(asked.Node!).TellOpenPages(ActivityNotices.Activity, id);
-        return organises ? changes : changes
-            .Must($"update activity set version = 0 where id = {id} and ({waiting}) <= {ProposalsMost}")
-            .Then(await notices.Send(new ActivityNotice(ActivityNews.Proposed, id, plan.Title, "", now), Hosts.Officers($"{asked.Node}")));
-    });
+            var id = Ids.New("ac-");
+            var changes = Insert(id, asked.Node!, plan, by.Member, now)
+                .Answer(id)
+                .TellDesk(asked.Node!)
+                .TellOpenPages(ActivityNotices.Activity, id);
+            return organises
+                ? changes
+                : changes
+                    .Must($"update activity set version = 0 where id = {id} and ({waiting}) <= {ProposalsMost}")
+                    .Then(
+                        await notices.Send(
+                            new ActivityNotice(ActivityNews.Proposed, id, plan.Title, "", now),
+                            Hosts.Officers($"{asked.Node}")
+                        )
+                    );
+        });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeActivity asked) => commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Revision}", async now =>
-    {
-        if (await Managed(by, id) is not { } row)
+    public Task<Refusal?> Change(Actor by, string id, ChangeActivity asked) =>
+        commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Revision}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await Managed(by, id) is not { } row)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
-        var before = await places.Options(id);
-        // Nobody loses a place, or the task that they chose.
-        refusal = !row.Runs(now) ? ActivityRefusals.Over : row.Revision != asked.Revision ? ActivityRefusals.Changed : refusal
-            ?? (before.Any(it => it.Taken > (plan.Options.ElementAtOrDefault(it.Nth)?.Places ?? 0)) || (plan.MembersOnly && !row.MembersOnly && before.Any(static it => it.Taken > 0))
-                ? ActivityRefusals.Taken : null);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
+            var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
+            var before = await places.Options(id);
+            // Nobody loses a place, or the task that they chose.
+            refusal =
+                !row.Runs(now) ? ActivityRefusals.Over
+                : row.Revision != asked.Revision ? ActivityRefusals.Changed
+                : refusal
+                    ?? (
+                        before.Any(it => it.Taken > (plan.Options.ElementAtOrDefault(it.Nth)?.Places ?? 0))
+                        || (plan.MembersOnly && !row.MembersOnly && before.Any(static it => it.Taken > 0))
+                            ? ActivityRefusals.Taken
+                            : null
+                    );
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var changes = row.Becomes(row.State).Audit(ActivityActions.Change, row.Node, id).May($"delete from activity_option where activity = {id}").Must($"""
-            update activity set kind = {plan.Kind}, title = {plan.Title}, about = {plan.About}, place = {plan.Place}, members_only = {plan.MembersOnly},
-                starts_at = {plan.Options.Min(static it => it.StartsAt)}, ends_at = {plan.Options.Max(static it => it.EndsAt)}, revision = revision + 1
-            where id = {id}
-            """).Then(InsertOptions(id, plan));
-        for (var nth = 0; nth < plan.Options.Length; nth++)
-        {
-            changes.Then(await places.MoveUp(row, nth, now));
-        }
+            var changes = row.Becomes(row.State)
+                .Audit(ActivityActions.Change, row.Node, id)
+                .May($"delete from activity_option where activity = {id}")
+                .Must(
+                    $"""
+                    update activity set kind = {plan.Kind}, title = {plan.Title}, about = {plan.About},
+                        place = {plan.Place}, members_only = {plan.MembersOnly},
+                        starts_at = {plan.Options.Min(static it => it.StartsAt)}, ends_at = {plan.Options.Max(
+                        static it => it.EndsAt
+                    )}, revision = revision + 1
+                    where id = {id}
+                    """
+                )
+                .Then(InsertOptions(id, plan));
+            for (var nth = 0; nth < plan.Options.Length; nth++)
+            {
+                changes.Then(await places.MoveUp(row, nth, now));
+            }
 
-        return plan.Place == row.Place && before.Zip(plan.Options).All(static it => (it.First.StartsAt.Ms(), it.First.EndsAt.Ms()) == (it.Second.StartsAt, it.Second.EndsAt)) ? changes
-            : changes.Then(await notices.Send(ActivityNews.Moved, row, ActivityStore.SignedUp(id), now));
-    });
+            return
+                plan.Place == row.Place
+                && before
+                    .Zip(plan.Options)
+                    .All(static it =>
+                        (it.First.StartsAt.Ms(), it.First.EndsAt.Ms()) == (it.Second.StartsAt, it.Second.EndsAt)
+                    )
+                ? changes
+                : changes.Then(await notices.Send(ActivityNews.Moved, row, ActivityStore.SignedUp(id), now));
+        });
 
     /// <summary>Somebody else's proposal is declined; anything else is cancelled.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ReasonedRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
-    {
-        if (await Managed(by, id) is not { } row)
+    public Task<Refusal?> Cancel(Actor by, string id, ReasonedRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await Managed(by, id) is not { } row)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
-        Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
-        return !row.Runs(now) ? ActivityRefusals.Over
-            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
-            : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled).Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
-                .Audit(ActivityActions.Cancel, row.Node, id).Then(await notices.Send(declines ? ActivityNews.Declined : ActivityNews.Cancelled, row, involved, now, reason));
-    });
+            var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
+            Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
+            return !row.Runs(now) ? ActivityRefusals.Over
+                : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+                : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled)
+                    .Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
+                    .Audit(ActivityActions.Cancel, row.Node, id)
+                    .Then(
+                        await notices.Send(
+                            declines ? ActivityNews.Declined : ActivityNews.Cancelled,
+                            row,
+                            involved,
+                            now,
+                            reason
+                        )
+                    );
+        });
 
-    public static Changes Insert(string id, string node, ActivityPlan plan, string proposer, DateTimeOffset now) => new Changes().Must($"""
-        insert into activity (id, node, kind, title, about, place, members_only, starts_at, ends_at, proposer, at, state)
-        values ({id}, {node}, {plan.Kind}, {plan.Title}, {plan.About}, {plan.Place}, {plan.MembersOnly},
-            {plan.Options.Min(static it => it.StartsAt)}, {plan.Options.Max(static it => it.EndsAt)}, {proposer}, {now}, {ActivityState.Proposed})
-        """).Then(InsertOptions(id, plan));
+    public static Changes Insert(string id, string node, ActivityPlan plan, string proposer, DateTimeOffset now) =>
+        new Changes()
+            .Must(
+                $"""
+                insert into activity (id, node, kind, title, about, place, members_only, starts_at, ends_at, proposer,
+                    at, state)
+                values ({id}, {node}, {plan.Kind}, {plan.Title}, {plan.About}, {plan.Place}, {plan.MembersOnly},
+                    {plan.Options.Min(static it => it.StartsAt)}, {plan.Options.Max(static it =>
+                    it.EndsAt
+                )}, {proposer}, {now}, {ActivityState.Proposed})
+                """
+            )
+            .Then(InsertOptions(id, plan));
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update activity set node = {into}, version = version + 1 where node = {node}")
-        .May($"delete from activity_host where node = {node} and activity in (select activity from activity_host where node = {into})")
-        .May($"update activity_host set node = {into} where node = {node}")
-        // Where both have bid, the bid of the unit that remains stands.
-        .May($"delete from activity_mark where node = {node} and activity in (select activity from activity_bid where node = {into})")
-        .May($"delete from activity_bid where node = {node} and activity in (select activity from activity_bid where node = {into})")
-        .May($"update activity_mark set node = {into} where node = {node}")
-        .May($"update activity_bid set node = {into} where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update activity set node = {into}, version = version + 1 where node = {node}")
+            .May(
+                $"delete from activity_host where node = {node} and activity in (select activity from activity_host where node = {into})"
+            )
+            .May($"update activity_host set node = {into} where node = {node}")
+            // Where both have bid, the bid of the unit that remains stands.
+            .May(
+                $"delete from activity_mark where node = {node} and activity in (select activity from activity_bid where node = {into})"
+            )
+            .May(
+                $"delete from activity_bid where node = {node} and activity in (select activity from activity_bid where node = {into})"
+            )
+            .May($"update activity_mark set node = {into} where node = {node}")
+            .May($"update activity_bid set node = {into} where node = {node}");
 
     async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
     {
         var changes = new Changes();
         Sql running = $"""
             a.ends_at > {change.At} and a.state not in ('Declined', 'Cancelled') and (a.node = {node}
-                or (a.state in ('Seeking', 'Open') and a.id in (select activity from activity_host where node = {node} and state <> {HostState.Declined})))
+                or (a.state in ('Seeking', 'Open') and a.id in (select activity from activity_host where node = {node}
+                    and state <> {HostState.Declined})))
             """;
         foreach (var row in await store.Read(running))
         {
             Sql organisers = $"{row.Node}";
-            changes.TellOpenPages(ActivityNotices.Activity, row.Id).TellDesk(row.Node).Then(await notices.Send(
-                row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved, row, $"{Involved(row.Id)} union {Hosts.Officers(organisers)}", change.At));
+            changes
+                .TellOpenPages(ActivityNotices.Activity, row.Id)
+                .TellDesk(row.Node)
+                .Then(
+                    await notices.Send(
+                        row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved,
+                        row,
+                        $"{Involved(row.Id)} union {Hosts.Officers(organisers)}",
+                        change.At
+                    )
+                );
         }
 
         return changes;
     }
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes
-        .May($"""
-            update activity set state = {ActivityState.Proposed}, way = null, version = version + 1
-            where state in ('Seeking', 'Open') and ends_at > {change.At} and id in (select activity from activity_host where node = {node} and state <> {HostState.Declined})
-            """)
-        .May($"delete from activity_bid where node = {node} and activity in (select id from activity where state = {ActivityState.Seeking})")
-        .May($"update activity set state = {ActivityState.Cancelled}, version = version + 1 where node = {node} and ends_at > {change.At} and state <> {ActivityState.Declined}");
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes
+            .May(
+                $"""
+                update activity set state = {ActivityState.Proposed}, way = null, version = version + 1
+                where state in ('Seeking', 'Open') and ends_at > {change.At} and id in (select activity
+                    from activity_host where node = {node} and state <> {HostState.Declined})
+                """
+            )
+            .May(
+                $"delete from activity_bid where node = {node} and activity in (select id from activity where state = {ActivityState.Seeking})"
+            )
+            .May(
+                $"update activity set state = {ActivityState.Cancelled}, version = version + 1 where node = {node} and ends_at > {change.At} and state <> {ActivityState.Declined}"
+            );
 
     /// <summary>Organisers and hosts change an activity, and so does its proposer until it is taken up.</summary>
     internal async Task<bool> Manages(Actor by, ActivityRow row) =>
-        row.IsOrganiser(by) || (row is { State: ActivityState.Proposed, Version: var version } && version == row.Revision && row.Proposer == by.Member) || await store.HostedBy(by, row) is not null;
+        row.IsOrganiser(by)
+        || (
+            row is { State: ActivityState.Proposed, Version: var version }
+            && version == row.Revision
+            && row.Proposer == by.Member
+        )
+        || await store.HostedBy(by, row) is not null;
 
     /// <summary>The proposer, who has signed up, and the officers of hosts and bidders.</summary>
-    private static Sql Involved(string id) => $"select proposer from activity where id = {id} union {ActivityStore.SignedUp(id)} union {Hosts.Officers(Units(id))}";
+    private static Sql Involved(string id) =>
+        $"select proposer from activity where id = {id} union {ActivityStore.SignedUp(id)} union {Hosts.Officers(Units(id))}";
 
-    private static Sql Units(string id) => $"select node from activity_host where activity = {id} and state <> {HostState.Declined} union select node from activity_bid where activity = {id}";
+    private static Sql Units(string id) =>
+        $"select node from activity_host where activity = {id} and state <> {HostState.Declined} union select node from activity_bid where activity = {id}";
 
-    private async Task<ActivityRow?> Managed(Actor by, string id) => await store.Visible(by, id) is { } row && await Manages(by, row) ? row : null;
+    private async Task<ActivityRow?> Managed(Actor by, string id) =>
+        await store.Visible(by, id) is { } row && await Manages(by, row) ? row : null;
 
-    private static Changes InsertOptions(string id, ActivityPlan plan) => new Changes().Insert(
-        $"activity_option (activity, nth, title, starts_at, ends_at, places)", plan.Options.Index(),
-        it => $"{id}, {it.Index}, {it.Item.Title}, {it.Item.StartsAt}, {it.Item.EndsAt}, {it.Item.Places}");
+    private static Changes InsertOptions(string id, ActivityPlan plan) =>
+        new Changes().Insert(
+            $"activity_option (activity, nth, title, starts_at, ends_at, places)",
+            plan.Options.Index(),
+            it => $"{id}, {it.Index}, {it.Item.Title}, {it.Item.StartsAt}, {it.Item.EndsAt}, {it.Item.Places}"
+        );
 }

@@ -12,7 +12,10 @@ public sealed record BidMarks(string Unit, string Juror, int[] Marks);
 /// <param name="Lot">What it drew, where a draw decided: the lowest wins.</param>
 public sealed record BidStanding(string Unit, int Standing, int? Lot);
 
-/// <summary>The arithmetic of 竞办. All bids are marked by the same jurors, so whole sums are compared and nothing is decided by rounding.</summary>
+/// <summary>
+/// The arithmetic of 竞办. All bids are marked by the same jurors, so whole sums are compared and nothing is decided by
+/// rounding.
+/// </summary>
 public static class BidRules
 {
     public const int JurorsLeast = 3;
@@ -20,30 +23,48 @@ public static class BidRules
     public const int MarkMost = 10;
 
     public static bool AreSound(IReadOnlyList<BidCriterion> criteria) =>
-        criteria.Count is >= 3 and <= 6 && criteria.All(static it => it.Weight is >= 1 and <= 100) && criteria.Sum(static it => it.Weight) == 100;
+        criteria.Count is >= 3 and <= 6
+        && criteria.All(static it => it.Weight is >= 1 and <= 100)
+        && criteria.Sum(static it => it.Weight) == 100;
 
     /// <summary>Σ weight × mean ÷ 10, to two places.</summary>
     public static decimal Total(IReadOnlyList<BidCriterion> criteria, IReadOnlyCollection<BidMarks> marks) =>
         Math.Round((decimal)Sum(criteria, marks) / (marks.Count * MarkMost), 2, MidpointRounding.AwayFromZero);
 
     /// <summary>The jurors who have marked every bid. The others are left out for all.</summary>
-    public static string[] Complete(IEnumerable<string> jurors, IReadOnlyCollection<string> units, IReadOnlyCollection<BidMarks> marks) =>
-        [.. jurors.Where(juror => units.All(unit => marks.Any(it => it.Juror == juror && it.Unit == unit)))];
+    public static string[] Complete(
+        IEnumerable<string> jurors,
+        IReadOnlyCollection<string> units,
+        IReadOnlyCollection<BidMarks> marks
+    ) => [.. jurors.Where(juror => units.All(unit => marks.Any(it => it.Juror == juror && it.Unit == unit)))];
 
-    /// <summary>By total, then by the heaviest criterion (where several weigh the same, by all of them together), then by lot.</summary>
+    /// <summary>
+    /// By total, then by the heaviest criterion (where several weigh the same, by all of them together), then by lot.
+    /// </summary>
     /// <param name="marks">Of the jurors who count.</param>
     /// <param name="draw">Shuffles the bids that are equal.</param>
-    public static BidStanding[] Rank(IReadOnlyList<BidCriterion> criteria, IEnumerable<BidMarks> marks, Action<string[]> draw)
+    public static BidStanding[] Rank(
+        IReadOnlyList<BidCriterion> criteria,
+        IEnumerable<BidMarks> marks,
+        Action<string[]> draw
+    )
     {
         var heaviest = criteria.Max(static it => it.Weight);
         BidCriterion[] tieBreak = [.. criteria.Select(it => it.Weight == heaviest ? it : it with { Weight = 0 })];
         var standings = new List<BidStanding>();
-        foreach (var equal in marks.GroupBy(static it => it.Unit).GroupBy(bid => (Sum(criteria, bid), Sum(tieBreak, bid))).OrderByDescending(static it => it.Key))
+        foreach (
+            var equal in marks
+                .GroupBy(static it => it.Unit)
+                .GroupBy(bid => (Sum(criteria, bid), Sum(tieBreak, bid)))
+                .OrderByDescending(static it => it.Key)
+        )
         {
             string[] units = [.. equal.Select(static it => it.Key)];
             draw(units);
             var ahead = standings.Count;
-            standings.AddRange(units.Select((unit, nth) => new BidStanding(unit, ahead + nth + 1, units.Length > 1 ? nth + 1 : null)));
+            standings.AddRange(
+                units.Select((unit, nth) => new BidStanding(unit, ahead + nth + 1, units.Length > 1 ? nth + 1 : null))
+            );
         }
 
         return [.. standings];

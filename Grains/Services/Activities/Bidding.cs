@@ -8,65 +8,116 @@ public sealed record PlaceBid(string? RequestId, string? Unit, [Optional] string
 /// <param name="Reason">Needed for any bid but the first, and sent to all bidders.</param>
 public sealed record AwardBid(string? RequestId, string? Unit, [Optional] string? Reason);
 
-/// <summary>竞办: sealed bids, their opening at the deadline, and the award. The marks in between are the <see cref="Jury"/>'s.</summary>
-public sealed class Bidding(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts, HostSearch hosting, ActivityNotices notices) : IFeature, IDueSource
+/// <summary>
+/// 竞办: sealed bids, their opening at the deadline, and the award. The marks in between are the <see cref="Jury"/>'s.
+/// </summary>
+public sealed class Bidding(
+    CommandRunner commands,
+    HubDatabase database,
+    ActivityStore store,
+    Hosts hosts,
+    HostSearch hosting,
+    ActivityNotices notices
+) : IFeature, IDueSource
 {
     /// <summary>Neither the audit nor other people's pages learn of it: the organisers read both.</summary>
-    public Task<Refusal?> Bid(Actor by, string id, PlaceBid asked) => commands.Run(by.Member, asked.RequestId, $"bid {id} {asked.Unit}", async now =>
-    {
-        if (await store.Visible(by, id) is not { } row || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit))
+    public Task<Refusal?> Bid(Actor by, string id, PlaceBid asked) =>
+        commands.Run(by.Member, asked.RequestId, $"bid {id} {asked.Unit}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await store.Visible(by, id) is not { } row
+                || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit)
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var changes = new Changes()
-            .Must($"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingWay.Bid} and due_at > {now}")
-            .May($"delete from activity_bid where activity = {id} and node = {asked.Unit}");
-        return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now ? ActivityRefusals.BidClosed
-            : asked.Text is null ? changes
-            : ActivityRules.Text(asked.Text) is not { } text ? ActivityRefusals.Text
-            : changes.Must($"insert into activity_bid (activity, node, text, at) values ({id}, {asked.Unit}, {text}, {now})");
-    });
+            var changes = new Changes()
+                .Must(
+                    $"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingWay.Bid} and due_at > {now}"
+                )
+                .May($"delete from activity_bid where activity = {id} and node = {asked.Unit}");
+            return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now
+                    ? ActivityRefusals.BidClosed
+                : asked.Text is null ? changes
+                : ActivityRules.Text(asked.Text) is not { } text ? ActivityRefusals.Text
+                : changes.Must(
+                    $"insert into activity_bid (activity, node, text, at) values ({id}, {asked.Unit}, {text}, {now})"
+                );
+        });
 
-    public Task<Refusal?> Award(Actor by, string id, AwardBid asked) => commands.Run(by.Member, asked.RequestId, $"award {id} {asked.Unit}", async now =>
-    {
-        if (await store.Organised(by, id) is not { } row)
+    public Task<Refusal?> Award(Actor by, string id, AwardBid asked) =>
+        commands.Run(by.Member, asked.RequestId, $"award {id} {asked.Unit}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await store.Organised(by, id) is not { } row)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var standing = await database.First<long?>($"select standing from activity_bid where activity = {id} and node = {asked.Unit ?? ""}");
-        var reason = ActivityRules.Text(asked.Reason, needed: standing != 1);
-        Sql bidders = $"select node from activity_bid where activity = {id}";
-        return !row.Runs(now) ? ActivityRefusals.Over
-            : row.State != ActivityState.Judged ? ActivityRefusals.Changed
-            : standing is null || !await hosts.Exist(asked.Unit!) ? ActivityRefusals.BidUnknown
-            : reason is null ? ActivityRefusals.BidReason
-            : row.Becomes(ActivityState.Open).Must($"update activity set reason = {reason} where id = {id}").Audit(ActivityActions.Award, row.Node, $"{id} {asked.Unit}")
-                .Then(HostSearch.Insert(id, asked.Unit!, HostState.Agreed, now)).Then(await hosting.OpenIfAgreed(row, by, now))
-                .Then(await notices.Send(standing == 1 ? ActivityNews.Awarded : ActivityNews.AwardedOtherwise, row, Hosts.Officers(bidders), now, reason));
-    });
+            var standing = await database.First<long?>(
+                $"select standing from activity_bid where activity = {id} and node = {asked.Unit ?? ""}"
+            );
+            var reason = ActivityRules.Text(asked.Reason, needed: standing != 1);
+            Sql bidders = $"select node from activity_bid where activity = {id}";
+            return !row.Runs(now) ? ActivityRefusals.Over
+                : row.State != ActivityState.Judged ? ActivityRefusals.Changed
+                : standing is null || !await hosts.Exist(asked.Unit!) ? ActivityRefusals.BidUnknown
+                : reason is null ? ActivityRefusals.BidReason
+                : row.Becomes(ActivityState.Open)
+                    .Must($"update activity set reason = {reason} where id = {id}")
+                    .Audit(ActivityActions.Award, row.Node, $"{id} {asked.Unit}")
+                    .Then(HostSearch.Insert(id, asked.Unit!, HostState.Agreed, now))
+                    .Then(await hosting.OpenIfAgreed(row, by, now))
+                    .Then(
+                        await notices.Send(
+                            standing == 1 ? ActivityNews.Awarded : ActivityNews.AwardedOtherwise,
+                            row,
+                            Hosts.Officers(bidders),
+                            now,
+                            reason
+                        )
+                    );
+        });
 
     /// <summary>Opens the bids whose deadline has passed. If nobody has bid, the rota decides.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var row in await store.Read($"a.state = {ActivityState.Seeking} and a.due_at <= {now}"))
         {
-            var changes = await database.First<string>($"select node from activity_bid where activity = {row.Id}", cancellation) is not null ? row.Becomes(ActivityState.Judging)
-                : await hosting.AskNext(row, [], now) is { } next ? row.Becomes(ActivityState.Seeking).Must($"update activity set way = {HostingWay.Rota} where id = {row.Id}").Then(next)
+            var changes =
+                await database.First<string>($"select node from activity_bid where activity = {row.Id}", cancellation)
+                    is not null
+                    ? row.Becomes(ActivityState.Judging)
+                : await hosting.AskNext(row, [], now) is { } next
+                    ? row.Becomes(ActivityState.Seeking)
+                        .Must($"update activity set way = {HostingWay.Rota} where id = {row.Id}")
+                        .Then(next)
                 : HostSearch.Back(row);
             await commands.Run(changes.Must($"update activity set due_at = null where id = {row.Id}"));
         }
     }
 
     internal static Changes Call(ActivityRow row, SeekHost asked, DateTimeOffset now) =>
-        asked.Criteria is not { } criteria || criteria.Any(static it => ActivityRules.Line(it?.Name) is null) || !BidRules.AreSound(criteria) ? ActivityRefusals.BidCriteria
-        : asked.Deadline is not { } deadline || !Moments.Is(deadline) || deadline <= now.Ms() || deadline >= row.StartsAt.Ms() ? ActivityRefusals.BidDeadline
-        : new Changes().Must($"update activity set due_at = {deadline} where id = {row.Id}").Insert(
-            $"activity_criterion (activity, nth, name, weight)", criteria.Index(), it => $"{row.Id}, {it.Index}, {ActivityRules.Line(it.Item.Name)}, {it.Item.Weight}");
+        asked.Criteria is not { } criteria
+        || criteria.Any(static it => ActivityRules.Line(it?.Name) is null)
+        || !BidRules.AreSound(criteria)
+            ? ActivityRefusals.BidCriteria
+        : asked.Deadline is not { } deadline
+        || !Moments.Is(deadline)
+        || deadline <= now.Ms()
+        || deadline >= row.StartsAt.Ms()
+            ? ActivityRefusals.BidDeadline
+        : new Changes()
+            .Must($"update activity set due_at = {deadline} where id = {row.Id}")
+            .Insert($"activity_criterion (activity, nth, name, weight)", criteria.Index(), it =>
+                $"{row.Id}, {it.Index}, {ActivityRules.Line(it.Item.Name)}, {it.Item.Weight}"
+            );
 
     /// <summary>Clears away an earlier round.</summary>
-    internal static Changes Forget(string id) => new Changes()
-        .May($"delete from activity_criterion where activity = {id}").May($"delete from activity_bid where activity = {id}")
-        .May($"delete from activity_juror where activity = {id}").May($"delete from activity_mark where activity = {id}");
+    internal static Changes Forget(string id) =>
+        new Changes()
+            .May($"delete from activity_criterion where activity = {id}")
+            .May($"delete from activity_bid where activity = {id}")
+            .May($"delete from activity_juror where activity = {id}")
+            .May($"delete from activity_mark where activity = {id}");
 }

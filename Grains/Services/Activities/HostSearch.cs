@@ -6,125 +6,211 @@ namespace Grains.Services;
 /// <param name="Hosts">Of <see cref="HostingWay.Joint"/>.</param>
 /// <param name="Criteria">Of <see cref="HostingWay.Bid"/>, like <paramref name="Deadline"/>, which is in Unix milliseconds.</param>
 public sealed record SeekHost(
-    string? RequestId, [property: JsonRequired] HostingWay Way, [Optional] string[]? Hosts, [Optional] BidCriterion[]? Criteria, [Optional] long? Deadline);
+    string? RequestId,
+    [property: JsonRequired] HostingWay Way,
+    [Optional] string[]? Hosts,
+    [Optional] BidCriterion[]? Criteria,
+    [Optional] long? Deadline
+);
 
 public sealed record DeclineHosting(string? RequestId, string? Unit, string? Reason);
 
 /// <summary>The ways to find a host. Bids have a service of their own.</summary>
-public sealed class HostSearch(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts, ActivityNotices notices) : IFeature
+public sealed class HostSearch(
+    CommandRunner commands,
+    HubDatabase database,
+    ActivityStore store,
+    Hosts hosts,
+    ActivityNotices notices
+) : IFeature
 {
     private const int JointLeast = 2;
     private const int JointMost = 6;
 
-    public Task<Refusal?> Seek(Actor by, string id, SeekHost asked) => commands.Run(by.Member, asked.RequestId, $"seek {id} {asked.Way}", async now =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.Runs(now) ? ActivityRefusals.Over
-        : row.State != ActivityState.Proposed ? ActivityRefusals.Changed
-        : row.Becomes(ActivityState.Seeking).Audit(ActivityActions.Seek, row.Node, id)
-            .Must($"update activity set way = {asked.Way}, due_at = null, reason = '' where id = {id}")
-            .May($"delete from activity_host where activity = {id}").Then(Bidding.Forget(id))
-            .Then(asked.Way switch
-            {
-                HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now).Then(await OpenIfAgreed(row, by, now)),
-                HostingWay.Rota => await AskNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
-                HostingWay.Joint => await AskAll(row, by, asked.Hosts ?? [], now),
-                HostingWay.Bid => Bidding.Call(row, asked, now),
-                _ => new Changes(),
-            }));
+    public Task<Refusal?> Seek(Actor by, string id, SeekHost asked) =>
+        commands.Run(by.Member, asked.RequestId, $"seek {id} {asked.Way}", async now => await store.Organised(by, id)
+                is not { } row
+                ? Rulebook.NotFound
+            : !row.Runs(now) ? ActivityRefusals.Over
+            : row.State != ActivityState.Proposed ? ActivityRefusals.Changed
+            : row.Becomes(ActivityState.Seeking)
+                .Audit(ActivityActions.Seek, row.Node, id)
+                .Must($"update activity set way = {asked.Way}, due_at = null, reason = '' where id = {id}")
+                .May($"delete from activity_host where activity = {id}")
+                .Then(Bidding.Forget(id))
+                .Then(
+                    asked.Way switch
+                    {
+                        HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now)
+                            .Then(await OpenIfAgreed(row, by, now)),
+                        HostingWay.Rota => await AskNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
+                        HostingWay.Joint => await AskAll(row, by, asked.Hosts ?? [], now),
+                        HostingWay.Bid => Bidding.Call(row, asked, now),
+                        _ => new Changes(),
+                    }
+                ));
 
     /// <summary>The organisers give up a way that leads nowhere. Sealed bids are owed their deadline.</summary>
-    public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"rethink {id}", async _ =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
-        : Back(row).Audit(ActivityActions.Seek, row.Node, id));
+    public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"rethink {id}", async _ => await store.Organised(by, id)
+                is not { } row
+                ? Rulebook.NotFound
+            : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
+            : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
     /// <summary>A unit claims the activity, or agrees where it was asked.</summary>
-    public Task<Refusal?> Accept(Actor by, string id, UnitRequest asked) => commands.Run(by.Member, asked.RequestId, $"host {id} {asked.Unit}", async now =>
-    {
-        if (await store.Visible(by, id) is not { } row || asked.Unit is not { } unit || !Hosts.ActsFor(by, unit))
+    public Task<Refusal?> Accept(Actor by, string id, UnitRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"host {id} {asked.Unit}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await store.Visible(by, id) is not { } row || asked.Unit is not { } unit || !Hosts.ActsFor(by, unit))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var own = (await store.HostsOf(id)).FirstOrDefault(it => it.Node == unit)?.State;
-        var changes = row.Lock().TellDesk(unit).Audit(ActivityActions.Host, unit, id);
-        return !row.Runs(now) ? ActivityRefusals.Over
-            : own == HostState.Agreed ? new Changes()
-            : row.State != ActivityState.Seeking ? row.State == ActivityState.Open ? ActivityRefusals.Claimed : ActivityRefusals.Changed
-            : own == HostState.Asked ? changes
-                .Must($"update activity_host set state = {HostState.Agreed} where activity = {id} and node = {unit} and state = {HostState.Asked}").Then(await OpenIfAgreed(row, by, now))
-            : row.Way == HostingWay.Claim && (await hosts.Below(by, row.Node)).Any(it => it.Id == unit)
-                ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, by, now))
-            : ActivityRefusals.NotAsked;
-    });
+            var own = (await store.HostsOf(id)).FirstOrDefault(it => it.Node == unit)?.State;
+            var changes = row.Lock().TellDesk(unit).Audit(ActivityActions.Host, unit, id);
+            return !row.Runs(now) ? ActivityRefusals.Over
+                : own == HostState.Agreed ? new Changes()
+                : row.State != ActivityState.Seeking
+                    ? row.State == ActivityState.Open ? ActivityRefusals.Claimed
+                        : ActivityRefusals.Changed
+                : own == HostState.Asked
+                    ? changes
+                        .Must(
+                            $"update activity_host set state = {HostState.Agreed} where activity = {id} and node = {unit} and state = {HostState.Asked}"
+                        )
+                        .Then(await OpenIfAgreed(row, by, now))
+                : row.Way == HostingWay.Claim && (await hosts.Below(by, row.Node)).Any(it => it.Id == unit)
+                    ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, by, now))
+                : ActivityRefusals.NotAsked;
+        });
 
     /// <summary>
     /// A unit declines or backs out; the organisers do so, under their own name, for one that does not answer. That is no turn, so on the rota it stays
     /// first in line, and the next one is asked. Otherwise the organisers choose again. People who have signed up keep their places.
     /// </summary>
-    public Task<Refusal?> Decline(Actor by, string id, DeclineHosting asked) => commands.Run(by.Member, asked.RequestId, $"decline {id} {asked.Unit}", async now =>
-    {
-        var all = await store.HostsOf(id);
-        if (await store.Visible(by, id) is not { } row || all.FirstOrDefault(it => it.Node == asked.Unit) is not { } host
-            || !(Hosts.ActsFor(by, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(by))))
+    public Task<Refusal?> Decline(Actor by, string id, DeclineHosting asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decline {id} {asked.Unit}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            var all = await store.HostsOf(id);
+            if (
+                await store.Visible(by, id) is not { } row
+                || all.FirstOrDefault(it => it.Node == asked.Unit) is not { } host
+                || !(Hosts.ActsFor(by, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(by)))
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var reason = ActivityRules.Text(asked.Reason);
-        if ((!row.Runs(now) ? ActivityRefusals.Over : host.State == HostState.Declined ? ActivityRefusals.Changed : reason is null ? ActivityRefusals.Reason : null) is { } refusal)
-        {
-            return refusal;
-        }
+            var reason = ActivityRules.Text(asked.Reason);
+            if (
+                (
+                    !row.Runs(now) ? ActivityRefusals.Over
+                    : host.State == HostState.Declined ? ActivityRefusals.Changed
+                    : reason is null ? ActivityRefusals.Reason
+                    : null
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var next = row.Way == HostingWay.Rota ? await AskNext(row, [.. all.Select(static it => it.Node)], now) : null;
-        return new Changes().TellDesk(host.Node).Audit(ActivityActions.Decline, host.Node, id)
-            .Must($"""
-                update activity_host set state = {HostState.Declined}, reason = {reason}, entered_by = {(Hosts.ActsFor(by, host.Node) ? null : by.Member)}
-                where activity = {id} and node = {host.Node} and state = {host.State}
-                """)
-            .Then(next is not null ? row.Becomes(ActivityState.Seeking).Then(next)
-                : Back(row).Then(await notices.Send(ActivityNews.HostLeft, row, Hosts.Officers($"{row.Node}"), now, reason!)));
-    });
+            var next =
+                row.Way == HostingWay.Rota ? await AskNext(row, [.. all.Select(static it => it.Node)], now) : null;
+            return new Changes()
+                .TellDesk(host.Node)
+                .Audit(ActivityActions.Decline, host.Node, id)
+                .Must(
+                    $"""
+                    update activity_host set state = {HostState.Declined}, reason = {reason}, entered_by = {(
+                        Hosts.ActsFor(by, host.Node) ? null : by.Member
+                    )}
+                    where activity = {id} and node = {host.Node} and state = {host.State}
+                    """
+                )
+                .Then(
+                    next is not null
+                        ? row.Becomes(ActivityState.Seeking).Then(next)
+                        : Back(row)
+                            .Then(
+                                await notices.Send(
+                                    ActivityNews.HostLeft,
+                                    row,
+                                    Hosts.Officers($"{row.Node}"),
+                                    now,
+                                    reason!
+                                )
+                            )
+                );
+        });
 
     /// <summary>The node's units as they stand in line now.</summary>
     internal async Task<HostUnit[]> Line(string node, string path, DateTimeOffset now)
     {
         var units = await hosts.OnRota(node, path);
-        var turns = await database.Query<(string Node, DateTimeOffset At)>($"""
+        var turns = await database.Query<(string Node, DateTimeOffset At)>(
+            $"""
             select h.node, h.at from activity_host h join activity a on a.id = h.activity
-            where a.node = {node} and h.by_rota = 1 and (h.state = {HostState.Agreed} or (h.state = {HostState.Asked} and a.ends_at > {now})) and a.state in ('Seeking', 'Open')
-            """);
+            where a.node = {node} and h.by_rota = 1 and (h.state = {HostState.Agreed} or (h.state = {HostState.Asked}
+                and a.ends_at > {now})) and a.state in ('Seeking', 'Open')
+            """
+        );
         var names = units.ToDictionary(static it => it.Id, static it => it.Name);
         return Array.ConvertAll(
-            Rota.Line([.. units.Select(static it => new RotaMember(it.Id, it.Since))], turns.Select(static it => new RotaTurn(it.Node, it.At)), now), id => new HostUnit(id, names[id]));
+            Rota.Line(
+                [.. units.Select(static it => new RotaMember(it.Id, it.Since))],
+                turns.Select(static it => new RotaTurn(it.Node, it.At)),
+                now
+            ),
+            id => new HostUnit(id, names[id])
+        );
     }
 
     /// <summary>Null where no unit is left to ask.</summary>
     internal async Task<Changes?> AskNext(ActivityRow row, string[] passed, DateTimeOffset now) =>
-        (await Line(row.Node, row.Path, now)).FirstOrDefault(it => !passed.Contains(it.Id)) is { } unit ? await Ask(row, unit.Id, now, byRota: true) : null;
+        (await Line(row.Node, row.Path, now)).FirstOrDefault(it => !passed.Contains(it.Id)) is { } unit
+            ? await Ask(row, unit.Id, now, byRota: true)
+            : null;
 
-    /// <summary>Whether the last host has agreed is seen inside the transaction, so several may agree at once.</summary>
+    /// <summary>
+    /// Whether the last host has agreed is seen inside the transaction, so several may agree at once.
+    /// </summary>
     internal async Task<Changes> OpenIfAgreed(ActivityRow row, Actor by, DateTimeOffset now)
     {
-        Sql proposer = $"select proposer from activity where id = {row.Id} and state = {ActivityState.Open} and proposer <> {by.Member}";
+        Sql proposer =
+            $"select proposer from activity where id = {row.Id} and state = {ActivityState.Open} and proposer <> {by.Member}";
         return new Changes()
-            .May($"""
+            .May(
+                $"""
                 update activity set state = {ActivityState.Open}
-                where id = {row.Id} and not exists (select 1 from activity_host where activity = {row.Id} and state = {HostState.Asked})
-                """)
-            .Then(await notices.Send(new ActivityNotice(ActivityNews.Hosted, row.Id, row.Title, "", now), proposer, $"{row.Proposer}"));
+                where id = {row.Id} and not exists (select 1 from activity_host where activity = {row.Id}
+                    and state = {HostState.Asked})
+                """
+            )
+            .Then(
+                await notices.Send(
+                    new ActivityNotice(ActivityNews.Hosted, row.Id, row.Title, "", now),
+                    proposer,
+                    $"{row.Proposer}"
+                )
+            );
     }
 
-    internal static Changes Back(ActivityRow row) => row.Becomes(ActivityState.Proposed)
-        .Must($"update activity set way = null, due_at = null where id = {row.Id}")
-        .May($"delete from activity_host where activity = {row.Id} and state <> {HostState.Declined}");
+    internal static Changes Back(ActivityRow row) =>
+        row.Becomes(ActivityState.Proposed)
+            .Must($"update activity set way = null, due_at = null where id = {row.Id}")
+            .May($"delete from activity_host where activity = {row.Id} and state <> {HostState.Declined}");
 
     public static Changes Insert(string id, string unit, HostState state, DateTimeOffset now, bool byRota = false) =>
-        new Changes().Must($"insert into activity_host (activity, node, state, by_rota, at) values ({id}, {unit}, {state}, {byRota}, {now})");
+        new Changes().Must(
+            $"insert into activity_host (activity, node, state, by_rota, at) values ({id}, {unit}, {state}, {byRota}, {now})"
+        );
 
     private async Task<Changes> Ask(ActivityRow row, string unit, DateTimeOffset now, bool byRota = false) =>
-        Insert(row.Id, unit, HostState.Asked, now, byRota).TellDesk(unit).Then(await notices.Send(ActivityNews.Asked, row, Hosts.Officers($"{unit}"), now));
+        Insert(row.Id, unit, HostState.Asked, now, byRota)
+            .TellDesk(unit)
+            .Then(await notices.Send(ActivityNews.Asked, row, Hosts.Officers($"{unit}"), now));
 
     private async Task<Changes> AskAll(ActivityRow row, Actor by, string[] units, DateTimeOffset now)
     {
@@ -136,7 +222,9 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
         var changes = new Changes();
         foreach (var unit in units)
         {
-            changes.Then(Hosts.ActsFor(by, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Ask(row, unit, now));
+            changes.Then(
+                Hosts.ActsFor(by, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Ask(row, unit, now)
+            );
         }
 
         return changes.Then(await OpenIfAgreed(row, by, now));

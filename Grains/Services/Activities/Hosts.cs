@@ -9,27 +9,43 @@ namespace Grains.Services;
 public sealed class Hosts(HubDatabase database) : IFeature
 {
     internal const int Found = 20;
-    private static readonly Role[] Roles = [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity, Role.Operations];
+    private static readonly Role[] Roles =
+    [
+        Role.Secretary,
+        Role.Deputy,
+        Role.Organisation,
+        Role.Publicity,
+        Role.Operations,
+    ];
 
     /// <summary>The same, written out: statements of the journal take no lists.</summary>
     private static Sql RoleNames => $"('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Operations')";
 
     /// <summary>Somebody can act for the node <c>n</c>.</summary>
-    private static Sql IsStaffed => $"""
-        n.dissolved_at is null and n.id like 'b-%' and exists (select 1 from office o where o.node = n.id and o.role in {RoleNames} and o.ended_at is null)
-        """;
+    private static Sql IsStaffed =>
+        $"""
+            n.dissolved_at is null and n.id like 'b-%' and exists (select 1 from office o where o.node = n.id
+                and o.role in {RoleNames} and o.ended_at is null)
+            """;
 
     /// <summary>Units by a part of their name. Without one, those that the person belongs to.</summary>
-    public Task<IReadOnlyList<HostUnit>> Find(Actor by, string? word) => PlainText.Clean(word) is { Length: > 0 } typed
-        ? database.Query<HostUnit>($"select n.id, n.name from node n where lower(n.name) like {Like.Holding(typed)} escape '!' and {IsStaffed} order by n.name, n.id limit {Found}")
-        : Over(by);
+    public Task<IReadOnlyList<HostUnit>> Find(Actor by, string? word) =>
+        PlainText.Clean(word) is { Length: > 0 } typed
+            ? database.Query<HostUnit>(
+                $"select n.id, n.name from node n where lower(n.name) like {Like.Holding(typed)} escape '!' and {IsStaffed} order by n.name, n.id limit {Found}"
+            )
+            : Over(by);
 
     /// <summary>The person's own unit and those above it on both lines, the nearest first.</summary>
     internal Task<IReadOnlyList<HostUnit>> Over(Actor by) =>
-        database.Query<HostUnit>($"select n.id, n.name from node n where n.id in ({Lines(by)}) and {IsStaffed} order by length(n.path) desc, n.id");
+        database.Query<HostUnit>(
+            $"select n.id, n.name from node n where n.id in ({Lines(by)}) and {IsStaffed} order by length(n.path) desc, n.id"
+        );
 
     internal async Task<bool> Exist(params string[] units) =>
-        units.All(RequestId.IsValid) && await database.First<int>($"select count(*) from node n where n.id in {units} and {IsStaffed}") == units.Length;
+        units.All(RequestId.IsValid)
+        && await database.First<int>($"select count(*) from node n where n.id in {units} and {IsStaffed}")
+            == units.Length;
 
     /// <summary>The units that the person acts for and that are attached to the node on either line.</summary>
     internal async Task<HostUnit[]> Below(Actor by, string node)
@@ -37,7 +53,11 @@ public sealed class Hosts(HubDatabase database) : IFeature
         var found = new List<HostUnit>();
         foreach (var unit in UnitsOf(by).Where(it => it != node))
         {
-            found.AddRange(await database.Query<HostUnit>($"select id, name from node where id = {unit} and {node} in ({NodeLines.Of([unit])})"));
+            found.AddRange(
+                await database.Query<HostUnit>(
+                    $"select id, name from node where id = {unit} and {node} in ({NodeLines.Of([unit])})"
+                )
+            );
         }
 
         return [.. found];
@@ -45,26 +65,41 @@ public sealed class Hosts(HubDatabase database) : IFeature
 
     /// <summary>Those that take turns for the node, in the order of the directory.</summary>
     internal Task<IReadOnlyList<(string Id, string Name, DateTimeOffset Since)>> OnRota(string node, string path) =>
-        database.Query<(string, string, DateTimeOffset)>($"""
+        database.Query<(string, string, DateTimeOffset)>(
+            $"""
             select n.id, n.name, n.created_at from node n
-            where n.id in ({Rosters.Units(node, path)}) and n.id <> {node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and {IsStaffed}
+            where n.id in ({Rosters.Units(
+                node,
+                path
+            )}) and n.id <> {node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and {IsStaffed}
             order by n.name, n.id
-            """);
+            """
+        );
 
     internal static string[] UnitsOf(Actor by) => [.. Posts(by).Select(static it => it.Node).Distinct()];
 
     internal static bool ActsFor(Actor by, string? unit) => Posts(by).Any(it => it.Node == unit);
 
-    internal static bool Organises(Actor by, string path) => Posts(by).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
+    internal static bool Organises(Actor by, string path) =>
+        Posts(by).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
 
     /// <summary>The person acts for the node <c>n</c> or for one above it.</summary>
-    internal static Sql Organised(Actor by) => $"exists (select 1 from node above where above.id in {UnitsOf(by)} and substr(n.path, 1, length(above.path)) = above.path)";
+    internal static Sql Organised(Actor by) =>
+        $"exists (select 1 from node above where above.id in {UnitsOf(by)} and substr(n.path, 1, length(above.path)) = above.path)";
 
-    internal static Sql Officers(Sql units) => $"select member from office where node in ({units}) and role in {RoleNames} and ended_at is null";
+    internal static Sql Officers(Sql units) =>
+        $"select member from office where node in ({units}) and role in {RoleNames} and ended_at is null";
 
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
-    internal static Sql Lines(Actor by) => NodeLines.Of(
-        [by.Node, .. by.Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat).Select(static it => it.Node), .. by.Offices.Select(static it => it.Node)]);
+    internal static Sql Lines(Actor by) =>
+        NodeLines.Of([
+            by.Node,
+            .. by
+                .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
+                .Select(static it => it.Node),
+            .. by.Offices.Select(static it => it.Node),
+        ]);
 
-    private static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it => Roles.Contains(it.Role) && !OutsideTree.IsOutside(it.Path));
+    private static IEnumerable<Office> Posts(Actor by) =>
+        by.Offices.Where(static it => Roles.Contains(it.Role) && !OutsideTree.IsOutside(it.Path));
 }

@@ -15,83 +15,132 @@ public sealed record MarkBid(string? RequestId, string? Unit, int[]? Marks);
 [method: ExplicitConstructor]
 public sealed record JurorChoice(string Id, string Name, string Unit);
 
-/// <summary>Jurors are named once the bids are open, because only then is it known who is from a bidding unit.</summary>
-public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityStore store, ActivityNotices notices) : IFeature
+/// <summary>
+/// Jurors are named once the bids are open, because only then is it known who is from a bidding unit.
+/// </summary>
+public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityStore store, ActivityNotices notices)
+    : IFeature
 {
     /// <summary>People who hold a post: posts are public, so the search gives away nobody's membership.</summary>
     public async Task<IReadOnlyList<JurorChoice>?> Choices(Actor by, string id, string? word) =>
-        await store.Organised(by, id) is not { State: ActivityState.Judging } row ? null : await database.Query<JurorChoice>($"""
-            select m.id, m.name, min(n.name) as unit from office o join member m on m.id = o.member join node n on n.id = o.node
-            where o.ended_at is null and n.id like 'b-%' and lower(m.name) like {Like.Holding(PlainText.Clean(word))} escape '!'
-                and ({PlainText.Clean(word)} <> '' or n.id = {row.Node} or n.parent = {row.Node}) and not {Contest.FromBidder(id)}
-            group by m.id, m.name order by min(length(n.path)), m.name, m.id limit {Hosts.Found}
-            """);
+        await store.Organised(by, id) is not { State: ActivityState.Judging } row
+            ? null
+            : await database.Query<JurorChoice>(
+                $"""
+                select m.id, m.name, min(n.name) as unit from office o join member m on m.id = o.member
+                    join node n on n.id = o.node
+                where o.ended_at is null and n.id like 'b-%' and lower(m.name) like {Like.Holding(
+                    PlainText.Clean(word)
+                )} escape '!'
+                    and ({PlainText.Clean(
+                    word
+                )} <> '' or n.id = {row.Node} or n.parent = {row.Node}) and not {Contest.FromBidder(id)}
+                group by m.id, m.name order by min(length(n.path)), m.name, m.id limit {Hosts.Found}
+                """
+            );
 
-    public Task<Refusal?> Name(Actor by, string id, NameJury asked) => commands.Run(by.Member, asked.RequestId, $"jury {id} {asked.Until}", async now =>
-    {
-        if (await store.Organised(by, id) is not { } row)
+    public Task<Refusal?> Name(Actor by, string id, NameJury asked) =>
+        commands.Run(by.Member, asked.RequestId, $"jury {id} {asked.Until}", async now =>
         {
-            return Rulebook.NotFound;
-        }
-
-        var contest = await Contest.Read(database, id);
-        string[] added = [.. (asked.Jurors ?? []).Except(contest.Jurors.Select(static it => it.Member))];
-        Sql fit = $"""
-            select m.id from member m
-            where m.id in {added} and exists (select 1 from office where member = m.id and node like 'b-%' and ended_at is null) and not {Contest.FromBidder(id)}
-            """;
-        Sql jury = $"select member from activity_juror where activity = {id}";
-        return row.State != ActivityState.Judging ? ActivityRefusals.Changed
-            : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost || !added.All(RequestId.IsValid)
-                || (await database.Query<string>(fit)).Count < added.Length ? ActivityRefusals.BidJurors
-            : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms() ? ActivityRefusals.BidDeadline
-            : added.Aggregate(row.Becomes(row.State), (changes, juror) => changes.Tell(juror, DeskGrain.Notice, row.Node))
-                .Must($"update activity set due_at = {asked.Until} where id = {id}").Audit(ActivityActions.Jury, row.Node, id)
-                .Insert($"activity_juror (activity, member)", added, juror => $"{id}, {juror}")
-                .Then(await notices.Send(new ActivityNotice(ActivityNews.Juror, id, row.Title, "", now), jury, fit));
-    });
-
-    public Task<Refusal?> Mark(Actor by, string id, MarkBid asked) => commands.Run(by.Member, asked.RequestId, $"mark {id} {asked.Unit}", async now =>
-    {
-        var contest = await Contest.Read(database, id);
-        return await store.Visible(by, id) is not { } row || !contest.Sitting.Contains(by.Member) ? Rulebook.NotFound
-            : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
-            : contest.Bids.All(it => it.Node != asked.Unit) ? ActivityRefusals.BidUnknown
-            : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
-            : asked.Marks?.Length != contest.Criteria.Count || asked.Marks.Any(static it => it is < 0 or > BidRules.MarkMost) ? ActivityRefusals.BidMarkRange
-            : row.Lock().TellDesk(row.Node).Tell(by.Member, DeskGrain.Notice, row.Node)
-                .Must($"insert into activity_mark (activity, node, member, marks, at) values ({id}, {asked.Unit}, {by.Member}, {string.Join(' ', asked.Marks)}, {now})");
-    });
-
-    /// <summary>Not before everybody has marked or the time is up, so that nobody can be left out for the marks they gave.</summary>
-    public Task<Refusal?> Count(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"count {id}", async now =>
-    {
-        if (await store.Organised(by, id) is not { } row)
-        {
-            return Rulebook.NotFound;
-        }
-
-        var contest = await Contest.Read(database, id);
-        var complete = contest.Complete;
-        var refusal = row.State != ActivityState.Judging ? ActivityRefusals.Changed
-            : complete.Length < contest.Sitting.Length && now < row.DueAt ? ActivityRefusals.BidMarking
-            : complete.Length < BidRules.JurorsLeast ? ActivityRefusals.BidTooFew : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var changes = contest.Jurors.Select(static it => it.Member).Except(complete).Aggregate(
-            row.Becomes(ActivityState.Judged), (all, juror) => all.Must($"update activity_juror set left_out = 1 where activity = {id} and member = {juror}"));
-        foreach (var bid in BidRules.Rank(contest.Criteria, contest.Marks.Where(it => complete.Contains(it.Juror)), static units => RandomNumberGenerator.Shuffle(units.AsSpan())))
-        {
-            changes.Must($"update activity_bid set standing = {bid.Standing}, lot = {(long?)bid.Lot} where activity = {id} and node = {bid.Unit}");
-            if (bid.Lot == 1)
+            if (await store.Organised(by, id) is not { } row)
             {
-                changes.Audit(ActivityActions.Draw, row.Node, $"{id} {bid.Unit}");
+                return Rulebook.NotFound;
             }
-        }
 
-        return changes;
-    });
+            var contest = await Contest.Read(database, id);
+            string[] added = [.. (asked.Jurors ?? []).Except(contest.Jurors.Select(static it => it.Member))];
+            Sql fit = $"""
+                select m.id from member m
+                where m.id in {added} and exists (select 1 from office where member = m.id and node like 'b-%' and ended_at is null) and not {Contest.FromBidder(
+                    id
+                )}
+                """;
+            Sql jury = $"select member from activity_juror where activity = {id}";
+            return row.State != ActivityState.Judging ? ActivityRefusals.Changed
+                : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost
+                || !added.All(RequestId.IsValid)
+                || (await database.Query<string>(fit)).Count < added.Length
+                    ? ActivityRefusals.BidJurors
+                : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms()
+                    ? ActivityRefusals.BidDeadline
+                : added
+                    .Aggregate(row.Becomes(row.State), (changes, juror) =>
+                        changes.Tell(juror, DeskGrain.Notice, row.Node)
+                    )
+                    .Must($"update activity set due_at = {asked.Until} where id = {id}")
+                    .Audit(ActivityActions.Jury, row.Node, id)
+                    .Insert($"activity_juror (activity, member)", added, juror => $"{id}, {juror}")
+                    .Then(
+                        await notices.Send(new ActivityNotice(ActivityNews.Juror, id, row.Title, "", now), jury, fit)
+                    );
+        });
+
+    public Task<Refusal?> Mark(Actor by, string id, MarkBid asked) =>
+        commands.Run(by.Member, asked.RequestId, $"mark {id} {asked.Unit}", async now =>
+        {
+            var contest = await Contest.Read(database, id);
+            return await store.Visible(by, id) is not { } row || !contest.Sitting.Contains(by.Member)
+                    ? Rulebook.NotFound
+                : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
+                : contest.Bids.All(it => it.Node != asked.Unit) ? ActivityRefusals.BidUnknown
+                : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
+                : asked.Marks?.Length != contest.Criteria.Count
+                || asked.Marks.Any(static it => it is < 0 or > BidRules.MarkMost)
+                    ? ActivityRefusals.BidMarkRange
+                : row.Lock()
+                    .TellDesk(row.Node)
+                    .Tell(by.Member, DeskGrain.Notice, row.Node)
+                    .Must(
+                        $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {asked.Unit}, {by.Member}, {string.Join(' ', asked.Marks)}, {now})"
+                    );
+        });
+
+    /// <summary>
+    /// Not before everybody has marked or the time is up, so that nobody can be left out for the marks they gave.
+    /// </summary>
+    public Task<Refusal?> Count(Actor by, string id, ActivityRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"count {id}", async now =>
+        {
+            if (await store.Organised(by, id) is not { } row)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var contest = await Contest.Read(database, id);
+            var complete = contest.Complete;
+            var refusal =
+                row.State != ActivityState.Judging ? ActivityRefusals.Changed
+                : complete.Length < contest.Sitting.Length && now < row.DueAt ? ActivityRefusals.BidMarking
+                : complete.Length < BidRules.JurorsLeast ? ActivityRefusals.BidTooFew
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var changes = contest
+                .Jurors.Select(static it => it.Member)
+                .Except(complete)
+                .Aggregate(row.Becomes(ActivityState.Judged), (all, juror) =>
+                    all.Must($"update activity_juror set left_out = 1 where activity = {id} and member = {juror}")
+                );
+            foreach (
+                var bid in BidRules.Rank(
+                    contest.Criteria,
+                    contest.Marks.Where(it => complete.Contains(it.Juror)),
+                    static units => RandomNumberGenerator.Shuffle(units.AsSpan())
+                )
+            )
+            {
+                changes.Must(
+                    $"update activity_bid set standing = {bid.Standing}, lot = {(long?)bid.Lot} where activity = {id} and node = {bid.Unit}"
+                );
+                if (bid.Lot == 1)
+                {
+                    changes.Audit(ActivityActions.Draw, row.Node, $"{id} {bid.Unit}");
+                }
+            }
+
+            return changes;
+        });
 }

@@ -7,8 +7,10 @@ public enum AgencyKind
 {
     /// <summary>A body outside the organisation, such as 公安 or 物业.</summary>
     Agency,
+
     /// <summary>A desk of the organisation's own, such as 就业.</summary>
     Desk,
+
     /// <summary>The organisation itself, with what it offers to attached units: a speaker, a lesson, a room.</summary>
     Unit,
 }
@@ -17,12 +19,28 @@ public enum AgencyKind
 /// <param name="MayKeep">The reader can change it.</param>
 /// <param name="Units">Of an organisation's offers: the attached units for which the reader can order them.</param>
 public sealed record AgencyView(
-    string Id, string Node, string NodeName, AgencyKind Kind, string Name, bool MayKeep, AgencyUnit[] Units, OfferedService[] Services, AgencyContact[] Contacts);
+    string Id,
+    string Node,
+    string NodeName,
+    AgencyKind Kind,
+    string Name,
+    bool MayKeep,
+    AgencyUnit[] Units,
+    OfferedService[] Services,
+    AgencyContact[] Contacts
+);
 
 /// <param name="UsualDays">Working days.</param>
 /// <param name="Partners">Further agencies that have to agree.</param>
 /// <param name="AskedBy">How many people have asked for it lately, where they are enough to be pooled.</param>
-public sealed record OfferedService(string Id, string Name, string[] Papers, int UsualDays, string[] Partners, int? AskedBy);
+public sealed record OfferedService(
+    string Id,
+    string Name,
+    string[] Papers,
+    int UsualDays,
+    string[] Partners,
+    int? AskedBy
+);
 
 /// <param name="LinkedAt">Since when their personal link works. Only for those who keep the directory.</param>
 public sealed record AgencyContact(string Id, string Name, string Phone, DateTimeOffset? LinkedAt);

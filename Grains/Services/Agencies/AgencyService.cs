@@ -8,128 +8,236 @@ namespace Grains.Services;
 public sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, string? Name);
 
 /// <param name="MovesUp">It changes places with the one of its kind before it.</param>
-public sealed record ChangeAgency(string? RequestId, [Optional] string? Name, [Optional] bool MovesUp, [Optional] bool Removed);
+public sealed record ChangeAgency(
+    string? RequestId,
+    [Optional] string? Name,
+    [Optional] bool MovesUp,
+    [Optional] bool Removed
+);
 
 /// <param name="Id">Absent for a new one.</param>
-public sealed record SetAgencyService(string? RequestId, [Optional] string? Id, string? Name, string?[]? Papers, int UsualDays, string?[]? Partners, [Optional] bool Removed);
+public sealed record SetAgencyService(
+    string? RequestId,
+    [Optional] string? Id,
+    string? Name,
+    string?[]? Papers,
+    int UsualDays,
+    string?[]? Partners,
+    [Optional] bool Removed
+);
 
 /// <param name="Id">Absent for a new one.</param>
-public sealed record SetAgencyContact(string? RequestId, [Optional] string? Id, string? Name, string? Phone, [Optional] bool Removed);
+public sealed record SetAgencyContact(
+    string? RequestId,
+    [Optional] string? Id,
+    string? Name,
+    string? Phone,
+    [Optional] bool Removed
+);
 
 /// <summary>Keeps the directory. That is for the committee of its node.</summary>
-public sealed class AgencyService(CommandRunner commands, HubDatabase database, AgencyDirectory directory) : IFeature, INodeEnds
+public sealed class AgencyService(CommandRunner commands, HubDatabase database, AgencyDirectory directory)
+    : IFeature,
+        INodeEnds
 {
-    /// <summary>Entries of a directory, and services and contacts of an entry: a directory is always read whole.</summary>
+    /// <summary>
+    /// Entries of a directory, and services and contacts of an entry: a directory is always read whole.
+    /// </summary>
     private const int Most = 50;
     private const int NameMost = 40;
     private const int PapersMost = 20;
     private const int DaysMost = 365;
 
-    public Task<CommandOutcome> Add(Actor by, AddAgency asked) => commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
-    {
-        if (!AgencyDirectory.KeptBy(by).Contains(asked.Node))
+    public Task<CommandOutcome> Add(Actor by, AddAgency asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
         {
-            return AgencyRefusals.Keeper;
-        }
+            if (!AgencyDirectory.KeptBy(by).Contains(asked.Node))
+            {
+                return AgencyRefusals.Keeper;
+            }
 
-        if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Name(asked.Name) is not { } name)
-        {
-            return AgencyRefusals.Values;
-        }
+            if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Name(asked.Name) is not { } name)
+            {
+                return AgencyRefusals.Values;
+            }
 
-        var id = Ids.New("ag-");
-        Sql listed = $"select count(*) from agency where node = {asked.Node} and removed_at is null";
-        return await database.First<long>(listed) >= Most ? AgencyRefusals.Full : new Changes().Answer(id).Audit(AgencyActions.Change, asked.Node!, id).Must($"""
-            insert into agency (id, node, kind, name, position, created_at)
-            select {id}, {asked.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency where node = {asked.Node}), {now} where ({listed}) < {Most}
-            """);
-    });
+            var id = Ids.New("ag-");
+            Sql listed = $"select count(*) from agency where node = {asked.Node} and removed_at is null";
+            return await database.First<long>(listed) >= Most
+                ? AgencyRefusals.Full
+                : new Changes()
+                    .Answer(id)
+                    .Audit(AgencyActions.Change, asked.Node!, id)
+                    .Must(
+                        $"""
+                        insert into agency (id, node, kind, name, position, created_at)
+                        select {id}, {asked.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency
+                            where node = {asked.Node}), {now} where ({listed}) < {Most}
+                        """
+                    );
+        });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeAgency asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
-        asked.Removed ? new Changes().Must($"update agency set removed_at = {now} where id = {id}").May($"delete from agency_contact where agency = {id}")
-        : asked.MovesUp ? await MoveUp(agency)
-        : Name(asked.Name) is { } name ? new Changes().Must($"update agency set name = {name} where id = {id}") : AgencyRefusals.Values);
+    public Task<Refusal?> Change(Actor by, string id, ChangeAgency asked) =>
+        Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) => asked.Removed
+                ? new Changes()
+                    .Must($"update agency set removed_at = {now} where id = {id}")
+                    .May($"delete from agency_contact where agency = {id}")
+            : asked.MovesUp ? await MoveUp(agency)
+            : Name(asked.Name) is { } name ? new Changes().Must($"update agency set name = {name} where id = {id}")
+            : AgencyRefusals.Values);
 
     /// <summary>A service that is removed stays readable in the cases that asked for it.</summary>
-    public Task<Refusal?> SetService(Actor by, string id, SetAgencyService asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
-    {
-        if (asked.Id is not null && !agency.Services.Any(it => it.Id == asked.Id))
+    public Task<Refusal?> SetService(Actor by, string id, SetAgencyService asked) =>
+        Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
         {
-            return Rulebook.NotFound;
-        }
+            if (asked.Id is not null && !agency.Services.Any(it => it.Id == asked.Id))
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (asked.Removed && asked.Id is not null)
-        {
-            return new Changes().Must($"update agency_service set removed_at = {now} where id = {asked.Id}");
-        }
+            if (asked.Removed && asked.Id is not null)
+            {
+                return new Changes().Must($"update agency_service set removed_at = {now} where id = {asked.Id}");
+            }
 
-        string[] papers = [.. (asked.Papers ?? []).Select(static it => PlainText.Clean(it)).Where(static it => it.Length > 0).Distinct()];
-        var partners = (asked.Partners ?? []).Where(it => it != id).Distinct().ToArray();
-        if (Name(asked.Name) is not { } name || asked.UsualDays is < 1 or > DaysMost || papers.Length > PapersMost || papers.Any(static it => PlainText.CodePoints(it) > CaseFile.NameMost)
-            || partners.Length >= Parts.Most || partners.Except((await directory.Serving(agency.Node)).Select(static it => it.Id)).Any())
-        {
-            return AgencyRefusals.Values;
-        }
+            string[] papers =
+            [
+                .. (asked.Papers ?? [])
+                    .Select(static it => PlainText.Clean(it))
+                    .Where(static it => it.Length > 0)
+                    .Distinct(),
+            ];
+            var partners = (asked.Partners ?? []).Where(it => it != id).Distinct().ToArray();
+            if (
+                Name(asked.Name) is not { } name
+                || asked.UsualDays is < 1 or > DaysMost
+                || papers.Length > PapersMost
+                || papers.Any(static it => PlainText.CodePoints(it) > CaseFile.NameMost)
+                || partners.Length >= Parts.Most
+                || partners.Except((await directory.Serving(agency.Node)).Select(static it => it.Id)).Any()
+            )
+            {
+                return AgencyRefusals.Values;
+            }
 
-        return asked.Id is null && agency.Services.Length >= Most ? AgencyRefusals.Full : new Changes().Must($"""
-            insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
-            values ({asked.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join('\n', papers)}, {asked.UsualDays}, {string.Join('\n', partners)}, {now})
-            on conflict (id) do update set name = excluded.name, papers = excluded.papers, usual_days = excluded.usual_days, partners = excluded.partners
-            """);
-    });
+            return asked.Id is null && agency.Services.Length >= Most
+                ? AgencyRefusals.Full
+                : new Changes().Must(
+                    $"""
+                    insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
+                    values ({asked.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join(
+                        '\n',
+                        papers
+                    )}, {asked.UsualDays}, {string.Join('\n', partners)}, {now})
+                    on conflict (id) do update set name = excluded.name, papers = excluded.papers,
+                        usual_days = excluded.usual_days, partners = excluded.partners
+                    """
+                );
+        });
 
     /// <summary>A link is personal, so it ends when the contact gets another name.</summary>
-    public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) => Task.FromResult(
-        asked.Id is not null && !agency.Contacts.Any(it => it.Id == asked.Id) ? Rulebook.NotFound
-        : asked.Removed && asked.Id is not null ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
-        : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone) ? AgencyRefusals.Values
-        : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
-        : new Changes().May($"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}").Must($"""
-            insert into agency_contact (id, agency, name, phone, created_at) values ({asked.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
-            on conflict (id) do update set name = excluded.name, phone = excluded.phone
-            """)));
+    public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact asked) =>
+        Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) => Task.FromResult(
+                asked.Id is not null && !agency.Contacts.Any(it => it.Id == asked.Id) ? Rulebook.NotFound
+                : asked.Removed && asked.Id is not null
+                    ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
+                : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone)
+                    ? AgencyRefusals.Values
+                : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
+                : new Changes()
+                    .May(
+                        $"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}"
+                    )
+                    .Must(
+                        $"""
+                        insert into agency_contact (id, agency, name, phone, created_at) values ({asked.Id
+                            ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
+                        on conflict (id) do update set name = excluded.name, phone = excluded.phone
+                        """
+                    )
+            ));
 
     /// <summary>Gives the contact a new link, which ends the one before.</summary>
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of its code; null revokes it.</param>
     public Task<Refusal?> Link(Actor by, string id, string? request, string? contact, string? secret) =>
         Keep(by, id, request, secret is null ? AgencyActions.Unlink : AgencyActions.Link, async (agency, now) =>
             !agency.Contacts.Any(it => it.Id == contact) ? Rulebook.NotFound
-            : await database.First<string>($"select id from agency_contact where secret = {secret ?? ""} and id <> {contact}") is not null ? Rulebook.Conflict
-            : new Changes().Must($"""
-                update agency_contact set secret = {secret}, linked_at = {(secret is null ? (DateTimeOffset?)null : now)}, linked_by = {(secret is null ? null : by.Member)} where id = {contact}
-                """));
+            : await database.First<string>(
+                $"select id from agency_contact where secret = {secret ?? ""} and id <> {contact}"
+            )
+                is not null
+                ? Rulebook.Conflict
+            : new Changes().Must(
+                $"""
+                update agency_contact set secret = {secret}, linked_at = {(
+                    secret is null ? (DateTimeOffset?)null : now
+                )}, linked_by = {(secret is null ? null : by.Member)} where id = {contact}
+                """
+            )
+        );
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => HandOver(changes, node, $"{into}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        HandOver(changes, node, $"{into}");
 
-    /// <summary>Agencies go to the level above with the cases that wait for them. What the organisation offered itself ends with it.</summary>
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => HandOver(
-        changes.May($"update agency set removed_at = {change.At} where node = {node} and kind = {AgencyKind.Unit} and removed_at is null"), node, Above(node));
+    /// <summary>
+    /// Agencies go to the level above with the cases that wait for them. What the organisation offered itself ends with
+    /// it.
+    /// </summary>
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        HandOver(
+            changes.May(
+                $"update agency set removed_at = {change.At} where node = {node} and kind = {AgencyKind.Unit} and removed_at is null"
+            ),
+            node,
+            Above(node)
+        );
 
     private static Sql Above(string node) => $"(select coalesce(parent, id) from node where id = {node})";
 
-    private static void HandOver(Changes changes, string node, Sql heir) => changes
-        .May($"update agency set position = position + (select coalesce(max(o.position), 0) from agency o where o.node = {heir}) where node = {node}")
-        .May($"update agency set node = {heir} where node = {node}")
-        .May($"update service_request set node = {heir} where node = {node}");
+    private static void HandOver(Changes changes, string node, Sql heir) =>
+        changes
+            .May(
+                $"update agency set position = position + (select coalesce(max(o.position), 0) from agency o where o.node = {heir}) where node = {node}"
+            )
+            .May($"update agency set node = {heir} where node = {node}")
+            .May($"update service_request set node = {heir} where node = {node}");
 
     private static string? Name(string? typed) => CaseFile.Clean(typed, most: NameMost);
 
-    private Task<Refusal?> Keep(Actor by, string id, string? request, string action, Func<AgencyView, DateTimeOffset, Task<Changes>> decide) =>
-        commands.Run(by.Member, request, $"{action} {id}", async now => Array.Find((await directory.For(by)).Agencies, it => it.Id == id) switch
-        {
-            null => Rulebook.NotFound,
-            { MayKeep: false } => AgencyRefusals.Keeper,
-            var agency => new Changes().Audit(action, agency.Node, id).Then(await decide(agency, now)),
-        });
+    private Task<Refusal?> Keep(
+        Actor by,
+        string id,
+        string? request,
+        string action,
+        Func<AgencyView, DateTimeOffset, Task<Changes>> decide
+    ) =>
+        commands.Run(by.Member, request, $"{action} {id}", async now =>
+            Array.Find((await directory.For(by)).Agencies, it => it.Id == id) switch
+            {
+                null => Rulebook.NotFound,
+                { MayKeep: false } => AgencyRefusals.Keeper,
+                var agency => new Changes().Audit(action, agency.Node, id).Then(await decide(agency, now)),
+            }
+        );
 
     private async Task<Changes> MoveUp(AgencyView agency)
     {
-        var order = (await database.Query<(string Id, long Position)>($"""
-            select id, position from agency where node = {agency.Node} and kind = {agency.Kind} and removed_at is null order by position, id
-            """)).ToList();
+        var order = (
+            await database.Query<(string Id, long Position)>(
+                $"""
+                select id, position from agency where node = {agency.Node} and kind = {agency.Kind}
+                    and removed_at is null order by position, id
+                """
+            )
+        ).ToList();
         var at = order.FindIndex(it => it.Id == agency.Id);
-        return at < 1 ? new Changes() : Place(order[at], order[at - 1].Position).Then(Place(order[at - 1], order[at].Position));
+        return at < 1
+            ? new Changes()
+            : Place(order[at], order[at - 1].Position).Then(Place(order[at - 1], order[at].Position));
 
-        static Changes Place((string Id, long Position) it, long position) => new Changes().Must($"update agency set position = {position} where id = {it.Id} and position = {it.Position}");
+        static Changes Place((string Id, long Position) it, long position) =>
+            new Changes().Must(
+                $"update agency set position = {position} where id = {it.Id} and position = {it.Position}"
+            );
     }
 }

@@ -4,12 +4,32 @@ using Storage.Queries;
 namespace Grains.Services;
 
 /// <param name="Free">Slots that can still be booked.</param>
-public sealed record DutyBrief(string Id, string AgencyName, DateTimeOffset StartsAt, DateTimeOffset EndsAt, string Place, string[] Services, int Free);
+public sealed record DutyBrief(
+    string Id,
+    string AgencyName,
+    DateTimeOffset StartsAt,
+    DateTimeOffset EndsAt,
+    string Place,
+    string[] Services,
+    int Free
+);
 
 /// <param name="Dispute">The case in which the no-show was disputed. While <paramref name="IsDisputed"/>, it has no answer.</param>
 public sealed record OwnAppointment(
-    string Id, string Duty, string AgencyName, string Place, string? Service, string[] Papers, string[] Ticked, DateTimeOffset StartsAt, DateTimeOffset EndsAt, AppointmentState State,
-    string? Dispute, bool IsDisputed, string Number);
+    string Id,
+    string Duty,
+    string AgencyName,
+    string Place,
+    string? Service,
+    string[] Papers,
+    string[] Ticked,
+    DateTimeOffset StartsAt,
+    DateTimeOffset EndsAt,
+    AppointmentState State,
+    string? Dispute,
+    bool IsDisputed,
+    string Number
+);
 
 /// <param name="Own">Those to come, and no-shows as long as they can count.</param>
 /// <param name="LimitedUntil">Until then the reader can have one open booking, not two.</param>
@@ -17,23 +37,47 @@ public sealed record AppointmentsView(DutyBrief[] Days, OwnAppointment[] Own, Da
 
 public sealed record DutyService(string Id, string Name, string[] Papers);
 
-public enum SlotState { Free, Taken, Own }
+public enum SlotState
+{
+    Free,
+    Taken,
+    Own,
+}
 
 public sealed record DutySlot(DateTimeOffset At, SlotState State);
 
 /// <param name="Slots">Those that have not begun.</param>
 /// <param name="Cancelled">Why it was cancelled; null: it was not.</param>
-public sealed record DutyPage(DutyBrief Day, DutyService[] Services, DutySlot[] Slots, OwnAppointment[] Own, bool Waits, string? Cancelled);
+public sealed record DutyPage(
+    DutyBrief Day,
+    DutyService[] Services,
+    DutySlot[] Slots,
+    OwnAppointment[] Own,
+    bool Waits,
+    string? Cancelled
+);
 
 /// <summary>What a person sees of duty: the days of the directories above them, and their own appointments.</summary>
-public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock) : IFeature
+public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock)
+    : IFeature
 {
     public async Task<AppointmentsView> List(Actor by)
     {
         var now = clock.Now();
-        DutyDayRow[] rows = [.. (await duties.Read($"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}")).Take(Paging.Most)];
+        DutyDayRow[] rows =
+        [
+            .. (
+                await duties.Read(
+                    $"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}"
+                )
+            ).Take(Paging.Most),
+        ];
         var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(by.Member, now));
-        return new AppointmentsView([.. rows.Select(it => Brief(it, services, now))], [.. own.Where(it => IsShown(it, now)).Select(View)], LimitedUntil(own, now));
+        return new AppointmentsView(
+            [.. rows.Select(it => Brief(it, services, now))],
+            [.. own.Where(it => IsShown(it, now)).Select(View)],
+            LimitedUntil(own, now)
+        );
     }
 
     public async Task<DutyPage?> Day(Actor by, string id)
@@ -44,45 +88,102 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
         }
 
         var (now, services) = (clock.Now(), await Services([row.Agency]));
-        var taken = (await database.Query<(DateTimeOffset At, string Member)>($"select starts_at, member from appointment where duty = {id} and {DutyDayRow.Holds}"))
-            .ToDictionary(static it => it.At, it => it.Member == by.Member ? SlotState.Own : SlotState.Taken);
+        var taken = (
+            await database.Query<(DateTimeOffset At, string Member)>(
+                $"select starts_at, member from appointment where duty = {id} and {DutyDayRow.Holds}"
+            )
+        ).ToDictionary(static it => it.At, it => it.Member == by.Member ? SlotState.Own : SlotState.Taken);
         return new DutyPage(
-            Brief(row, services, now), [.. services[row.Agency]],
-            [.. row.Slots.Where(it => it > now && row.CancelledAt is null).Select(it => new DutySlot(it, taken.GetValueOrDefault(it)))],
+            Brief(row, services, now),
+            [.. services[row.Agency]],
+            [
+                .. row
+                    .Slots.Where(it => it > now && row.CancelledAt is null)
+                    .Select(it => new DutySlot(it, taken.GetValueOrDefault(it))),
+            ],
             [.. (await Of(by.Member, now)).Where(it => it.Duty == id && IsShown(it, now)).Select(View)],
-            await database.First<string>($"select member from appointment_wait where duty = {id} and member = {by.Member}") is not null, row.CancelledAt is null ? null : row.Reason);
+            await database.First<string>(
+                $"select member from appointment_wait where duty = {id} and member = {by.Member}"
+            )
+                is not null,
+            row.CancelledAt is null ? null : row.Reason
+        );
     }
 
     /// <summary>Whoever has booked keeps sight of the day, wherever they move.</summary>
     internal async Task<DutyDayRow?> Visible(Actor by, string id)
     {
         Sql booked = $"exists (select 1 from appointment where duty = d.id and member = {by.Member})";
-        return await duties.Read($"d.id = {id} and (a.node in ({Hosts.Lines(by)}) or {booked})") is [var row] ? row : null;
+        return await duties.Read($"d.id = {id} and (a.node in ({Hosts.Lines(by)}) or {booked})") is [var row]
+            ? row
+            : null;
     }
 
     /// <summary>Back to the earliest no-show that can still have an effect.</summary>
     internal Task<IReadOnlyList<AppointmentRow>> Of(string member, DateTimeOffset now) =>
-        Read($"p.member = {member} and p.ends_at > {now.AddDays((-2 * Allowance.Days) - 2)} and p.state <> 'Cancelled'");
+        Read(
+            $"p.member = {member} and p.ends_at > {now.AddDays((-2 * Allowance.Days) - 2)} and p.state <> 'Cancelled'"
+        );
 
     internal DateTimeOffset? LimitedUntil(IEnumerable<AppointmentRow> own, DateTimeOffset now) =>
-        Allowance.LimitedUntil([.. own.Where(static it => it.State == AppointmentState.NoShow).Select(static it => it.StartsAt)], days, now);
+        Allowance.LimitedUntil(
+            [.. own.Where(static it => it.State == AppointmentState.NoShow).Select(static it => it.StartsAt)],
+            days,
+            now
+        );
 
-    internal async Task<ILookup<string, DutyService>> Services(string[] agencies) => (await database.Query<(string Agency, string Id, string Name, string Papers)>($"""
-        select agency, id, name, papers from agency_service where agency in {agencies} and removed_at is null order by created_at, id
-        """)).ToLookup(static it => it.Agency, static it => new DutyService(it.Id, it.Name, AppointmentRow.Lines(it.Papers)));
+    internal async Task<ILookup<string, DutyService>> Services(string[] agencies) =>
+        (
+            await database.Query<(string Agency, string Id, string Name, string Papers)>(
+                $"""
+                select agency, id, name, papers from agency_service where agency in {agencies} and removed_at is null
+                    order by created_at, id
+                """
+            )
+        ).ToLookup(
+            static it => it.Agency,
+            static it => new DutyService(it.Id, it.Name, AppointmentRow.Lines(it.Papers))
+        );
 
-    internal Task<IReadOnlyList<AppointmentRow>> Read(Sql which) => database.Query<AppointmentRow>($"""
-        select p.*, a.name as agency_name, a.node, d.place, s.name as service_name, s.papers,
-            case when exists (select 1 from case_file c where c.id = p.dispute and c.deadline is not null) then 1 else 0 end as is_disputed
-        from appointment p join duty_day d on d.id = p.duty join agency a on a.id = p.agency left join agency_service s on s.id = p.service where {which} order by p.starts_at, p.at
-        """);
+    internal Task<IReadOnlyList<AppointmentRow>> Read(Sql which) =>
+        database.Query<AppointmentRow>(
+            $"""
+            select p.*, a.name as agency_name, a.node, d.place, s.name as service_name, s.papers,
+                case when exists (select 1 from case_file c where c.id = p.dispute and c.deadline is not null) then 1
+                    else 0 end as is_disputed
+            from appointment p join duty_day d on d.id = p.duty join agency a on a.id = p.agency
+                left join agency_service s on s.id = p.service where {which} order by p.starts_at, p.at
+            """
+        );
 
-    private static bool IsShown(AppointmentRow it, DateTimeOffset now) => it.EndsAt > now || it.State is AppointmentState.NoShow or AppointmentState.Lifted;
+    private static bool IsShown(AppointmentRow it, DateTimeOffset now) =>
+        it.EndsAt > now || it.State is AppointmentState.NoShow or AppointmentState.Lifted;
 
-    private static DutyBrief Brief(DutyDayRow row, ILookup<string, DutyService> services, DateTimeOffset now) => new(
-        row.Id, row.AgencyName, row.StartsAt, row.EndsAt, row.Place, [.. services[row.Agency].Select(static it => it.Name)],
-        row.CancelledAt is null ? Math.Max(0, row.Slots.Count(it => it > now) - row.BookedAhead) : 0);
+    private static DutyBrief Brief(DutyDayRow row, ILookup<string, DutyService> services, DateTimeOffset now) =>
+        new(
+            row.Id,
+            row.AgencyName,
+            row.StartsAt,
+            row.EndsAt,
+            row.Place,
+            [.. services[row.Agency].Select(static it => it.Name)],
+            row.CancelledAt is null ? Math.Max(0, row.Slots.Count(it => it > now) - row.BookedAhead) : 0
+        );
 
-    private static OwnAppointment View(AppointmentRow it) => new(
-        it.Id, it.Duty, it.AgencyName, it.Place, it.ServiceName, it.PaperList, AppointmentRow.Lines(it.Ticked), it.StartsAt, it.EndsAt, it.State, it.Dispute, it.IsDisputed, it.Number);
+    private static OwnAppointment View(AppointmentRow it) =>
+        new(
+            it.Id,
+            it.Duty,
+            it.AgencyName,
+            it.Place,
+            it.ServiceName,
+            it.PaperList,
+            AppointmentRow.Lines(it.Ticked),
+            it.StartsAt,
+            it.EndsAt,
+            it.State,
+            it.Dispute,
+            it.IsDisputed,
+            it.Number
+        );
 }

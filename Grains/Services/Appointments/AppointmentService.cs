@@ -16,8 +16,14 @@ public sealed record TickPapers(string? RequestId, string[]? Papers);
 /// 预约. A unique index gives each slot to one person, and a person's bookings are counted inside the transaction. None of this is in
 /// the audit, which officers of the person's own branch read.
 /// </summary>
-public sealed class AppointmentService(CommandRunner commands, HubDatabase database, AppointmentQueries appointments, RotaQueries duties, ActivityNotices notices, HubCalendar calendar)
-    : IFeature, IExpiring
+public sealed class AppointmentService(
+    CommandRunner commands,
+    HubDatabase database,
+    AppointmentQueries appointments,
+    RotaQueries duties,
+    ActivityNotices notices,
+    HubCalendar calendar
+) : IFeature, IExpiring
 {
     /// <summary>Booking and cancelling in turns must not ring every waiting phone each time.</summary>
     private static readonly TimeSpan RingsEvery = TimeSpan.FromMinutes(10);
@@ -25,88 +31,162 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
     /// <summary>Answers the appointment's id.</summary>
     public async Task<CommandOutcome> Book(Actor by, string duty, BookSlot asked) =>
         // Most taps of a rush end after this one read.
-        await database.First<string>($"""
-            select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty} and p.starts_at = {asked.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
-            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new CommandOutcome(AppointmentRefusals.SlotTaken, "") : await Take(by, duty, asked);
+        await database.First<string>(
+            $"""
+            select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty}
+                and p.starts_at = {asked.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
+            """
+        )
+            is { } node
+        && by.Path.Contains($"/{node}/", StringComparison.Ordinal)
+            ? new CommandOutcome(AppointmentRefusals.SlotTaken, "")
+            : await Take(by, duty, asked);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
-    {
-        if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+    public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (row.State != AppointmentState.Booked || row.StartsAt <= now)
-        {
-            return row.State is AppointmentState.Cancelled or AppointmentState.CalledOff ? new Changes() : AppointmentRefusals.Begun;
-        }
+            if (row.State != AppointmentState.Booked || row.StartsAt <= now)
+            {
+                return row.State is AppointmentState.Cancelled or AppointmentState.CalledOff
+                    ? new Changes()
+                    : AppointmentRefusals.Begun;
+            }
 
-        Sql waiting = $"select member from appointment_wait where duty = {row.Duty} and member <> {by.Member}";
-        var hasRung = await database.First<string>($"""
-            select member from activity_notice where member in ({waiting}) and subject = {row.Duty} and news = {ActivityNews.SlotFree} and at > {now - RingsEvery}
-            """) is not null;
-        var notice = new ActivityNotice(ActivityNews.SlotFree, row.Duty, $"{row.AgencyName} {new TimeRange(row.StartsAt, row.EndsAt).Text(calendar)}", "", now);
-        return (await duties.Read($"d.id = {row.Duty}"))[0].Lock().Must($"update appointment set state = 'Cancelled' where id = {id} and state = 'Booked'")
-            .Then(await notices.Send(notice, waiting, urgency: hasRung ? Urgency.Soon : Urgency.Alarm));
-    });
+            Sql waiting = $"select member from appointment_wait where duty = {row.Duty} and member <> {by.Member}";
+            var hasRung =
+                await database.First<string>(
+                    $"""
+                    select member from activity_notice where member in ({waiting}) and subject = {row.Duty} and news = {ActivityNews.SlotFree} and at > {now
+                        - RingsEvery}
+                    """
+                )
+                is not null;
+            var notice = new ActivityNotice(
+                ActivityNews.SlotFree,
+                row.Duty,
+                $"{row.AgencyName} {new TimeRange(row.StartsAt, row.EndsAt).Text(calendar)}",
+                "",
+                now
+            );
+            return (await duties.Read($"d.id = {row.Duty}"))[0]
+                .Lock()
+                .Must($"update appointment set state = 'Cancelled' where id = {id} and state = 'Booked'")
+                .Then(await notices.Send(notice, waiting, urgency: hasRung ? Urgency.Soon : Urgency.Alarm));
+        });
 
-    public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot asked) => commands.Run(by.Member, asked.RequestId, $"wait {duty} {asked.Waits}", async now =>
-        await appointments.Visible(by, duty) is not { } day ? Rulebook.NotFound
-        : !asked.Waits ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
-        : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
-        : new Changes().May($"insert into appointment_wait (duty, member, at) values ({duty}, {by.Member}, {now}) on conflict do nothing"));
+    public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot asked) =>
+        commands.Run(by.Member, asked.RequestId, $"wait {duty} {asked.Waits}", async now => await appointments.Visible(
+                by,
+                duty
+            )
+                is not { } day
+                ? Rulebook.NotFound
+            : !asked.Waits
+                ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
+            : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
+            : new Changes().May(
+                $"insert into appointment_wait (duty, member, at) values ({duty}, {by.Member}, {now}) on conflict do nothing"
+            ));
 
-    public Task<Refusal?> Tick(Actor by, string id, TickPapers asked) => commands.Run(by.Member, asked.RequestId, $"tick {id}", async _ =>
-        await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row] ? Rulebook.NotFound
-        : new Changes().Must($"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(asked.Papers ?? []))} where id = {id}"));
+    public Task<Refusal?> Tick(Actor by, string id, TickPapers asked) =>
+        commands.Run(by.Member, asked.RequestId, $"tick {id}", async _ =>
+            await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row]
+                ? Rulebook.NotFound
+                : new Changes().Must(
+                    $"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(asked.Papers ?? []))} where id = {id}"
+                )
+        );
 
     public Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)
     {
         var kept = VenueBookings.Kept;
         Sql over = $"duty not in (select id from duty_day where ends_at > {now})";
-        return Task.FromResult<IEnumerable<Expiry>>(
-        [
+        return Task.FromResult<IEnumerable<Expiry>>([
             Expiry.Rows(database, DataKind.Bookings, kept, "appointment", "ends_at", $"ends_at < {kept.Before(now)}"),
             Expiry.Rows(database, DataKind.Bookings, kept, "appointment_wait", "at", over),
         ]);
     }
 
-    public static Changes Insert(string id, string duty, string agency, string member, string? service, TimeRange time, DateTimeOffset now) => new Changes().Must($"""
-        insert into appointment (id, duty, agency, member, service, starts_at, ends_at, state, at)
-        values ({id}, {duty}, {agency}, {member}, {service}, {time.From}, {time.To}, {AppointmentState.Booked}, {now}) on conflict do nothing
-        """);
+    public static Changes Insert(
+        string id,
+        string duty,
+        string agency,
+        string member,
+        string? service,
+        TimeRange time,
+        DateTimeOffset now
+    ) =>
+        new Changes().Must(
+            $"""
+            insert into appointment (id, duty, agency, member, service, starts_at, ends_at, state, at)
+            values ({id}, {duty}, {agency}, {member}, {service}, {time.From}, {time.To}, {AppointmentState.Booked},
+                {now}) on conflict do nothing
+            """
+        );
 
-    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot asked) => commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
-    {
-        if (await appointments.Visible(by, duty) is not { } day)
+    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await appointments.Visible(by, duty) is not { } day)
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
-        {
-            return AppointmentRefusals.DutyOver;
-        }
+            if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
+            {
+                return AppointmentRefusals.DutyOver;
+            }
 
-        if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyDayRow.Holds}") is var (had, holder))
-        {
-            return holder == by.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
-        }
+            if (
+                await database.First<(string Id, string Member)?>(
+                    $"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyDayRow.Holds}"
+                )
+                is var (had, holder)
+            )
+            {
+                return holder == by.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
+            }
 
-        var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
-        var (time, most) = (new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)), Allowance.Of(appointments.LimitedUntil(own, now)));
-        TimeRange[] open = [.. own.Where(it => it.State == AppointmentState.Booked && it.EndsAt > now).Select(static it => new TimeRange(it.StartsAt, it.EndsAt))];
-        Sql others = $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
+            var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
+            var (time, most) = (
+                new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)),
+                Allowance.Of(appointments.LimitedUntil(own, now))
+            );
+            TimeRange[] open =
+            [
+                .. own.Where(it => it.State == AppointmentState.Booked && it.EndsAt > now)
+                    .Select(static it => new TimeRange(it.StartsAt, it.EndsAt)),
+            ];
+            Sql others =
+                $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
 
-        // The person's own tap may have been committed between the two reads.
-        return own.FirstOrDefault(it => it.Duty == duty && it.StartsAt == time.From && it.State == AppointmentState.Booked) is { } same ? new Changes().Answer(same.Id)
-            : open.Length >= most ? most == 1 ? AppointmentRefusals.AppointmentsLimited : AppointmentRefusals.AppointmentsOpen
-            : open.Any(time.Overlaps) ? AppointmentRefusals.Overlaps
-            : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? AppointmentRefusals.Service
-            // The person is locked too, so that their taps on different days are counted one after the other.
-            : day.Lock().Must($"update member set version = version where id = {by.Member}").Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
-                .Must($"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})")
-                .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}").Answer(id);
-    });
+            // The person's own tap may have been committed between the two reads.
+            return own.FirstOrDefault(it =>
+                    it.Duty == duty && it.StartsAt == time.From && it.State == AppointmentState.Booked
+                )
+                    is { } same
+                    ? new Changes().Answer(same.Id)
+                : open.Length >= most
+                    ? most == 1 ? AppointmentRefusals.AppointmentsLimited
+                        : AppointmentRefusals.AppointmentsOpen
+                : open.Any(time.Overlaps) ? AppointmentRefusals.Overlaps
+                : asked.Service is not null
+                && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service)
+                    ? AppointmentRefusals.Service
+                // The person is locked too, so that their taps on different days are counted one after the other.
+                : day.Lock()
+                    .Must($"update member set version = version where id = {by.Member}")
+                    .Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
+                    .Must(
+                        $"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})"
+                    )
+                    .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
+                    .Answer(id);
+        });
 }

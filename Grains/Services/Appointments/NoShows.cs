@@ -7,7 +7,18 @@ namespace Grains.Services;
 /// <param name="Name">Left out if the officer who issued the link may not know who booked. Such a booking is always shown as open.</param>
 /// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>
 /// <param name="IsToday">It has begun today, so a no-show can be entered.</param>
-public sealed record Visitor(string Id, DateTimeOffset At, string Number, string? Name, string? Service, int Papers, int Ready, AppointmentState State, bool IsDisputed, bool IsToday);
+public sealed record Visitor(
+    string Id,
+    DateTimeOffset At,
+    string Number,
+    string? Name,
+    string? Service,
+    int Papers,
+    int Ready,
+    AppointmentState State,
+    bool IsDisputed,
+    bool IsToday
+);
 
 /// <param name="Withheld">Appointments of the reader's own branch and colleagues, which only a link shows.</param>
 public sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] Visitors, int Withheld);
@@ -22,8 +33,15 @@ public sealed record DisputeNoShow(string? RequestId, [Optional] string? Reason)
 /// and no more by a link that they have issued.
 /// </summary>
 public sealed class NoShows(
-    CommandRunner commands, HubDatabase database, AppointmentQueries appointments, RotaQueries duties, CaseService cases, ActivityNotices notices, HubCalendar calendar, TimeProvider clock)
-    : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    AppointmentQueries appointments,
+    RotaQueries duties,
+    CaseService cases,
+    ActivityNotices notices,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private static readonly Limit DecidedWithin = Limit.WorkingDays(5);
 
@@ -38,97 +56,198 @@ public sealed class NoShows(
         var (names, now) = (await Names(by, [.. rows.Select(static it => it.Member)]), clock.Now());
         return new VisitorList(
             day.Node,
-            [.. rows.Select(it => names.TryGetValue(it.Member, out var name)
-                ? new Visitor(
-                    it.Id, it.StartsAt, it.Number, name, it.ServiceName, it.PaperList.Length, it.PaperList.Intersect(AppointmentRow.Lines(it.Ticked)).Count(), it.State, it.IsDisputed,
-                    IsToday(it, now))
-                : new Visitor(it.Id, it.StartsAt, it.Number, null, it.ServiceName, 0, 0, AppointmentState.Booked, false, IsToday(it, now)))],
-            Math.Max(0, day.Booked - rows.Count));
+            [
+                .. rows.Select(it =>
+                    names.TryGetValue(it.Member, out var name)
+                        ? new Visitor(
+                            it.Id,
+                            it.StartsAt,
+                            it.Number,
+                            name,
+                            it.ServiceName,
+                            it.PaperList.Length,
+                            it.PaperList.Intersect(AppointmentRow.Lines(it.Ticked)).Count(),
+                            it.State,
+                            it.IsDisputed,
+                            IsToday(it, now)
+                        )
+                        : new Visitor(
+                            it.Id,
+                            it.StartsAt,
+                            it.Number,
+                            null,
+                            it.ServiceName,
+                            0,
+                            0,
+                            AppointmentState.Booked,
+                            false,
+                            IsToday(it, now)
+                        )
+                ),
+            ],
+            Math.Max(0, day.Booked - rows.Count)
+        );
     }
 
     /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
-    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) => commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now =>
-        await appointments.Read($"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
-        : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
-        : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
-        : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? AppointmentRefusals.NoShowDay
-        : await Record(by, row, asked.Missed, now));
+    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) =>
+        commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now => await appointments.Read(
+                $"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}"
+            )
+                is not [var row]
+            || !by.SpeaksFor(row.Agency, row.Node)
+                ? Rulebook.NotFound
+            : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
+            : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
+            : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now))
+                ? AppointmentRefusals.NoShowDay
+            : await Record(by, row, asked.Missed, now));
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
-    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow asked) => commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
-    {
-        if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow asked) =>
+        commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (row.Dispute is not null || row.State != AppointmentState.NoShow)
-        {
-            return row.State is AppointmentState.NoShow or AppointmentState.Lifted ? new Changes() : AppointmentRefusals.NoShowNone;
-        }
+            if (row.Dispute is not null || row.State != AppointmentState.NoShow)
+            {
+                return row.State is AppointmentState.NoShow or AppointmentState.Lifted
+                    ? new Changes()
+                    : AppointmentRefusals.NoShowNone;
+            }
 
-        var barred = await database.Query<string>($"""
-            select distinct o.member from office o join node n on n.id = o.node join node desk on desk.id = {row.Node}
-            where o.ended_at is null and substr(desk.path, 1, length(n.path)) = n.path and o.member <> {by.Member}
-                and (o.member = {row.MissedBy ?? ""} or {IsCloseTo($"{by.Member}", $"o.member")})
-            """);
-        var filed = await cases.File(
-            CaseCaller.Of(by), new NewCase(CaseKind.NoShow, row.Node, DecidedWithin, TitleOf(row), asked.Reason ?? "", [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]), now,
-            file => new Changes().Must($"update appointment set dispute = {file.Id} where id = {id} and dispute is null"));
+            var barred = await database.Query<string>(
+                $"""
+                select distinct o.member from office o join node n on n.id = o.node
+                    join node desk on desk.id = {row.Node}
+                where o.ended_at is null and substr(desk.path, 1, length(n.path)) = n.path and o.member <> {by.Member}
+                    and (o.member = {row.MissedBy ?? ""} or {IsCloseTo($"{by.Member}", $"o.member")})
+                """
+            );
+            var filed = await cases.File(
+                CaseCaller.Of(by),
+                new NewCase(
+                    CaseKind.NoShow,
+                    row.Node,
+                    DecidedWithin,
+                    TitleOf(row),
+                    asked.Reason ?? "",
+                    [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
+                ),
+                now,
+                file =>
+                    new Changes().Must(
+                        $"update appointment set dispute = {file.Id} where id = {id} and dispute is null"
+                    )
+            );
 
-        // If only the person's own people could decide, the doubt counts for the person.
-        return filed.Refusal == CaseRefusals.NoDesk ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'") : filed;
-    });
+            // If only the person's own people could decide, the doubt counts for the person.
+            return filed.Refusal == CaseRefusals.NoDesk
+                ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'")
+                : filed;
+        });
 
     /// <summary>The answer depends on the day alone, so that trying tells nothing of what was entered before.</summary>
-    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => !IsToday(row, now) ? AppointmentRefusals.NoShowDay
+    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) =>
+        !IsToday(row, now) ? AppointmentRefusals.NoShowDay
         : row.State == (missed ? AppointmentState.Booked : AppointmentState.NoShow) ? await Record(by, row, missed, now)
         : new Changes().Must($"update appointment set at = at where id = {row.Id}");
 
-    private async Task<Changes> Record(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => new Changes().Must($"""
-        update appointment set state = {(missed ? AppointmentState.NoShow : AppointmentState.Lifted)}, missed_by = coalesce(missed_by, {by.Id}) where id = {row.Id} and state = {row.State}
-        """).Then(await notices.Send(new ActivityNotice(missed ? ActivityNews.NoShow : ActivityNews.NoShowLifted, row.Duty, TitleOf(row), "", now), $"{row.Member}"));
+    private async Task<Changes> Record(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) =>
+        new Changes()
+            .Must(
+                $"""
+                update appointment set state = {(
+                    missed ? AppointmentState.NoShow : AppointmentState.Lifted
+                )}, missed_by = coalesce(missed_by, {by.Id}) where id = {row.Id} and state = {row.State}
+                """
+            )
+            .Then(
+                await notices.Send(
+                    new ActivityNotice(
+                        missed ? ActivityNews.NoShow : ActivityNews.NoShowLifted,
+                        row.Duty,
+                        TitleOf(row),
+                        "",
+                        now
+                    ),
+                    $"{row.Member}"
+                )
+            );
 
     /// <summary>Whoever issued a link has seen its code, so it names nobody who is withheld from them.</summary>
     private async Task<Dictionary<string, string>> Names(DutyCaller by, string[] people)
     {
         var shown = by.Contact?.LinkedBy is { } issuer ? (Sql)$"not {IsCloseTo($"person.id", $"{issuer}")}" : $"1 = 1";
-        return (await database.Query<(string Id, string Name)>($"select person.id, person.name from member person where person.id in {people} and {shown}")).ToDictionary();
+        return (
+            await database.Query<(string Id, string Name)>(
+                $"select person.id, person.name from member person where person.id in {people} and {shown}"
+            )
+        ).ToDictionary();
     }
 
-    private static Sql SeenBy(DutyCaller by) => by.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
+    private static Sql SeenBy(DutyCaller by) =>
+        by.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
 
-    /// <summary>The other one lives or holds a post in the person's branch or one of its groups, or works in or heads the same enterprise.</summary>
-    private static Sql IsCloseTo(Sql person, Sql other) => $"""
-        (exists (
-            select 1 from member pm join node home on home.id = pm.node
-            join node x on x.id in (select node from member where id = {other} union select node from office where member = {other} and ended_at is null)
-            where pm.id = {person} and case when x.kind = 'Group' then x.parent else x.id end = case when home.kind = 'Group' then home.parent else home.id end)
-        or exists (
-            select 1 from enterprise_member pe join enterprise e on e.id = pe.enterprise
-            where pe.member = {person} and pe.ended_at is null
-                and (e.holder = {other} or exists (select 1 from enterprise_member oe where oe.enterprise = e.id and oe.member = {other} and oe.ended_at is null))))
-        """;
+    /// <summary>
+    /// The other one lives or holds a post in the person's branch or one of its groups, or works in or heads the same
+    /// enterprise.
+    /// </summary>
+    private static Sql IsCloseTo(Sql person, Sql other) =>
+        $"""
+            (exists (
+                select 1 from member pm join node home on home.id = pm.node
+                join node x on x.id in (select node from member where id = {other} union select node from office
+                    where member = {other} and ended_at is null)
+                where pm.id = {person} and case when x.kind = 'Group' then x.parent else x.id end = case
+                    when home.kind = 'Group' then home.parent else home.id end)
+            or exists (
+                select 1 from enterprise_member pe join enterprise e on e.id = pe.enterprise
+                where pe.member = {person} and pe.ended_at is null
+                    and (e.holder = {other} or exists (select 1 from enterprise_member oe where oe.enterprise = e.id
+                        and oe.member = {other} and oe.ended_at is null))))
+            """;
 
-    private bool IsToday(AppointmentRow row, DateTimeOffset now) => row.StartsAt <= now && calendar.DateOf(row.StartsAt) == calendar.DateOf(now);
+    private bool IsToday(AppointmentRow row, DateTimeOffset now) =>
+        row.StartsAt <= now && calendar.DateOf(row.StartsAt) == calendar.DateOf(now);
 
-    private string TitleOf(AppointmentRow row) => $"{row.AgencyName} {new TimeRange(row.StartsAt, row.EndsAt).Text(calendar)}";
+    private string TitleOf(AppointmentRow row) =>
+        $"{row.AgencyName} {new TimeRange(row.StartsAt, row.EndsAt).Text(calendar)}";
 }
 
-/// <summary>A disputed no-show as a kind of case. The no-show counts until the answer lifts it, and one that is lifted never comes back.</summary>
+/// <summary>
+/// A disputed no-show as a kind of case. The no-show counts until the answer lifts it, and one that is lifted never
+/// comes back.
+/// </summary>
 public sealed class NoShowKind(HubDatabase database) : IFeature, ICaseKind
 {
     public const string Lifted = "lifted";
 
     public CaseKind Kind => CaseKind.NoShow;
 
-    public CaseTerms Terms { get; } = new(Rights.CommitteeRoles) { RaiseWithin = Limit.CalendarDays(30), Outcomes = [Lifted, "upheld"], Without = [CaseStep.Decline] };
+    public CaseTerms Terms { get; } =
+        new(Rights.CommitteeRoles)
+        {
+            RaiseWithin = Limit.CalendarDays(30),
+            Outcomes = [Lifted, "upheld"],
+            Without = [CaseStep.Decline],
+        };
 
-    public async Task<Changes> After(CaseStep taken, CaseFile file) => taken switch
-    {
-        CaseStep.Answer when file.Answers[^1].Outcome == Lifted => new Changes().May($"update appointment set state = 'Lifted' where dispute = {file.Id}"),
-        CaseStep.Answer when await database.First<string>($"select id from appointment where dispute = {file.Id} and state = 'Lifted'") is not null => AppointmentRefusals.NoShowNone,
-        CaseStep.Withdraw => new Changes().May($"update appointment set dispute = null where dispute = {file.Id}"),
-        _ => new Changes(),
-    };
+    public async Task<Changes> After(CaseStep taken, CaseFile file) =>
+        taken switch
+        {
+            CaseStep.Answer when file.Answers[^1].Outcome == Lifted => new Changes().May(
+                $"update appointment set state = 'Lifted' where dispute = {file.Id}"
+            ),
+            CaseStep.Answer
+                when await database.First<string>(
+                    $"select id from appointment where dispute = {file.Id} and state = 'Lifted'"
+                )
+                    is not null => AppointmentRefusals.NoShowNone,
+            CaseStep.Withdraw => new Changes().May($"update appointment set dispute = null where dispute = {file.Id}"),
+            _ => new Changes(),
+        };
 }

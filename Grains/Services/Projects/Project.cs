@@ -8,8 +8,10 @@ public enum ProjectState
 {
     Free,
     Running,
+
     /// <summary>The unit has been asked for progress.</summary>
     Asked,
+
     /// <summary>A date of a long-running project has passed in silence: the level above decides.</summary>
     Overdue,
     Done,
@@ -17,19 +19,54 @@ public enum ProjectState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ProjectEntryKind { Claimed, Progress, Asked, Overdue, Kept, Freed, Returned, Done, Withdrawn }
+public enum ProjectEntryKind
+{
+    Claimed,
+    Progress,
+    Asked,
+    Overdue,
+    Kept,
+    Freed,
+    Returned,
+    Done,
+    Withdrawn,
+}
 
 public sealed record ProjectStep(DateOnly Day, string Title);
 
 /// <param name="Sites">Where it takes place.</param>
 /// <param name="Places">For people who want to help; 0: nobody signs up.</param>
 /// <param name="Steps">With steps it is a long-running project, which ends with the last one.</param>
-public sealed record ProjectPlan(string Title, string About, string Sites, string Partners, int Places, ProjectStep[] Steps);
+public sealed record ProjectPlan(
+    string Title,
+    string About,
+    string Sites,
+    string Partners,
+    int Places,
+    ProjectStep[] Steps
+);
 
 [method: ExplicitConstructor]
 internal sealed record ProjectRow(
-    string Id, string Node, string NodeName, string Path, string Title, string About, string Sites, string Partners, int Places, int Taken, ProjectState State, string? Unit,
-    string? UnitName, string? UnitPath, DateOnly? Step, DateTimeOffset? DueAt, bool IsLong, long Version)
+    string Id,
+    string Node,
+    string NodeName,
+    string Path,
+    string Title,
+    string About,
+    string Sites,
+    string Partners,
+    int Places,
+    int Taken,
+    ProjectState State,
+    string? Unit,
+    string? UnitName,
+    string? UnitPath,
+    DateOnly? Step,
+    DateTimeOffset? DueAt,
+    bool IsLong,
+    long Version
+)
 {
     public static Sql Held => $"('Running', 'Asked', 'Overdue')";
 
@@ -38,16 +75,33 @@ internal sealed record ProjectRow(
     public bool IsHeldBy(Actor by) => IsHeld && Hosts.ActsFor(by, Unit);
 
     /// <summary>Who offered the project, or stands above the unit; never the unit's own officers.</summary>
-    public bool IsAbove(Actor by) => !Hosts.ActsFor(by, Unit) && (Hosts.Organises(by, Path) || (UnitPath is not null && Hosts.Organises(by, UnitPath)));
+    public bool IsAbove(Actor by) =>
+        !Hosts.ActsFor(by, Unit)
+        && (Hosts.Organises(by, Path) || (UnitPath is not null && Hosts.Organises(by, UnitPath)));
 
     /// <summary>Every change is a line of the project's log, numbered by the version that it makes.</summary>
-    public Changes Becomes(ProjectState state, ProjectEntryKind kind, string text, DateTimeOffset now, DateTimeOffset? due = null, DateOnly? step = null) => new Changes()
-        .Must($"""
-            update project set state = {state}, unit = {(state is ProjectState.Free or ProjectState.Withdrawn ? null : Unit)}, due_at = {due}, step = {step}, version = version + 1
-            where id = {Id} and version = {Version}
-            """)
-        .Must($"insert into project_entry (project, seq, kind, unit, text, at) values ({Id}, {Version + 1}, {kind}, {Unit}, {text}, {now})")
-        .TellOpenPages(ActivityNotices.Project, Id).TellDesk(Unit ?? Node);
+    public Changes Becomes(
+        ProjectState state,
+        ProjectEntryKind kind,
+        string text,
+        DateTimeOffset now,
+        DateTimeOffset? due = null,
+        DateOnly? step = null
+    ) =>
+        new Changes()
+            .Must(
+                $"""
+                update project set state = {state}, unit = {(
+                    state is ProjectState.Free or ProjectState.Withdrawn ? null : Unit
+                )}, due_at = {due}, step = {step}, version = version + 1
+                where id = {Id} and version = {Version}
+                """
+            )
+            .Must(
+                $"insert into project_entry (project, seq, kind, unit, text, at) values ({Id}, {Version + 1}, {kind}, {Unit}, {text}, {now})"
+            )
+            .TellOpenPages(ActivityNotices.Project, Id)
+            .TellDesk(Unit ?? Node);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

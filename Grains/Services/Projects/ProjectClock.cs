@@ -2,8 +2,16 @@ using Storage;
 
 namespace Grains.Services;
 
-/// <summary>Asks for progress, and frees what has none. Each step is a change of the project's version, so it happens once.</summary>
-public sealed class ProjectClock(CommandRunner commands, HubDatabase database, ProjectQueries projects, ActivityNotices notices, WorkingDays workingDays) : IFeature, IDueSource
+/// <summary>
+/// Asks for progress, and frees what has none. Each step is a change of the project's version, so it happens once.
+/// </summary>
+public sealed class ProjectClock(
+    CommandRunner commands,
+    HubDatabase database,
+    ProjectQueries projects,
+    ActivityNotices notices,
+    WorkingDays workingDays
+) : IFeature, IDueSource
 {
     private const int QuietDays = 10;
     private const int GraceDays = 5;
@@ -13,9 +21,16 @@ public sealed class ProjectClock(CommandRunner commands, HubDatabase database, P
     {
         Sql last = $"(select max(e.at) from project_entry e where e.project = project.id)";
         Sql asked = $"{last} - case when step is null then {(long)Night.TotalMilliseconds} else 0 end";
-        await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null")
-            .Recount(database, workingDays, QuietDays);
-        await new StoredDeadline($"project", $"due_at", asked, $"state = 'Asked'").Recount(database, workingDays, GraceDays);
+        await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null").Recount(
+            database,
+            workingDays,
+            QuietDays
+        );
+        await new StoredDeadline($"project", $"due_at", asked, $"state = 'Asked'").Recount(
+            database,
+            workingDays,
+            GraceDays
+        );
     }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
@@ -26,19 +41,54 @@ public sealed class ProjectClock(CommandRunner commands, HubDatabase database, P
             var asked = row.Step is null && now - row.DueAt < Night ? row.DueAt!.Value.AddMilliseconds(-1) : now;
             await commands.Run(
                 row.State == ProjectState.Running
-                    ? row.Becomes(ProjectState.Asked, ProjectEntryKind.Asked, "", now, workingDays.EndOf(asked, GraceDays), row.Step).Then(await Tell(row, ActivityNews.ProgressAsked, now))
-                : row.Step is not null ? row.Becomes(ProjectState.Overdue, ProjectEntryKind.Overdue, "", now, step: row.Step).TellDesk(row.Node)
-                : row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, "", now).Then(await Tell(row, ActivityNews.ProjectFreed, now)));
+                    ? row.Becomes(
+                            ProjectState.Asked,
+                            ProjectEntryKind.Asked,
+                            "",
+                            now,
+                            workingDays.EndOf(asked, GraceDays),
+                            row.Step
+                        )
+                        .Then(await Tell(row, ActivityNews.ProgressAsked, now))
+                : row.Step is not null
+                    ? row.Becomes(ProjectState.Overdue, ProjectEntryKind.Overdue, "", now, step: row.Step)
+                        .TellDesk(row.Node)
+                : row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, "", now)
+                    .Then(await Tell(row, ActivityNews.ProjectFreed, now))
+            );
         }
     }
 
-    /// <summary>The project runs on until it is next asked about: on its first open step after that day, or after ten days of silence.</summary>
-    internal async Task<Changes> RunOn(ProjectRow row, ProjectEntryKind kind, string text, DateOnly after, DateTimeOffset now)
+    /// <summary>
+    /// The project runs on until it is next asked about: on its first open step after that day, or after ten days of
+    /// silence.
+    /// </summary>
+    internal async Task<Changes> RunOn(
+        ProjectRow row,
+        ProjectEntryKind kind,
+        string text,
+        DateOnly after,
+        DateTimeOffset now
+    )
     {
-        var step = await database.First<DateOnly?>($"select day from project_step where project = {row.Id} and day > {after} and reported = 0 order by day limit 1");
-        return row.Becomes(ProjectState.Running, kind, text, now, step is { } day ? workingDays.Calendar.At(day, TimeOnly.MinValue) : row.IsLong ? null : workingDays.EndOf(now, QuietDays), step);
+        var step = await database.First<DateOnly?>(
+            $"select day from project_step where project = {row.Id} and day > {after} and reported = 0 order by day limit 1"
+        );
+        return row.Becomes(
+            ProjectState.Running,
+            kind,
+            text,
+            now,
+            step is { } day ? workingDays.Calendar.At(day, TimeOnly.MinValue)
+                : row.IsLong ? null
+                : workingDays.EndOf(now, QuietDays),
+            step
+        );
     }
 
     internal Task<Changes> Tell(ProjectRow row, ActivityNews news, DateTimeOffset now, string why = "") =>
-        notices.Send(new ActivityNotice(news, row.Id, row.Title, why, now), Hosts.Officers($"{(news == ActivityNews.ProjectReturned ? row.Node : row.Unit ?? "")}"));
+        notices.Send(
+            new ActivityNotice(news, row.Id, row.Title, why, now),
+            Hosts.Officers($"{(news == ActivityNews.ProjectReturned ? row.Node : row.Unit ?? "")}")
+        );
 }

@@ -4,7 +4,15 @@ using Storage.Queries;
 
 namespace Grains.Services;
 
-public sealed record ProjectBrief(string Id, string Title, string NodeName, ProjectState State, string? UnitName, bool IsLong, bool IsOurs);
+public sealed record ProjectBrief(
+    string Id,
+    string Title,
+    string NodeName,
+    ProjectState State,
+    string? UnitName,
+    bool IsLong,
+    bool IsOurs
+);
 
 /// <param name="Units">In whose name the reader may offer one.</param>
 public sealed record ProjectsView(ProjectBrief[] Projects, IReadOnlyList<HostUnit> Units);
@@ -12,7 +20,14 @@ public sealed record ProjectsView(ProjectBrief[] Projects, IReadOnlyList<HostUni
 [method: ExplicitConstructor]
 public sealed record ProjectStepView(DateOnly Day, string Title, bool Reported);
 
-public sealed record ProjectEntry(long Seq, ProjectEntryKind Kind, string? UnitName, string Text, DateTimeOffset At, string[] Pictures);
+public sealed record ProjectEntry(
+    long Seq,
+    ProjectEntryKind Kind,
+    string? UnitName,
+    string Text,
+    DateTimeOffset At,
+    string[] Pictures
+);
 
 /// <param name="Units">For which the reader may claim it.</param>
 public sealed record ProjectRights(HostUnit[] Units, bool Decides, bool Withdraws);
@@ -20,15 +35,36 @@ public sealed record ProjectRights(HostUnit[] Units, bool Decides, bool Withdraw
 /// <param name="Step">The date that the unit reports on next.</param>
 /// <param name="DueAt">When the unit is asked; once it is, until when it has time.</param>
 public sealed record ProjectView(
-    ProjectBrief Brief, string About, string Sites, string Partners, int Places, int Taken, bool Joined, IReadOnlyList<ProjectStepView> Steps, DateOnly? Step,
-    DateTimeOffset? DueAt, ProjectEntry[] Entries, ProjectRights May);
+    ProjectBrief Brief,
+    string About,
+    string Sites,
+    string Partners,
+    int Places,
+    int Taken,
+    bool Joined,
+    IReadOnlyList<ProjectStepView> Steps,
+    DateOnly? Step,
+    DateTimeOffset? DueAt,
+    ProjectEntry[] Entries,
+    ProjectRights May
+);
 
 /// <summary>Projects are shown to everybody in the organisation that offers them.</summary>
 public sealed class ProjectQueries(HubDatabase database, Hosts hosts) : IFeature, IDesk
 {
-    public async Task<ProjectsView> List(Actor by) => new(
-        [.. (await Read($"p.state <> {ProjectState.Withdrawn} and (p.node in ({Hosts.Lines(by)}) or p.unit in {Hosts.UnitsOf(by)})")).Select(it => Brief(by, it))],
-        await database.Query<HostUnit>($"select id, name from node where id in {Hosts.UnitsOf(by)} order by length(path), id"));
+    public async Task<ProjectsView> List(Actor by) =>
+        new(
+            [
+                .. (
+                    await Read(
+                        $"p.state <> {ProjectState.Withdrawn} and (p.node in ({Hosts.Lines(by)}) or p.unit in {Hosts.UnitsOf(by)})"
+                    )
+                ).Select(it => Brief(by, it)),
+            ],
+            await database.Query<HostUnit>(
+                $"select id, name from node where id in {Hosts.UnitsOf(by)} order by length(path), id"
+            )
+        );
 
     public async Task<ProjectView?> View(Actor by, string id)
     {
@@ -37,51 +73,118 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts) : IFeature
             return null;
         }
 
-        var pictures = (await database.Query<(long Seq, string Media)>($"""
-            select c.seq, c.media from project_picture c join media m on m.id = c.media where c.project = {id} order by m.created_at, m.id
-            """)).ToLookup(static it => it.Seq, static it => it.Media);
-        var entries = await database.Query<(long Seq, ProjectEntryKind Kind, string? Unit, string Text, DateTimeOffset At)>($"""
-            select e.seq, e.kind, n.name, e.text, e.at from project_entry e left join node n on n.id = e.unit where e.project = {id} order by e.seq desc limit {Paging.Most}
-            """);
+        var pictures = (
+            await database.Query<(long Seq, string Media)>(
+                $"""
+                select c.seq, c.media from project_picture c join media m on m.id = c.media where c.project = {id}
+                    order by m.created_at, m.id
+                """
+            )
+        ).ToLookup(static it => it.Seq, static it => it.Media);
+        var entries = await database.Query<(
+            long Seq,
+            ProjectEntryKind Kind,
+            string? Unit,
+            string Text,
+            DateTimeOffset At
+        )>(
+            $"""
+            select e.seq, e.kind, n.name, e.text, e.at from project_entry e left join node n on n.id = e.unit
+                where e.project = {id} order by e.seq desc limit {Paging.Most}
+            """
+        );
         return new ProjectView(
-            Brief(by, row), row.About, row.Sites, row.Partners, row.Places, row.Taken, await HasPlace(by.Member, id),
-            await database.Query<ProjectStepView>($"select day, title, reported from project_step where project = {id} order by day"), row.Step, row.DueAt,
-            [.. entries.Select(it => new ProjectEntry(it.Seq, it.Kind, it.Unit, it.Text, it.At, [.. pictures[it.Seq]]))],
+            Brief(by, row),
+            row.About,
+            row.Sites,
+            row.Partners,
+            row.Places,
+            row.Taken,
+            await HasPlace(by.Member, id),
+            await database.Query<ProjectStepView>(
+                $"select day, title, reported from project_step where project = {id} order by day"
+            ),
+            row.Step,
+            row.DueAt,
+            [
+                .. entries.Select(it => new ProjectEntry(
+                    it.Seq,
+                    it.Kind,
+                    it.Unit,
+                    it.Text,
+                    it.At,
+                    [.. pictures[it.Seq]]
+                )),
+            ],
             new ProjectRights(
-                row.State == ProjectState.Free ? await hosts.Below(by, row.Node) : [], row.State == ProjectState.Overdue && row.IsAbove(by),
-                row.State is not (ProjectState.Done or ProjectState.Withdrawn) && Hosts.Organises(by, row.Path)));
+                row.State == ProjectState.Free ? await hosts.Below(by, row.Node) : [],
+                row.State == ProjectState.Overdue && row.IsAbove(by),
+                row.State is not (ProjectState.Done or ProjectState.Withdrawn) && Hosts.Organises(by, row.Path)
+            )
+        );
     }
 
     /// <summary>For the unit that has the project.</summary>
-    public async Task<SignUpList?> Roster(Actor by, string id) => await Visible(by, id) is { } row && row.IsHeldBy(by)
-        ? new SignUpList(row.Unit!, await database.Query<SignedUpPerson>($"""
-            select p.member, m.name, n.name as unit, 1 as placed from project_place p join member m on m.id = p.member join node n on n.id = m.node
-            where p.project = {id} order by p.at, p.member
-            """))
-        : null;
+    public async Task<SignUpList?> Roster(Actor by, string id) =>
+        await Visible(by, id) is { } row && row.IsHeldBy(by)
+            ? new SignUpList(
+                row.Unit!,
+                await database.Query<SignedUpPerson>(
+                    $"""
+                    select p.member, m.name, n.name as unit, 1 as placed from project_place p
+                        join member m on m.id = p.member join node n on n.id = m.node
+                    where p.project = {id} order by p.at, p.member
+                    """
+                )
+            )
+            : null;
 
     public async Task<bool> MayReport(Actor by, string id) => (await Visible(by, id))?.IsHeldBy(by) == true;
 
     public async Task<bool> Shows(Actor by, string id, string picture) =>
-        await Visible(by, id) is not null && await database.First<string>($"select media from project_picture where media = {picture} and project = {id}") is not null;
+        await Visible(by, id) is not null
+        && await database.First<string>($"select media from project_picture where media = {picture} and project = {id}")
+            is not null;
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => Hosts.UnitsOf(officer) is not { Length: > 0 } units ? [] :
-        (await Read($"""
-            (p.state in ('Asked', 'Overdue') and p.unit in {units}) or (p.state = 'Overdue' and (p.node in {units} or u.parent in {units}))
-            """)).Select(it => new Matter(MatterKind.Project, it.Id, it.Title, null, it.DueAt) { Variant = it.IsHeldBy(officer) ? "report" : "decide", To = $"/activities/projects/{it.Id}" });
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        Hosts.UnitsOf(officer) is not { Length: > 0 } units
+            ? []
+            : (
+                await Read(
+                    $"""
+                    (p.state in ('Asked', 'Overdue') and p.unit in {units}) or (p.state = 'Overdue' and (p.node in {units} or u.parent in {units}))
+                    """
+                )
+            ).Select(it => new Matter(MatterKind.Project, it.Id, it.Title, null, it.DueAt)
+            {
+                Variant = it.IsHeldBy(officer) ? "report" : "decide",
+                To = $"/activities/projects/{it.Id}",
+            });
 
     internal async Task<ProjectRow?> Visible(Actor by, string id) =>
-        await Read($"p.id = {id} and (p.node in ({Hosts.Lines(by)}) or {Hosts.Organised(by)} or p.unit in {Hosts.UnitsOf(by)} or u.parent in {Hosts.UnitsOf(by)})") is [var row] ? row : null;
+        await Read(
+            $"p.id = {id} and (p.node in ({Hosts.Lines(by)}) or {Hosts.Organised(by)} or p.unit in {Hosts.UnitsOf(by)} or u.parent in {Hosts.UnitsOf(by)})"
+        )
+            is [var row]
+            ? row
+            : null;
 
     internal async Task<bool> HasPlace(string member, string id) =>
-        await database.First<string>($"select member from project_place where project = {id} and member = {member}") is not null;
+        await database.First<string>($"select member from project_place where project = {id} and member = {member}")
+            is not null;
 
-    internal Task<IReadOnlyList<ProjectRow>> Read(Sql which) => database.Query<ProjectRow>($"""
-        select p.*, n.name as node_name, n.path, u.name as unit_name, u.path as unit_path, (select count(*) from project_place where project = p.id) as taken,
-            case when exists (select 1 from project_step where project = p.id) then 1 else 0 end as is_long
-        from project p join node n on n.id = p.node left join node u on u.id = p.unit
-        where {which} order by case p.state when 'Free' then 0 when 'Done' then 2 else 1 end, p.at desc, p.id limit {Paging.Most}
-        """);
+    internal Task<IReadOnlyList<ProjectRow>> Read(Sql which) =>
+        database.Query<ProjectRow>(
+            $"""
+            select p.*, n.name as node_name, n.path, u.name as unit_name, u.path as unit_path, (select count(*)
+                from project_place where project = p.id) as taken,
+                case when exists (select 1 from project_step where project = p.id) then 1 else 0 end as is_long
+            from project p join node n on n.id = p.node left join node u on u.id = p.unit
+            where {which} order by case p.state when 'Free' then 0 when 'Done' then 2 else 1 end, p.at desc,
+                p.id limit {Paging.Most}
+            """
+        );
 
-    private static ProjectBrief Brief(Actor by, ProjectRow row) => new(row.Id, row.Title, row.NodeName, row.State, row.UnitName, row.IsLong, row.IsHeldBy(by));
+    private static ProjectBrief Brief(Actor by, ProjectRow row) =>
+        new(row.Id, row.Title, row.NodeName, row.State, row.UnitName, row.IsLong, row.IsHeldBy(by));
 }

@@ -8,7 +8,13 @@ public sealed record OfferProject(string? RequestId, string? Node, ProjectPlan? 
 /// <param name="Pictures">Ids of the caller's uploads for this project.</param>
 /// <param name="Step">It reports the next step ahead of its date.</param>
 /// <param name="Done">It is the last report.</param>
-public sealed record ReportProgress(string? RequestId, string? Text, string[]? Pictures, bool Step = false, bool Done = false);
+public sealed record ReportProgress(
+    string? RequestId,
+    string? Text,
+    string[]? Pictures,
+    bool Step = false,
+    bool Done = false
+);
 
 /// <param name="Free">Else the unit keeps it.</param>
 public sealed record DecideProject(string? RequestId, bool Free, string? Reason);
@@ -16,8 +22,15 @@ public sealed record DecideProject(string? RequestId, bool Free, string? Reason)
 public sealed record JoinProject(string? RequestId, bool Joins);
 
 /// <summary>Projects that units claim. The first claim that is committed wins.</summary>
-public sealed class ProjectService(CommandRunner commands, HubDatabase database, ProjectQueries projects, ProjectClock due, Hosts hosts, ActivityNotices notices, HubCalendar calendar)
-    : IFeature, INodeEnds
+public sealed class ProjectService(
+    CommandRunner commands,
+    HubDatabase database,
+    ProjectQueries projects,
+    ProjectClock due,
+    Hosts hosts,
+    ActivityNotices notices,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     private const int OpenMost = 3;
     private const int YearsMost = 5;
@@ -25,121 +38,219 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
     private const int PicturesMost = 9;
 
     /// <summary>Answers the project's id.</summary>
-    public Task<CommandOutcome> Offer(Actor by, OfferProject asked) => commands.RunFor(by.Member, asked.RequestId, $"offer project {asked.Node}", now =>
-    {
-        var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
-        return Task.FromResult(
-            !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
-            : asked.Plan is not { Steps: { } steps } plan || ActivityRules.Line(plan.Title) is not { } title || ActivityRules.Text(plan.About) is not { } about
-                || ActivityRules.Text(plan.Sites, needed: false) is not { } sites || ActivityRules.Text(plan.Partners, needed: false) is not { } partners ? ActivityRefusals.Text
-            : plan.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
-            : steps.Length > StepsMost || steps.Any(it => ActivityRules.Line(it?.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost))
-                || steps.DistinctBy(static it => it.Day).Count() < steps.Length ? ProjectRefusals.Steps
-            : Insert(id, asked.Node!, new ProjectPlan(title, about, sites, partners, plan.Places, [.. steps.Select(static it => it with { Title = ActivityRules.Line(it.Title)! })]), now)
-                .Answer(id).Audit(ProjectActions.Offer, asked.Node!, id).TellOpenPages(ActivityNotices.Project, id));
-    });
-
-    public Task<Refusal?> Claim(Actor by, string id, UnitRequest asked) => commands.Run(by.Member, asked.RequestId, $"claim {id} {asked.Unit}", async now =>
-    {
-        Sql open = $"select count(*) from project where unit = {asked.Unit ?? ""} and state in {ProjectRow.Held}";
-        return await projects.Visible(by, id) is not { } row || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit) ? Rulebook.NotFound
-            : row.IsHeld && row.Unit == asked.Unit ? new Changes()
-            : row.State != ProjectState.Free ? row.IsHeld ? ProjectRefusals.Claimed : ProjectRefusals.Changed
-            : await database.First<long>(open) >= OpenMost ? ProjectRefusals.ProjectsOpen
-            // Locks the unit, so that its claims of different projects are counted one after the other.
-            : new Changes().Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
-                .Then(await RunOn(row with { Unit = asked.Unit }, ProjectEntryKind.Claimed, "", now))
-                .Must($"update project set version = version where id = {id} and ({open}) <= {OpenMost}").Audit(ProjectActions.Claim, asked.Unit!, id);
-    });
-
-    public Task<Refusal?> Report(Actor by, string id, ReportProgress asked) => commands.Run(by.Member, asked.RequestId, $"report {id}", async now =>
-    {
-        if (await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by))
+    public Task<CommandOutcome> Offer(Actor by, OfferProject asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"offer project {asked.Node}", now =>
         {
-            return Rulebook.NotFound;
-        }
+            var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
+            return Task.FromResult(
+                !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
+                : asked.Plan is not { Steps: { } steps } plan
+                || ActivityRules.Line(plan.Title) is not { } title
+                || ActivityRules.Text(plan.About) is not { } about
+                || ActivityRules.Text(plan.Sites, needed: false) is not { } sites
+                || ActivityRules.Text(plan.Partners, needed: false) is not { } partners
+                    ? ActivityRefusals.Text
+                : plan.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
+                : steps.Length > StepsMost
+                || steps.Any(it =>
+                    ActivityRules.Line(it?.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost)
+                )
+                || steps.DistinctBy(static it => it.Day).Count() < steps.Length
+                    ? ProjectRefusals.Steps
+                : Insert(
+                        id,
+                        asked.Node!,
+                        new ProjectPlan(
+                            title,
+                            about,
+                            sites,
+                            partners,
+                            plan.Places,
+                            [.. steps.Select(static it => it with { Title = ActivityRules.Line(it.Title)! })]
+                        ),
+                        now
+                    )
+                    .Answer(id)
+                    .Audit(ProjectActions.Offer, asked.Node!, id)
+                    .TellOpenPages(ActivityNotices.Project, id)
+            );
+        });
 
-        // It is free by now, whether or not the clock has had its turn.
-        if (row is { State: ProjectState.Asked, Step: null } && row.DueAt <= now)
+    public Task<Refusal?> Claim(Actor by, string id, UnitRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"claim {id} {asked.Unit}", async now =>
         {
-            return ProjectRefusals.Changed;
-        }
+            Sql open = $"select count(*) from project where unit = {asked.Unit ?? ""} and state in {ProjectRow.Held}";
+            return await projects.Visible(by, id) is not { } row
+                || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit)
+                    ? Rulebook.NotFound
+                : row.IsHeld && row.Unit == asked.Unit ? new Changes()
+                : row.State != ProjectState.Free
+                    ? row.IsHeld ? ProjectRefusals.Claimed
+                        : ProjectRefusals.Changed
+                : await database.First<long>(open) >= OpenMost ? ProjectRefusals.ProjectsOpen
+                // Locks the unit, so that its claims of different projects are counted one after the other.
+                : new Changes()
+                    .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
+                    .Then(await RunOn(row with { Unit = asked.Unit }, ProjectEntryKind.Claimed, "", now))
+                    .Must($"update project set version = version where id = {id} and ({open}) <= {OpenMost}")
+                    .Audit(ProjectActions.Claim, asked.Unit!, id);
+        });
 
-        var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
-        if (ActivityRules.Text(asked.Text) is not { } text || pictures.Length is 0 or > PicturesMost || !pictures.All(RequestId.IsValid)
-            || pictures.Length != await database.First<int>($"""
-            select count(*) from media where id in {pictures} and owner = {by.Member} and gathering = {id} and not exists (select 1 from project_picture where media = media.id)
-            """))
+    public Task<Refusal?> Report(Actor by, string id, ReportProgress asked) =>
+        commands.Run(by.Member, asked.RequestId, $"report {id}", async now =>
         {
-            return ProjectRefusals.Report;
-        }
+            if (await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var upTo = asked.Step && row.Step > today ? row.Step.Value : today;
-        return (asked.Done ? row.Becomes(ProjectState.Done, ProjectEntryKind.Done, text, now) : await due.RunOn(row, ProjectEntryKind.Progress, text, upTo, now))
-            .May($"update project_step set reported = 1 where project = {id} and day >= {row.Step ?? DateOnly.MaxValue} and day <= {upTo}")
-            .Insert($"project_picture (media, project, seq)", pictures, picture => $"{picture}, {id}, {row.Version + 1}").Audit(ProjectActions.Report, row.Unit!, id);
-    });
+            // It is free by now, whether or not the clock has had its turn.
+            if (row is { State: ProjectState.Asked, Step: null } && row.DueAt <= now)
+            {
+                return ProjectRefusals.Changed;
+            }
 
-    public Task<Refusal?> Return(Actor by, string id, ReasonedRequest asked) => commands.Run(by.Member, asked.RequestId, $"return {id}", async now =>
-        await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by) ? Rulebook.NotFound
-        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
-        : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now).Audit(ProjectActions.Return, row.Unit!, id)
-            .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
+            var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
+            if (
+                ActivityRules.Text(asked.Text) is not { } text
+                || pictures.Length is 0 or > PicturesMost
+                || !pictures.All(RequestId.IsValid)
+                || pictures.Length
+                    != await database.First<int>(
+                        $"""
+                        select count(*) from media where id in {pictures} and owner = {by.Member} and gathering = {id}
+                            and not exists (select 1 from project_picture where media = media.id)
+                        """
+                    )
+            )
+            {
+                return ProjectRefusals.Report;
+            }
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideProject asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Free}", async now =>
-        await projects.Visible(by, id) is not { } row || !row.IsAbove(by) ? Rulebook.NotFound
-        : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
-        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
-        : (asked.Free ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now).Then(await due.Tell(row, ActivityNews.ProjectFreed, now, reason))
-            : await RunOn(row, ProjectEntryKind.Kept, reason, now)).TellDesk(row.Node).Audit(ProjectActions.Decide, row.Node, id));
+            var upTo = asked.Step && row.Step > today ? row.Step.Value : today;
+            return (
+                asked.Done
+                    ? row.Becomes(ProjectState.Done, ProjectEntryKind.Done, text, now)
+                    : await due.RunOn(row, ProjectEntryKind.Progress, text, upTo, now)
+            )
+                .May(
+                    $"update project_step set reported = 1 where project = {id} and day >= {row.Step ?? DateOnly.MaxValue} and day <= {upTo}"
+                )
+                .Insert($"project_picture (media, project, seq)", pictures, picture =>
+                    $"{picture}, {id}, {row.Version + 1}"
+                )
+                .Audit(ProjectActions.Report, row.Unit!, id);
+        });
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
-        await projects.Visible(by, id) is not { } row || !Hosts.Organises(by, row.Path) ? Rulebook.NotFound
-        : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
-        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
-        : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now).Audit(ProjectActions.Withdraw, row.Node, id)
-            .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
+    public Task<Refusal?> Return(Actor by, string id, ReasonedRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"return {id}", async now => await projects.Visible(by, id)
+                is not { } row
+            || !row.IsHeldBy(by)
+                ? Rulebook.NotFound
+            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
+                .Audit(ProjectActions.Return, row.Unit!, id)
+                .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
+
+    public Task<Refusal?> Decide(Actor by, string id, DecideProject asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Free}", async now => await projects.Visible(
+                by,
+                id
+            )
+                is not { } row
+            || !row.IsAbove(by)
+                ? Rulebook.NotFound
+            : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
+            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : (
+                asked.Free
+                    ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now)
+                        .Then(await due.Tell(row, ActivityNews.ProjectFreed, now, reason))
+                    : await RunOn(row, ProjectEntryKind.Kept, reason, now)
+            )
+                .TellDesk(row.Node)
+                .Audit(ProjectActions.Decide, row.Node, id));
+
+    public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now => await projects.Visible(by, id)
+                is not { } row
+            || !Hosts.Organises(by, row.Path)
+                ? Rulebook.NotFound
+            : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
+            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
+            : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now)
+                .Audit(ProjectActions.Withdraw, row.Node, id)
+                .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
 
     /// <summary>The places are counted inside the transaction.</summary>
-    public Task<Refusal?> Join(Actor by, string id, JoinProject asked) => commands.Run(by.Member, asked.RequestId, $"join {id} {asked.Joins}", async now =>
-    {
-        var changes = new Changes().TellOpenPages(ActivityNotices.Project, id);
-        return await projects.Visible(by, id) is not { } row ? Rulebook.NotFound
-            : !asked.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
-            : await projects.HasPlace(by.Member, id) ? new Changes()
-            : !row.IsHeld ? ActivityRefusals.NotOpen
-            : row.Taken >= row.Places ? ProjectRefusals.Full
-            : changes.Must($"update project set version = version where id = {id} and state in {ProjectRow.Held}").Must($"""
-                insert into project_place (project, member, at) select {id}, {by.Member}, {now} where (select count(*) from project_place where project = {id}) < {row.Places}
-                """);
-    });
+    public Task<Refusal?> Join(Actor by, string id, JoinProject asked) =>
+        commands.Run(by.Member, asked.RequestId, $"join {id} {asked.Joins}", async now =>
+        {
+            var changes = new Changes().TellOpenPages(ActivityNotices.Project, id);
+            return await projects.Visible(by, id) is not { } row ? Rulebook.NotFound
+                : !asked.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
+                : await projects.HasPlace(by.Member, id) ? new Changes()
+                : !row.IsHeld ? ActivityRefusals.NotOpen
+                : row.Taken >= row.Places ? ProjectRefusals.Full
+                : changes
+                    .Must($"update project set version = version where id = {id} and state in {ProjectRow.Held}")
+                    .Must(
+                        $"""
+                        insert into project_place (project, member, at) select {id}, {by.Member}, {now}
+                            where (select count(*) from project_place where project = {id}) < {row.Places}
+                        """
+                    );
+        });
 
-    public static Changes Insert(string id, string node, ProjectPlan plan, DateTimeOffset now) => new Changes().Must($"""
-        insert into project (id, node, title, about, sites, partners, places, at, state)
-        values ({id}, {node}, {plan.Title}, {plan.About}, {plan.Sites}, {plan.Partners}, {plan.Places}, {now}, {ProjectState.Free})
-        """).Insert($"project_step (project, day, title)", plan.Steps, step => $"{id}, {step.Day}, {step.Title}");
+    public static Changes Insert(string id, string node, ProjectPlan plan, DateTimeOffset now) =>
+        new Changes()
+            .Must(
+                $"""
+                insert into project (id, node, title, about, sites, partners, places, at, state)
+                values ({id}, {node}, {plan.Title}, {plan.About}, {plan.Sites}, {plan.Partners}, {plan.Places}, {now},
+                    {ProjectState.Free})
+                """
+            )
+            .Insert($"project_step (project, day, title)", plan.Steps, step => $"{id}, {step.Day}, {step.Title}");
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update project set node = {into}, version = version + 1 where node = {node}").May($"update project set unit = {into}, version = version + 1 where unit = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update project set node = {into}, version = version + 1 where node = {node}")
+            .May($"update project set unit = {into}, version = version + 1 where unit = {node}");
 
     async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
     {
         var changes = new Changes();
-        foreach (var row in await projects.Read($"(p.unit = {node} or p.node = {node}) and p.state not in ('Done', 'Withdrawn')"))
+        foreach (
+            var row in await projects.Read(
+                $"(p.unit = {node} or p.node = {node}) and p.state not in ('Done', 'Withdrawn')"
+            )
+        )
         {
             Sql units = $"{row.Node}, {row.Unit ?? ""}";
             Sql people = $"select member from project_place where project = {row.Id} union {Hosts.Officers(units)}";
-            var notice = new ActivityNotice(row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved, row.Id, row.Title, "", change.At);
+            var notice = new ActivityNotice(
+                row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved,
+                row.Id,
+                row.Title,
+                "",
+                change.At
+            );
             changes.TellOpenPages(ActivityNotices.Project, row.Id).Then(await notices.Send(notice, people));
         }
 
         return changes;
     }
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"""
-        update project set state = case when node = {node} then 'Withdrawn' else 'Free' end, unit = null, step = null, due_at = null, version = version + 1
-        where (unit = {node} or node = {node}) and state not in ('Done', 'Withdrawn')
-        """);
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes.May(
+            $"""
+            update project set state = case when node = {node} then 'Withdrawn' else 'Free' end, unit = null,
+                step = null, due_at = null, version = version + 1
+            where (unit = {node} or node = {node}) and state not in ('Done', 'Withdrawn')
+            """
+        );
 
-    private Task<Changes> RunOn(ProjectRow row, ProjectEntryKind kind, string text, DateTimeOffset now) => due.RunOn(row, kind, text, calendar.DateOf(now), now);
+    private Task<Changes> RunOn(ProjectRow row, ProjectEntryKind kind, string text, DateTimeOffset now) =>
+        due.RunOn(row, kind, text, calendar.DateOf(now), now);
 }

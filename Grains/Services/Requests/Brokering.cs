@@ -9,7 +9,14 @@ public sealed record SendParts(string? RequestId, string?[]? Agencies, string? T
 /// <summary>An answer that came by phone.</summary>
 /// <param name="Who">Gave it, for the agency.</param>
 /// <param name="At">Unix milliseconds.</param>
-public sealed record EnterPartAnswer(string? RequestId, string? Agency, PartAnswer? Answer, [Optional] string? Text, string? Who, long At);
+public sealed record EnterPartAnswer(
+    string? RequestId,
+    string? Agency,
+    PartAnswer? Answer,
+    [Optional] string? Text,
+    string? Who,
+    long At
+);
 
 public sealed record DropPart(string? RequestId, string? Agency, string? Reason);
 
@@ -27,7 +34,13 @@ public sealed record ServiceRequestView(string[] Papers, bool Named, int Days, i
 public sealed record BrokerView(AgencyView[] Agencies, string[] Usual, string[] Droppable, bool AllAgree);
 
 /// <summary>What the broker does: the officer who has a request, and coordinates its parts.</summary>
-public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimits limits, AgencyDirectory directory, WorkingDays days) : IFeature
+public sealed class Brokering(
+    HubDatabase database,
+    CaseService cases,
+    CaseLimits limits,
+    AgencyDirectory directory,
+    WorkingDays days
+) : IFeature
 {
     public async Task<ServiceRequestView?> Read(CaseCaller by, string id, CancellationToken cancellation = default)
     {
@@ -36,90 +49,148 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
             return null;
         }
 
-        var agencies = file.Row.IsRunning && file.AskHandle() is null ? await directory.Serving(request.Node, cancellation) : null;
+        var agencies =
+            file.Row.IsRunning && file.AskHandle() is null ? await directory.Serving(request.Node, cancellation) : null;
         return new ServiceRequestView(
-            AgencyDirectory.Lines(request.Papers), !file.Party(CaseParty.Filer)!.IsUnnamed, file.Row.LimitCount,
-            file.Answers is [var first, ..] ? Math.Max(0, days.Between(file.Row.FiledAt, first.At) - file.Row.PausedDays) : null,
-            agencies is null ? null : new BrokerView(
-                agencies, [.. AgencyDirectory.Lines(request.Usual).Intersect(agencies.Select(static it => it.Id))],
-                [.. file.Parties.Where(it => Parts.MayDrop(file, it)).Select(static it => it.Side)], await Parts.AllAgree(file, database)));
+            AgencyDirectory.Lines(request.Papers),
+            !file.Party(CaseParty.Filer)!.IsUnnamed,
+            file.Row.LimitCount,
+            file.Answers is [var first, ..]
+                ? Math.Max(0, days.Between(file.Row.FiledAt, first.At) - file.Row.PausedDays)
+                : null,
+            agencies is null
+                ? null
+                : new BrokerView(
+                    agencies,
+                    [.. AgencyDirectory.Lines(request.Usual).Intersect(agencies.Select(static it => it.Id))],
+                    [.. file.Parties.Where(it => Parts.MayDrop(file, it)).Select(static it => it.Side)],
+                    await Parts.AllAgree(file, database)
+                )
+        );
     }
 
     /// <summary>An agency that has answered is asked anew. One that is being waited for keeps its clock.</summary>
-    public Task<Refusal?> Send(Actor by, string id, SendParts asked) => Broker(by, id, asked.RequestId, "send", async (file, node) =>
-    {
-        var wanted = (asked.Agencies ?? []).Distinct().ToArray();
-        var agencies = Array.FindAll(await directory.Serving(node), it => wanted.Contains(it.Id));
-        if (wanted is [] || agencies.Length < wanted.Length)
+    public Task<Refusal?> Send(Actor by, string id, SendParts asked) =>
+        Broker(by, id, asked.RequestId, "send", async (file, node) =>
         {
-            return ServiceRefusals.PartAgencies;
-        }
+            var wanted = (asked.Agencies ?? []).Distinct().ToArray();
+            var agencies = Array.FindAll(await directory.Serving(node), it => wanted.Contains(it.Id));
+            if (wanted is [] || agencies.Length < wanted.Length)
+            {
+                return ServiceRefusals.PartAgencies;
+            }
 
-        if (CaseFile.Clean(asked.Text) is not { } text)
+            if (CaseFile.Clean(asked.Text) is not { } text)
+            {
+                return CaseRefusals.Text;
+            }
+
+            var limit = await limits.Of(CaseLimit.ServicePart, file.Row.FiledAt);
+            foreach (var agency in agencies.Where(it => file.Party(it.Id)?.IsAwaited != true))
+            {
+                file.Assign(new CaseParty(agency.Id, PartyRole.Consulted, agency.Name), limit, text);
+            }
+
+            return Parts.Counted(file).Count() > Parts.Most
+                ? ServiceRefusals.PartAgencies
+                : ServiceKind.AskUnnamed(file, text);
+        });
+
+    public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer asked) =>
+        OnPart(by, id, asked.RequestId, "enter", asked.Agency, (file, part) =>
         {
-            return CaseRefusals.Text;
-        }
+            // Forms know minutes only. An answer older than the last one must not replace it.
+            var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
+            if (
+                CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who
+                || asked.At > file.Now.ToUnixTimeMilliseconds()
+                || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute)
+            )
+            {
+                return ServiceRefusals.PartCall;
+            }
 
-        var limit = await limits.Of(CaseLimit.ServicePart, file.Row.FiledAt);
-        foreach (var agency in agencies.Where(it => file.Party(it.Id)?.IsAwaited != true))
+            var at = DateTimeOffset.FromUnixTimeMilliseconds(asked.At);
+            file.Note(
+                "call",
+                Readers.All,
+                FormattableString.Invariant($"{part.Name} {who}，{at.ToOffset(days.Calendar.Offset):yyyy-MM-dd HH:mm}")
+            );
+            return Parts.Answer(file, part, asked.Answer, asked.Text);
+        });
+
+    public Task<Refusal?> Drop(Actor by, string id, DropPart asked) =>
+        OnPart(by, id, asked.RequestId, "drop", asked.Agency, (file, part) =>
         {
-            file.Assign(new CaseParty(agency.Id, PartyRole.Consulted, agency.Name), limit, text);
-        }
+            if (!Parts.MayDrop(file, part))
+            {
+                return ServiceRefusals.PartAnswered;
+            }
 
-        return Parts.Counted(file).Count() > Parts.Most ? ServiceRefusals.PartAgencies : ServiceKind.AskUnnamed(file, text);
-    });
+            if (CaseFile.Clean(asked.Reason) is not { } reason)
+            {
+                return CaseRefusals.Text;
+            }
 
-    public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer asked) => OnPart(by, id, asked.RequestId, "enter", asked.Agency, (file, part) =>
-    {
-        // Forms know minutes only. An answer older than the last one must not replace it.
-        var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
-        if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At > file.Now.ToUnixTimeMilliseconds() || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute))
-        {
-            return ServiceRefusals.PartCall;
-        }
-
-        var at = DateTimeOffset.FromUnixTimeMilliseconds(asked.At);
-        file.Note("call", Readers.All, FormattableString.Invariant($"{part.Name} {who}，{at.ToOffset(days.Calendar.Offset):yyyy-MM-dd HH:mm}"));
-        return Parts.Answer(file, part, asked.Answer, asked.Text);
-    });
-
-    public Task<Refusal?> Drop(Actor by, string id, DropPart asked) => OnPart(by, id, asked.RequestId, "drop", asked.Agency, (file, part) =>
-    {
-        if (!Parts.MayDrop(file, part))
-        {
-            return ServiceRefusals.PartAnswered;
-        }
-
-        if (CaseFile.Clean(asked.Reason) is not { } reason)
-        {
-            return CaseRefusals.Text;
-        }
-
-        file.Settle(part.Side, Parts.Dropped, reason);
-        return null;
-    });
+            file.Settle(part.Side, Parts.Dropped, reason);
+            return null;
+        });
 
     /// <summary>Only the filer decides about their name.</summary>
-    public Task<Refusal?> Name(CaseCaller by, string id, NameFiler asked) => cases.Act(by, id, asked.RequestId, "name", async file =>
-    {
-        var refusal = await Find(id) is null ? Rulebook.NotFound : file.Me?.Role != PartyRole.Owner ? CaseRefusals.FilerOnly : file.Row.IsRunning ? null : CaseRefusals.MovedOn;
-        if (refusal is null && file.Me!.IsUnnamed == asked.Named)
+    public Task<Refusal?> Name(CaseCaller by, string id, NameFiler asked) =>
+        cases.Act(by, id, asked.RequestId, "name", async file =>
         {
-            file.Join(file.Me with { IsUnnamed = !asked.Named });
-            file.Note(asked.Named ? "named" : "unnamed", Readers.All);
-        }
+            var refusal =
+                await Find(id) is null ? Rulebook.NotFound
+                : file.Me?.Role != PartyRole.Owner ? CaseRefusals.FilerOnly
+                : file.Row.IsRunning ? null
+                : CaseRefusals.MovedOn;
+            if (refusal is null && file.Me!.IsUnnamed == asked.Named)
+            {
+                file.Join(file.Me with { IsUnnamed = !asked.Named });
+                file.Note(asked.Named ? "named" : "unnamed", Readers.All);
+            }
 
-        return refusal ?? new Changes();
-    });
+            return refusal ?? new Changes();
+        });
 
-    private Task<Refusal?> OnPart(Actor by, string id, string? request, string what, string? agency, Func<CaseFile, CaseParty, Refusal?> take) =>
-        Broker(by, id, request, what, (file, _) => Task.FromResult(file.Party(agency ?? "") is { Role: PartyRole.Consulted } part ? take(file, part) : ServiceRefusals.PartAgencies));
+    private Task<Refusal?> OnPart(
+        Actor by,
+        string id,
+        string? request,
+        string what,
+        string? agency,
+        Func<CaseFile, CaseParty, Refusal?> take
+    ) =>
+        Broker(by, id, request, what, (file, _) =>
+            Task.FromResult(
+                file.Party(agency ?? "") is { Role: PartyRole.Consulted } part
+                    ? take(file, part)
+                    : ServiceRefusals.PartAgencies
+            )
+        );
 
-    private Task<Refusal?> Broker(Actor by, string id, string? request, string what, Func<CaseFile, string, Task<Refusal?>> take) =>
+    private Task<Refusal?> Broker(
+        Actor by,
+        string id,
+        string? request,
+        string what,
+        Func<CaseFile, string, Task<Refusal?>> take
+    ) =>
         cases.Act(CaseCaller.Of(by), id, request, what, async file =>
-            (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : Rulebook.NotFound) ?? new Changes());
+            (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : Rulebook.NotFound)
+            ?? new Changes()
+        );
 
-    private Task<(string Node, string Papers, string Usual)?> Find(string id, CancellationToken cancellation = default) => database.First<(string, string, string)?>($"""
-        select r.node, coalesce(s.papers, ''), coalesce(s.agency || {"\n"} || s.partners, '') from service_request r left join agency_service s on s.id = r.service where r.file = {id}
-        """, cancellation);
+    private Task<(string Node, string Papers, string Usual)?> Find(
+        string id,
+        CancellationToken cancellation = default
+    ) =>
+        database.First<(string, string, string)?>(
+            $"""
+            select r.node, coalesce(s.papers, ''), coalesce(s.agency || {"\n"} || s.partners, '') from service_request r
+                left join agency_service s on s.id = r.service where r.file = {id}
+            """,
+            cancellation
+        );
 }

@@ -4,39 +4,79 @@ using Storage;
 namespace Grains.Services;
 
 /// <summary>How an agency answers its part.</summary>
-public enum PartAnswer { Yes, YesIf, No, NotOurs }
+public enum PartAnswer
+{
+    Yes,
+    YesIf,
+    No,
+    NotOurs,
+}
 
-/// <summary>What the parts of a request have come to. It is read from the thread, where no answer is ever overwritten.</summary>
+/// <summary>
+/// What the parts of a request have come to. It is read from the thread, where no answer is ever overwritten.
+/// </summary>
 public static class Parts
 {
     public const int Most = 16;
 
     /// <summary>What a part came to. The words are stored.</summary>
-    public const string Yes = "yes", YesIf = "yesIf", No = "no", NotOurs = "notOurs", Dropped = "dropped";
+    public const string Yes = "yes",
+        YesIf = "yesIf",
+        No = "no",
+        NotOurs = "notOurs",
+        Dropped = "dropped";
 
     /// <summary>Those that count: not dropped, and not passed on to another agency after "not ours".</summary>
-    public static IEnumerable<CaseParty> Counted(CaseFile file) => file.Parties.Where(it => it.Role == PartyRole.Consulted && it.Outcome != Dropped
-        && !(it.Outcome == NotOurs && file.Entries.Skip(Answers(file, it).Last().Entry.Seq).Any(static later => later.Step == CaseStep.Assign)));
+    public static IEnumerable<CaseParty> Counted(CaseFile file) =>
+        file.Parties.Where(it =>
+            it.Role == PartyRole.Consulted
+            && it.Outcome != Dropped
+            && !(
+                it.Outcome == NotOurs
+                && file.Entries.Skip(Answers(file, it).Last().Entry.Seq)
+                    .Any(static later => later.Step == CaseStep.Assign)
+            )
+        );
 
-    /// <summary>It takes at least one yes, except for what the organisation grants by itself and has asked nobody about.</summary>
-    public static async Task<bool> AllAgree(CaseFile file, HubDatabase database) => file.Parties.Any(static it => it.Role == PartyRole.Consulted)
-        ? Counted(file).Any() && Counted(file).All(static it => it.Outcome is Yes or YesIf)
-        : await database.First<string>($"""
-            select r.file from service_request r join agency_service s on s.id = r.service join agency a on a.id = s.agency
-            where r.file = {file.Id} and a.kind <> {AgencyKind.Agency} and s.partners = ''
-            """) is not null;
+    /// <summary>
+    /// It takes at least one yes, except for what the organisation grants by itself and has asked nobody about.
+    /// </summary>
+    public static async Task<bool> AllAgree(CaseFile file, HubDatabase database) =>
+        file.Parties.Any(static it => it.Role == PartyRole.Consulted)
+            ? Counted(file).Any() && Counted(file).All(static it => it.Outcome is Yes or YesIf)
+            : await database.First<string>(
+                $"""
+                select r.file from service_request r join agency_service s on s.id = r.service
+                    join agency a on a.id = s.agency
+                where r.file = {file.Id} and a.kind <> {AgencyKind.Agency} and s.partners = ''
+                """
+            )
+                is not null;
 
     /// <summary>Asking an agency again does not make its part one that it never answered.</summary>
-    public static bool MayDrop(CaseFile file, CaseParty part) => Counted(file).Contains(part) && !Answers(file, part).Any(static it => it.Outcome is Yes or YesIf or No);
+    public static bool MayDrop(CaseFile file, CaseParty part) =>
+        Counted(file).Contains(part) && !Answers(file, part).Any(static it => it.Outcome is Yes or YesIf or No);
 
     /// <summary>Each agency's own words, for the parts that stand so.</summary>
     internal static IEnumerable<string> Quotes(CaseFile file, string outcome) =>
-        Counted(file).Where(it => it.Outcome == outcome).Select(it => $"{it.Name}：{Answers(file, it).Last().Entry.Text}");
+        Counted(file)
+            .Where(it => it.Outcome == outcome)
+            .Select(it => $"{it.Name}：{Answers(file, it).Last().Entry.Text}");
 
-    /// <summary>Settles the part with the agency's answer, or says why not. An agency may change its mind while the request runs.</summary>
+    /// <summary>
+    /// Settles the part with the agency's answer, or says why not. An agency may change its mind while the request
+    /// runs.
+    /// </summary>
     internal static Refusal? Answer(CaseFile file, CaseParty part, PartAnswer? answer, string? typed)
     {
-        var outcome = answer switch { PartAnswer.Yes => Yes, PartAnswer.YesIf => YesIf, PartAnswer.No => No, PartAnswer.NotOurs => NotOurs, _ => null };
+        var outcome = answer switch
+        {
+            PartAnswer.Yes => Yes,
+            PartAnswer.YesIf => YesIf,
+            PartAnswer.No => No,
+            PartAnswer.NotOurs => NotOurs,
+            _ => null,
+        };
         if (!file.Row.IsRunning || part.Outcome == Dropped)
         {
             return CaseRefusals.MovedOn;
@@ -57,6 +97,10 @@ public static class Parts
     }
 
     /// <summary>What the part was settled with, the first time first.</summary>
-    internal static IEnumerable<(string Outcome, CaseEntry Entry)> Answers(CaseFile file, CaseParty part) => file.Entries
-        .Where(it => it.Step == CaseStep.Settle && it.Word.StartsWith($"{part.Side} ", StringComparison.Ordinal)).Select(it => (it.Word[(part.Side.Length + 1)..], it));
+    internal static IEnumerable<(string Outcome, CaseEntry Entry)> Answers(CaseFile file, CaseParty part) =>
+        file
+            .Entries.Where(it =>
+                it.Step == CaseStep.Settle && it.Word.StartsWith($"{part.Side} ", StringComparison.Ordinal)
+            )
+            .Select(it => (it.Word[(part.Side.Length + 1)..], it));
 }

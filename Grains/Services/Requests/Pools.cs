@@ -7,8 +7,12 @@ namespace Grains.Services;
 [method: ExplicitConstructor]
 public sealed record Pool(string Service, string ServiceName, string AgencyName, string Node, int People);
 
-/// <summary>Counts equal requests under the committee whose directory lists the service, and proposes a gathering to it.</summary>
-public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+/// <summary>
+/// Counts equal requests under the committee whose directory lists the service, and proposes a gathering to it.
+/// </summary>
+public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+    : IFeature,
+        IDesk
 {
     /// <summary>Different people within <see cref="Days"/> calendar days, today included.</summary>
     public const int From = 5;
@@ -17,27 +21,58 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     /// <summary>Counting ends here, however many requests there are. The client says 99+.</summary>
     private const int Most = 100;
 
-    public Task<IReadOnlyList<Pool>> Of(Actor officer, CancellationToken cancellation = default) => database.Query<Pool>($"""
-        select service, service_name, agency_name, node, people from (
-            select s.id as service, s.name as service_name, a.name as agency_name, a.node, a.position, {People($"coalesce(s.pooled_at, 0)")} as people
-            from agency a join agency_service s on s.agency = a.id
-            where a.node in {AgencyDirectory.KeptBy(officer)} and a.kind <> {AgencyKind.Unit} and a.removed_at is null and s.removed_at is null) counted
-        where people >= {From} order by position, service
-        """, cancellation);
+    public Task<IReadOnlyList<Pool>> Of(Actor officer, CancellationToken cancellation = default) =>
+        database.Query<Pool>(
+            $"""
+            select service, service_name, agency_name, node, people from (
+                select s.id as service, s.name as service_name, a.name as agency_name, a.node, a.position, {People(
+                $"coalesce(s.pooled_at, 0)"
+            )} as people
+                from agency a join agency_service s on s.agency = a.id
+                where a.node in {AgencyDirectory.KeptBy(
+                officer
+            )} and a.kind <> {AgencyKind.Unit} and a.removed_at is null and s.removed_at is null) counted
+            where people >= {From} order by position, service
+            """,
+            cancellation
+        );
 
     /// <summary>The gathering is called, or is not wanted. It takes five new people to propose it again.</summary>
-    public Task<Refusal?> Settle(Actor by, string service, string? request) => commands.Run(by.Member, request, $"pool {service}", async now =>
-        (await Of(by)).FirstOrDefault(it => it.Service == service) is not { } pool ? Rulebook.NotFound
-        : new Changes().Must($"update agency_service set pooled_at = {now} where id = {service}").Audit(AgencyActions.Pool, pool.Node, service).TellDesk(pool.Node));
+    public Task<Refusal?> Settle(Actor by, string service, string? request) =>
+        commands.Run(by.Member, request, $"pool {service}", async now =>
+            (await Of(by)).FirstOrDefault(it => it.Service == service) is not { } pool
+                ? Rulebook.NotFound
+                : new Changes()
+                    .Must($"update agency_service set pooled_at = {now} where id = {service}")
+                    .Audit(AgencyActions.Pool, pool.Node, service)
+                    .TellDesk(pool.Node)
+        );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => AgencyDirectory.KeptBy(officer) is [] ? []
-        : (await Of(officer, cancellation)).Select(static it => new Matter(MatterKind.Pool, it.Service, it.AgencyName, null, null) { Quiet = true });
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        AgencyDirectory.KeptBy(officer) is []
+            ? []
+            : (await Of(officer, cancellation)).Select(static it => new Matter(
+                MatterKind.Pool,
+                it.Service,
+                it.AgencyName,
+                null,
+                null
+            )
+            {
+                Quiet = true,
+            });
 
-    /// <summary>How many different people have lately asked for the service <c>s</c>, after a moment, and not withdrawn.</summary>
-    internal Sql People(Sql after) => $"""
-        (select count(*) from (
-            select distinct coalesce(r.visitor, c.filer) from service_request r join case_file c on c.id = r.file
-            where r.service = s.id and r.filed_at >= {calendar.At(calendar.DateOf(clock.Now()).AddDays(1 - Days), TimeOnly.MinValue)}
-                and r.filed_at > {after} and coalesce(c.ending, '') <> 'Withdrawn' limit {Most}) people)
-        """;
+    /// <summary>
+    /// How many different people have lately asked for the service <c>s</c>, after a moment, and not withdrawn.
+    /// </summary>
+    internal Sql People(Sql after) =>
+        $"""
+            (select count(*) from (
+                select distinct coalesce(r.visitor, c.filer) from service_request r join case_file c on c.id = r.file
+                where r.service = s.id and r.filed_at >= {calendar.At(
+                calendar.DateOf(clock.Now()).AddDays(1 - Days),
+                TimeOnly.MinValue
+            )}
+                    and r.filed_at > {after} and coalesce(c.ending, '') <> 'Withdrawn' limit {Most}) people)
+            """;
 }

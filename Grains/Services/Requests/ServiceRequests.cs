@@ -11,8 +11,15 @@ namespace Grains.Services;
 /// <param name="Question">The filer's consultation that goes on as this request.</param>
 /// <param name="Visitor">For whom the counter files it.</param>
 public sealed record FileServiceRequest(
-    [Optional] string? RequestId, [Optional] string? Service, [Optional] string? Subject, string? Text, [Optional] bool Named, [Optional] string? Unit, [Optional] string? Question,
-    [Optional] CounterVisitor? Visitor);
+    [Optional] string? RequestId,
+    [Optional] string? Service,
+    [Optional] string? Subject,
+    string? Text,
+    [Optional] bool Named,
+    [Optional] string? Unit,
+    [Optional] string? Question,
+    [Optional] CounterVisitor? Visitor
+);
 
 /// <summary>Somebody without an account.</summary>
 /// <param name="Code">Made by the counter's device, and handed to them.</param>
@@ -25,40 +32,76 @@ public sealed record CounterVisitor(string? Name, [Optional] string? Phone, stri
 
 /// <summary>Files requests: one's own, a unit's order, and the counter's for people without an account.</summary>
 public sealed class ServiceRequests(
-    CommandRunner commands, HubDatabase database, CaseService cases, CaseLimits limits, AgencyDirectory directory, IGrainFactory grains, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    CaseService cases,
+    CaseLimits limits,
+    AgencyDirectory directory,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>Who would read the request as it is written now.</summary>
-    public async Task<(Refusal?, CaseReadership?)> Preview(Actor by, FileServiceRequest asked, CancellationToken cancellation = default)
+    public async Task<(Refusal?, CaseReadership?)> Preview(
+        Actor by,
+        FileServiceRequest asked,
+        CancellationToken cancellation = default
+    )
     {
         var (refusal, filing) = await Plan(by, asked, clock.Now());
-        return refusal is not null ? (refusal, null) : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership) : (CaseRefusals.NoDesk, null);
+        return refusal is not null ? (refusal, null)
+            : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership)
+            : (CaseRefusals.NoDesk, null);
     }
 
     /// <summary>Answers the id of the case. A question or a code that comes again gives the same one.</summary>
     public async Task<CommandOutcome> File(Actor by, FileServiceRequest asked)
     {
-        var outcome = await commands.RunFor(by.Member, asked.RequestId, $"service {asked.Service} {asked.Question}", now => Decide(by, asked, now));
+        var outcome = await commands.RunFor(
+            by.Member,
+            asked.RequestId,
+            $"service {asked.Service} {asked.Question}",
+            now => Decide(by, asked, now)
+        );
         // The question has a log of its own. Where this fails the filer sends again, and only this is left to do.
-        return outcome.Refusal is null && asked.Question is { } question
-            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal is { } refusal && refusal != ConsultationRefusals.Moved
-            ? new CommandOutcome(refusal, "") : outcome;
+        return
+            outcome.Refusal is null
+            && asked.Question is { } question
+            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal
+                is { } refusal
+            && refusal != ConsultationRefusals.Moved
+            ? new CommandOutcome(refusal, "")
+            : outcome;
     }
 
     private async Task<Changes> Decide(Actor by, FileServiceRequest asked, DateTimeOffset now)
     {
         var (refusal, filing) = await Plan(by, asked, now);
-        var (filer, phone) = (filing?.Parties[0], CaseFile.Clean(asked.Visitor?.Phone, needed: false, CaseFile.NameMost));
-        refusal ??= CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
-            : asked.Visitor is not null && (filer!.Secret is null || phone is null || CaseFile.Clean(filer.Name, most: CaseFile.NameMost) is null) ? ServiceRefusals.Visitor : null;
+        var (filer, phone) = (
+            filing?.Parties[0],
+            CaseFile.Clean(asked.Visitor?.Phone, needed: false, CaseFile.NameMost)
+        );
+        refusal ??=
+            CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+            : asked.Visitor is not null
+            && (filer!.Secret is null || phone is null || CaseFile.Clean(filer.Name, most: CaseFile.NameMost) is null)
+                ? ServiceRefusals.Visitor
+            : null;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        if (await database.First<(string File, string? Author)?>($"""
-            select file, author from case_entry where seq = 1 and file in (
-                select file from service_request where question = {asked.Question ?? ""} union all select file from case_party where secret = {filer!.Secret ?? ""})
-            """) is var (known, author))
+        if (
+            await database.First<(string File, string? Author)?>(
+                $"""
+                select file, author from case_entry where seq = 1 and file in (
+                    select file from service_request where question = {asked.Question
+                    ?? ""} union all select file from case_party where secret = {filer!.Secret ?? ""})
+                """
+            )
+            is var (known, author)
+        )
         {
             return author == by.Member ? new Changes().Answer(known) : Rulebook.Conflict;
         }
@@ -70,10 +113,14 @@ public sealed class ServiceRequests(
                 file.Note("phone", CaseParty.Filer, phone);
             }
 
-            return new Changes().Must($"""
+            return new Changes().Must(
+                $"""
                 insert into service_request (file, service, node, visitor, question, filed_at)
-                values ({file.Id}, {asked.Service}, {filing!.Node}, {(asked.Visitor is null ? null : CaseCaller.SecretOf($"{filer.Name} {phone}"))}, {asked.Question}, {now})
-                """);
+                values ({file.Id}, {asked.Service}, {filing!.Node}, {(
+                    asked.Visitor is null ? null : CaseCaller.SecretOf($"{filer.Name} {phone}")
+                )}, {asked.Question}, {now})
+                """
+            );
         });
     }
 
@@ -82,11 +129,19 @@ public sealed class ServiceRequests(
         var listed = await directory.For(by);
         var agency = Array.Find(listed.Agencies, it => it.Services.Any(service => service.Id == asked.Service));
         var unit = agency?.Units.FirstOrDefault(it => it.Id == (asked.Unit ?? it.Id));
-        var refusal = asked.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
+        var refusal =
+            asked.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
             : asked.Service is not null && agency is null ? Rulebook.NotFound
             : agency?.Kind == AgencyKind.Unit && (unit is null || asked.Visitor is not null) ? ServiceRefusals.Unit
-            : asked.Question is { } question && (asked.Visitor is not null
-                || await database.First<string>($"select id from consultation where id = {question} and member = {by.Member} and head > 0") is null) ? Rulebook.NotFound
+            : asked.Question is { } question
+            && (
+                asked.Visitor is not null
+                || await database.First<string>(
+                    $"select id from consultation where id = {question} and member = {by.Member} and head > 0"
+                )
+                    is null
+            )
+                ? Rulebook.NotFound
             : null;
         if (refusal is not null)
         {
@@ -94,17 +149,41 @@ public sealed class ServiceRequests(
         }
 
         // What the directory does not list goes to the nearest committee that has a service desk.
-        var node = (agency ?? Array.Find(listed.Agencies, static it => it.Kind != AgencyKind.Unit))?.Node ?? (asked.Visitor is null ? await Home(by) : listed.Keeps[0].Id);
+        var node = (agency ?? Array.Find(listed.Agencies, static it => it.Kind != AgencyKind.Unit))?.Node
+            ?? (asked.Visitor is null ? await Home(by) : listed.Keeps[0].Id);
         var name = agency?.Services.First(it => it.Id == asked.Service).Name ?? asked.Subject ?? "";
-        var subject = string.Concat((unit is null ? name : $"{name} · {unit.Name}").EnumerateRunes().Take(unit is null ? int.MaxValue : CaseFile.NameMost));
-        var filer = asked.Visitor is { } visitor ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret } : CaseParty.Of(by);
-        return (null, new NewCase(CaseKind.Service, node, await limits.Of(CaseLimit.Service, now), subject, asked.Text ?? "", filer with { IsUnnamed = !asked.Named })
-        {
-            // An officer cannot have their own request handled by themselves by way of the counter.
-            Names = asked.Visitor?.Name ?? "",
-        });
+        var subject = string.Concat(
+            (unit is null ? name : $"{name} · {unit.Name}")
+                .EnumerateRunes()
+                .Take(unit is null ? int.MaxValue : CaseFile.NameMost)
+        );
+        var filer = asked.Visitor is { } visitor
+            ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret }
+            : CaseParty.Of(by);
+        return (
+            null,
+            new NewCase(
+                CaseKind.Service,
+                node,
+                await limits.Of(CaseLimit.Service, now),
+                subject,
+                asked.Text ?? "",
+                filer with
+                {
+                    IsUnnamed = !asked.Named,
+                }
+            )
+            {
+                // An officer cannot have their own request handled by themselves by way of the counter.
+                Names = asked.Visitor?.Name ?? "",
+            }
+        );
     }
 
-    private async Task<string> Home(Actor by) => by.Path.StartsWith("/b-", StringComparison.Ordinal) ? by.Node
-        : await database.First<string>($"select id from node where parent is null and substr(id, 1, 2) = 'b-' and dissolved_at is null order by created_at, id") ?? by.Node;
+    private async Task<string> Home(Actor by) =>
+        by.Path.StartsWith("/b-", StringComparison.Ordinal)
+            ? by.Node
+            : await database.First<string>(
+                $"select id from node where parent is null and substr(id, 1, 2) = 'b-' and dissolved_at is null order by created_at, id"
+            ) ?? by.Node;
 }

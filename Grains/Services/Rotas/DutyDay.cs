@@ -11,11 +11,24 @@ public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, string Pla
 
     /// <summary>With the place cleaned; null where something is wrong.</summary>
     internal static DutyHours? Clean(DutyHours? hours) =>
-        hours is { Starts: >= 0 and < VenueService.DayMinutes, Ends: > 0 and <= VenueService.DayMinutes, SlotMinutes: >= SlotLeast }
-        && hours.Ends - hours.Starts >= hours.SlotMinutes && ActivityRules.Line(hours.Place) is { } place ? hours with { Place = place } : null;
+        hours
+            is {
+                Starts: >= 0 and < VenueService.DayMinutes,
+                Ends: > 0 and <= VenueService.DayMinutes,
+                SlotMinutes: >= SlotLeast
+            }
+        && hours.Ends - hours.Starts >= hours.SlotMinutes
+        && ActivityRules.Line(hours.Place) is { } place
+            ? hours with
+            {
+                Place = place,
+            }
+            : null;
 }
 
-/// <summary>Who acts for an agency on duty: its contact by a personal link, or an officer of the node whose directory it is in.</summary>
+/// <summary>
+/// Who acts for an agency on duty: its contact by a personal link, or an officer of the node whose directory it is in.
+/// </summary>
 public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
 {
     public string Id => Officer?.Member ?? Contact!.Id;
@@ -25,16 +38,33 @@ public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
     public static DutyCaller Of(LinkedContact contact) => new(null, contact);
 
     /// <summary>The audit's line that says who issued the link, where one is used.</summary>
-    internal Changes LinkUsed() => Contact?.LinkedBy is { } issuer ? new Changes().Audit(AgencyActions.Use, Contact.Node, issuer) : new Changes();
+    internal Changes LinkUsed() =>
+        Contact?.LinkedBy is { } issuer ? new Changes().Audit(AgencyActions.Use, Contact.Node, issuer) : new Changes();
 
-    internal bool SpeaksFor(string agency, string node) => Officer is null ? Contact!.Agency == agency : Hosts.ActsFor(Officer, node);
+    internal bool SpeaksFor(string agency, string node) =>
+        Officer is null ? Contact!.Agency == agency : Hosts.ActsFor(Officer, node);
 }
 
 /// <param name="Booked">Slots that somebody has, of which <paramref name="BookedAhead"/> have not begun.</param>
 [method: ExplicitConstructor]
 internal sealed record DutyDayRow(
-    string Id, string Agency, string AgencyName, string Node, DateTimeOffset StartsAt, DateTimeOffset EndsAt, int SlotMinutes, string Place, bool ByRota, string? SwapWith, string SwapBy,
-    DateTimeOffset? CancelledAt, string Reason, int Booked, int BookedAhead, long Version)
+    string Id,
+    string Agency,
+    string AgencyName,
+    string Node,
+    DateTimeOffset StartsAt,
+    DateTimeOffset EndsAt,
+    int SlotMinutes,
+    string Place,
+    bool ByRota,
+    string? SwapWith,
+    string SwapBy,
+    DateTimeOffset? CancelledAt,
+    string Reason,
+    int Booked,
+    int BookedAhead,
+    long Version
+)
 {
     /// <summary>The live event for pages of duty and slots.</summary>
     public const string Notice = "slots";
@@ -44,12 +74,20 @@ internal sealed record DutyDayRow(
 
     public TimeRange Time => new(StartsAt, EndsAt);
 
-    public IEnumerable<DateTimeOffset> Slots => Enumerable.Range(0, (int)(EndsAt - StartsAt).TotalMinutes / SlotMinutes).Select(nth => StartsAt.AddMinutes(nth * SlotMinutes));
+    public IEnumerable<DateTimeOffset> Slots =>
+        Enumerable
+            .Range(0, (int)(EndsAt - StartsAt).TotalMinutes / SlotMinutes)
+            .Select(nth => StartsAt.AddMinutes(nth * SlotMinutes));
 
     public bool IsOpenAt(DateTimeOffset now) => CancelledAt is null && EndsAt > now;
 
-    /// <summary>Comes first in every commit about the day, so that no slot is booked while the day is cancelled or swapped.</summary>
-    public Changes Lock() => new Changes().Must($"update duty_day set version = version where id = {Id} and version = {Version}").TellOpenPages(Notice, Id);
+    /// <summary>
+    /// Comes first in every commit about the day, so that no slot is booked while the day is cancelled or swapped.
+    /// </summary>
+    public Changes Lock() =>
+        new Changes()
+            .Must($"update duty_day set version = version where id = {Id} and version = {Version}")
+            .TellOpenPages(Notice, Id);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -6,82 +6,150 @@ namespace Grains.Services;
 /// <param name="Version">The one that the officer has seen; 0 for none.</param>
 public sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);
 
-/// <summary>Deals out the days of duty by <see cref="Rota"/>, eight weeks ahead. A day that is dealt stays, because people book it.</summary>
-public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQueries duties, DutyDays dutyDays, WorkingDays days) : IFeature, IDueSource, INodeEnds
+/// <summary>
+/// Deals out the days of duty by <see cref="Rota"/>, eight weeks ahead. A day that is dealt stays, because people book
+/// it.
+/// </summary>
+public sealed class DutyRota(
+    CommandRunner commands,
+    HubDatabase database,
+    RotaQueries duties,
+    DutyDays dutyDays,
+    WorkingDays days
+) : IFeature, IDueSource, INodeEnds
 {
     public const int DaysAhead = 56;
 
     /// <summary>The coming days that nobody has booked, swapped or cancelled are dealt anew.</summary>
-    public Task<Refusal?> Set(Actor by, string node, SetRota asked) => commands.Run(by.Member, asked.RequestId, $"rota {node} {asked.Version}", async now =>
-    {
-        if (!Hosts.ActsFor(by, node))
+    public Task<Refusal?> Set(Actor by, string node, SetRota asked) =>
+        commands.Run(by.Member, asked.RequestId, $"rota {node} {asked.Version}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (!Hosts.ActsFor(by, node))
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (asked.Plan is not { Weekdays: { } weekdays } || weekdays.Any(static it => it is < 0 or > 6) || DutyHours.Clean(asked.Plan.Hours) is not { } hours)
-        {
-            return RotaRefusals.Hours;
-        }
+            if (
+                asked.Plan is not { Weekdays: { } weekdays }
+                || weekdays.Any(static it => it is < 0 or > 6)
+                || DutyHours.Clean(asked.Plan.Hours) is not { } hours
+            )
+            {
+                return RotaRefusals.Hours;
+            }
 
-        if ((asked.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? VenueRefusals.Changed
-            : weekdays.Length > 0 && (await Members(node)).Count == 0 ? RotaRefusals.Empty : null) is { } refusal)
-        {
-            return refusal;
-        }
+            if (
+                (
+                    asked.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? VenueRefusals.Changed
+                    : weekdays.Length > 0 && (await Members(node)).Count == 0 ? RotaRefusals.Empty
+                    : null
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var today = days.Calendar.DateOf(now);
-        Sql unused = $"d.by_rota = 1 and d.version = 0 and not exists (select 1 from appointment where duty = d.id)";
-        var untouched = await duties.Read($"a.node = {node} and d.starts_at >= {Midnight(today.AddDays(1))} and {unused}");
-        return untouched.Aggregate(
-                Save(node, new RotaPlan(weekdays, hours), asked.Version, today),
-                static (all, it) => all.Then(it.Lock()).Must($"delete from duty_day where id = {it.Id} and not exists (select 1 from appointment where duty = {it.Id})"))
-            .Then(await Deal(node, new RotaPlan(weekdays, hours), today, [.. untouched.Select(static it => it.Id)])).Audit(RotaActions.Plan, node);
-    });
+            var today = days.Calendar.DateOf(now);
+            Sql unused =
+                $"d.by_rota = 1 and d.version = 0 and not exists (select 1 from appointment where duty = d.id)";
+            var untouched = await duties.Read(
+                $"a.node = {node} and d.starts_at >= {Midnight(today.AddDays(1))} and {unused}"
+            );
+            return untouched
+                .Aggregate(Save(node, new RotaPlan(weekdays, hours), asked.Version, today), static (all, it) =>
+                    all.Then(it.Lock())
+                        .Must(
+                            $"delete from duty_day where id = {it.Id} and not exists (select 1 from appointment where duty = {it.Id})"
+                        )
+                )
+                .Then(await Deal(node, new RotaPlan(weekdays, hours), today, [.. untouched.Select(static it => it.Id)]))
+                .Audit(RotaActions.Plan, node);
+        });
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var today = days.Calendar.DateOf(now);
         // The days of an agency that has left the directory go back to the rota.
-        foreach (var row in await duties.Read($"d.starts_at > {now} and d.cancelled_at is null and a.removed_at is not null"))
+        foreach (
+            var row in await duties.Read($"d.starts_at > {now} and d.cancelled_at is null and a.removed_at is not null")
+        )
         {
-            await commands.Run((await dutyDays.Cancel(row, "", now))
-                .May($"update duty_day set by_rota = 0 where id = {row.Id}").May($"update rota set planned_on = {today.AddDays(-1)} where node = {row.Node}"));
+            await commands.Run(
+                (await dutyDays.Cancel(row, "", now))
+                    .May($"update duty_day set by_rota = 0 where id = {row.Id}")
+                    .May($"update rota set planned_on = {today.AddDays(-1)} where node = {row.Node}")
+            );
         }
 
-        foreach (var rota in await database.Query<RotaRow>($"select * from rota where planned_on < {today}", cancellation))
+        foreach (
+            var rota in await database.Query<RotaRow>($"select * from rota where planned_on < {today}", cancellation)
+        )
         {
-            await commands.Run(new Changes().Must($"update rota set planned_on = {today} where node = {rota.Node} and version = {rota.Version} and planned_on < {today}")
-                .Then(await Deal(rota.Node, rota.Plan, today, [])));
+            await commands.Run(
+                new Changes()
+                    .Must(
+                        $"update rota set planned_on = {today} where node = {rota.Node} and version = {rota.Version} and planned_on < {today}"
+                    )
+                    .Then(await Deal(rota.Node, rota.Plan, today, []))
+            );
         }
     }
 
-    public static Changes Save(string node, RotaPlan plan, long version, DateOnly plannedOn) => new Changes().Must($"""
-        insert into rota (node, weekdays, starts, ends, slot_minutes, place, planned_on, version)
-        values ({node}, {plan.Weekdays.Distinct().Sum(static it => 1 << it)}, {plan.Hours.Starts}, {plan.Hours.Ends}, {plan.Hours.SlotMinutes}, {plan.Hours.Place}, {plannedOn}, {version + 1})
-        on conflict (node) do update set weekdays = excluded.weekdays, starts = excluded.starts, ends = excluded.ends, slot_minutes = excluded.slot_minutes, place = excluded.place,
-            planned_on = excluded.planned_on, version = excluded.version
-        where rota.version = {version}
-        """);
+    public static Changes Save(string node, RotaPlan plan, long version, DateOnly plannedOn) =>
+        new Changes().Must(
+            $"""
+            insert into rota (node, weekdays, starts, ends, slot_minutes, place, planned_on, version)
+            values ({node}, {plan.Weekdays.Distinct().Sum(static it =>
+                1 << it
+            )}, {plan.Hours.Starts}, {plan.Hours.Ends}, {plan.Hours.SlotMinutes}, {plan.Hours.Place}, {plannedOn}, {version
+                + 1})
+            on conflict (node) do update set weekdays = excluded.weekdays, starts = excluded.starts,
+                ends = excluded.ends, slot_minutes = excluded.slot_minutes, place = excluded.place,
+                planned_on = excluded.planned_on, version = excluded.version
+            where rota.version = {version}
+            """
+        );
 
-    /// <summary>The days follow their agencies. Where both nodes have a rota, that of the one that stays goes on.</summary>
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update rota set node = {into} where node = {node} and not exists (select 1 from rota where node = {into})").May($"delete from rota where node = {node}");
+    /// <summary>
+    /// The days follow their agencies. Where both nodes have a rota, that of the one that stays goes on.
+    /// </summary>
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May(
+                $"update rota set node = {into} where node = {node} and not exists (select 1 from rota where node = {into})"
+            )
+            .May($"delete from rota where node = {node}");
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"delete from rota where node = {node}");
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes.May($"delete from rota where node = {node}");
 
     /// <param name="dropped">Days that the same commit deletes.</param>
     private async Task<Changes> Deal(string node, RotaPlan plan, DateOnly today, string[] dropped)
     {
-        var past = (await database.Query<(string Id, string Agency, DateTimeOffset At, bool ByRota, long? CancelledAt, long? Entered)>($"""
-            select d.id, d.agency, d.starts_at, d.by_rota, d.cancelled_at,
-                case when d.by_rota = 0 then coalesce(d.entered_at, d.starts_at) end
-            from duty_day d join agency a on a.id = d.agency
-            where a.node = {node} and d.starts_at > {Midnight(today.AddMonths(-2 * Rota.Months))}
-            """)).Where(it => !dropped.Contains(it.Id)).ToArray();
+        var past = (
+            await database.Query<(
+                string Id,
+                string Agency,
+                DateTimeOffset At,
+                bool ByRota,
+                long? CancelledAt,
+                long? Entered
+            )>(
+                $"""
+                select d.id, d.agency, d.starts_at, d.by_rota, d.cancelled_at,
+                    case when d.by_rota = 0 then coalesce(d.entered_at, d.starts_at) end
+                from duty_day d join agency a on a.id = d.agency
+                where a.node = {node} and d.starts_at > {Midnight(today.AddMonths(-2 * Rota.Months))}
+                """
+            )
+        ).Where(it => !dropped.Contains(it.Id)).ToArray();
         DateOnly[] open =
         [
-            .. Enumerable.Range(1, DaysAhead).Select(today.AddDays).Where(day => plan.Weekdays.Contains((int)day.DayOfWeek) && !days.IsHoliday(day))
+            .. Enumerable
+                .Range(1, DaysAhead)
+                .Select(today.AddDays)
+                .Where(day => plan.Weekdays.Contains((int)day.DayOfWeek) && !days.IsHoliday(day))
                 .Except(past.Where(static it => it.ByRota).Select(it => days.Calendar.DateOf(it.At))),
         ];
         if (open is not [var first, ..] || await Members(node) is not { Count: > 0 } known)
@@ -91,11 +159,22 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
 
         // Had a newcomer joined today, it would have to catch up on the weeks that are dealt already.
         RotaMember[] members =
-            [.. known.Select(it => new RotaMember(it.Id, it.Since < Midnight(first) ? it.Since.Value : Midnight(first), it.Listed))];
+        [
+            .. known.Select(it => new RotaMember(
+                it.Id,
+                it.Since < Midnight(first) ? it.Since.Value : Midnight(first),
+                it.Listed
+            )),
+        ];
         List<RotaTurn> turns =
-            [.. past.Where(static it => it.CancelledAt is null).Select(static it => new RotaTurn(it.Agency, it.At, it.Entered?.Moment()))];
+        [
+            .. past.Where(static it => it.CancelledAt is null)
+                .Select(static it => new RotaTurn(it.Agency, it.At, it.Entered?.Moment())),
+        ];
         Sql again = $"on conflict (agency) do update set since = excluded.since";
-        var changes = new Changes().TellOpenPages(DutyDayRow.Notice, node).Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
+        var changes = new Changes()
+            .TellOpenPages(DutyDayRow.Notice, node)
+            .Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
         foreach (var day in open)
         {
             var at = Midnight(day).AddMinutes(plan.Hours.Starts);
@@ -107,10 +186,12 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
     }
 
     private Task<IReadOnlyList<(string Id, DateTimeOffset? Since, DateTimeOffset Listed)>> Members(string node) =>
-        database.Query<(string, DateTimeOffset?, DateTimeOffset)>($"""
-        select a.id, r.since, a.created_at from agency a left join rota_agency r on r.agency = a.id
-        where a.node = {node} and a.kind = 'Agency' and a.removed_at is null order by a.position, a.id
-        """);
+        database.Query<(string, DateTimeOffset?, DateTimeOffset)>(
+            $"""
+            select a.id, r.since, a.created_at from agency a left join rota_agency r on r.agency = a.id
+            where a.node = {node} and a.kind = 'Agency' and a.removed_at is null order by a.position, a.id
+            """
+        );
 
     private DateTimeOffset Midnight(DateOnly day) => days.Calendar.At(day, TimeOnly.MinValue);
 }

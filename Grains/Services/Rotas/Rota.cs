@@ -9,12 +9,16 @@ public sealed record RotaMember(string Id, DateTimeOffset Since, DateTimeOffset?
 /// <param name="Entered">When it was entered, if that was by hand.</param>
 public sealed record RotaTurn(string Member, DateTimeOffset At, DateTimeOffset? Entered = null);
 
-/// <summary>Whose turn it is: the fewest turns in the past 12 months, then the longest ago, then the order of the directory.</summary>
+/// <summary>
+/// Whose turn it is: the fewest turns in the past 12 months, then the longest ago, then the order of the directory.
+/// </summary>
 public static class Rota
 {
     public const int Months = 12;
 
-    /// <summary>The members as they stand in line for a turn at that moment. Turns that are planned for later count too.</summary>
+    /// <summary>
+    /// The members as they stand in line for a turn at that moment. Turns that are planned for later count too.
+    /// </summary>
     /// <param name="members">In the order of the directory.</param>
     public static string[] Line(IReadOnlyList<RotaMember> members, IEnumerable<RotaTurn> turns, DateTimeOffset at)
     {
@@ -23,8 +27,10 @@ public static class Rota
         foreach (var newcomers in members.GroupBy(static it => (it.Since, it.Listed)).OrderBy(static it => it.Key))
         {
             // A newcomer starts with the turns of whoever had the fewest, so that its start ages out like theirs.
-            var start = counted.Select(elder => Array.FindAll(elder.Value, turn => Precedes(turn, elder.Key, newcomers.First())))
-                .MinBy(static days => days.Length) ?? [];
+            var start = counted
+                .Select(elder => Array.FindAll(elder.Value, turn => Precedes(turn, elder.Key, newcomers.First())))
+                .MinBy(static days => days.Length)
+                ?? [];
             foreach (var member in newcomers)
             {
                 counted[member] = [.. start, .. own[member.Id]];
@@ -33,13 +39,17 @@ public static class Rota
 
         return
         [
-            .. members.OrderBy(it => counted[it].Count(turn => turn.At > at.AddMonths(-Months)))
+            .. members
+                .OrderBy(it => counted[it].Count(turn => turn.At > at.AddMonths(-Months)))
                 .ThenBy(it => own[it.Id].Select(static turn => turn.At).DefaultIfEmpty(DateTimeOffset.MinValue).Max())
                 .Select(static it => it.Id),
         ];
     }
 
-    /// <summary>A day that was entered before the newcomer came is history to it, even if the day itself is still ahead.</summary>
-    private static bool Precedes(RotaTurn turn, RotaMember elder, RotaMember newcomer) => turn.At > newcomer.Since.AddMonths(-Months)
+    /// <summary>
+    /// A day that was entered before the newcomer came is history to it, even if the day itself is still ahead.
+    /// </summary>
+    private static bool Precedes(RotaTurn turn, RotaMember elder, RotaMember newcomer) =>
+        turn.At > newcomer.Since.AddMonths(-Months)
         && (turn.Entered <= newcomer.Listed || (elder.Since < newcomer.Since && turn.At < newcomer.Since));
 }

@@ -17,15 +17,38 @@ public sealed record SetRegisteredPlace(string? RequestId, string? Address, Coor
 
 /// <param name="Position">Null: its registered place is not known.</param>
 /// <param name="Nearest">Of the venues that are open.</param>
-public sealed record CircleUnit(string Id, string Name, long Members, string? Address, Coordinates? Position, NearVenue? Nearest, bool IsOutside);
+public sealed record CircleUnit(
+    string Id,
+    string Name,
+    long Members,
+    string? Address,
+    Coordinates? Position,
+    NearVenue? Nearest,
+    bool IsOutside
+);
 
 /// <param name="Inside">Members, as <paramref name="Outside"/> and <paramref name="Unknown"/>.</param>
 /// <param name="Units">Those outside first, then those without a place, and in the order of the tree.</param>
 /// <param name="Policies">Every version, also one that has yet to begin.</param>
-public sealed record CircleView(int Metres, long Inside, long Outside, long Unknown, CircleUnit[] Units, IReadOnlyList<CirclePolicy> Policies, bool SetsPolicy);
+public sealed record CircleView(
+    int Metres,
+    long Inside,
+    long Outside,
+    long Unknown,
+    CircleUnit[] Units,
+    IReadOnlyList<CirclePolicy> Policies,
+    bool SetsPolicy
+);
 
 /// <summary>十五分钟党群服务圈: who has no venue within a walk of the place where their branch is registered.</summary>
-public sealed class Circle(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, VenueQueries venues, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class Circle(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    VenueQueries venues,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int UsualMetres = 1_000;
     private const int MetresLeast = 100;
@@ -42,18 +65,55 @@ public sealed class Circle(CommandRunner commands, HubDatabase database, IOrgani
         var (now, policies) = (clock.Now(), await Policies());
         var metres = policies.LastOrDefault(it => it.Day <= calendar.DateOf(now))?.Metres ?? UsualMetres;
         VenueRow[] open = [.. (await venues.Around(top.Path)).Where(it => !it.IsClosedAt(now))];
-        var rows = await database.Query<(string Id, string Name, long Members, string? Address, long? Latitude, long? Longitude)>($"""
+        var rows = await database.Query<(
+            string Id,
+            string Name,
+            long Members,
+            string? Address,
+            long? Latitude,
+            long? Longitude
+        )>(
+            $"""
             select u.id, u.name, c.members, p.address, p.latitude, p.longitude
             from (
-                select case when n.kind = 'Group' then n.parent else n.id end as unit, count(*) as members from node n join member m on m.node = n.id
-                where n.path >= {top.Path} and n.path < {Paths.End(top.Path)} and m.category in ('Full', 'Probationary', 'Disciplined') group by 1) c
+                select case when n.kind = 'Group' then n.parent else n.id end as unit, count(*) as members from node n
+                    join member m on m.node = n.id
+                where n.path >= {top.Path} and n.path < {Paths.End(
+                top.Path
+            )} and m.category in ('Full', 'Probationary', 'Disciplined') group by 1) c
             join node u on u.id = c.unit left join registered_place p on p.node = u.id order by u.path
-            """);
-        CircleUnit[] units = [.. rows.Select(it => Unit(it.Id, it.Name, it.Members, it.Address, it.Address is null ? null : Position.OfStored(it.Latitude!.Value, it.Longitude!.Value)))];
+            """
+        );
+        CircleUnit[] units =
+        [
+            .. rows.Select(it =>
+                Unit(
+                    it.Id,
+                    it.Name,
+                    it.Members,
+                    it.Address,
+                    it.Address is null ? null : Position.OfStored(it.Latitude!.Value, it.Longitude!.Value)
+                )
+            ),
+        ];
         return new CircleView(
-            metres, Members(static it => it.Position is not null && !it.IsOutside), Members(static it => it.IsOutside), Members(static it => it.Position is null),
-            [.. units.Where(it => it.Name.Contains(word ?? "", StringComparison.OrdinalIgnoreCase)).OrderBy(static it => it.IsOutside ? 0 : it.Position is null ? 1 : 2).Take(Paging.Most)],
-            policies, Rights.AskPolicy(by) is null);
+            metres,
+            Members(static it => it.Position is not null && !it.IsOutside),
+            Members(static it => it.IsOutside),
+            Members(static it => it.Position is null),
+            [
+                .. units
+                    .Where(it => it.Name.Contains(word ?? "", StringComparison.OrdinalIgnoreCase))
+                    .OrderBy(static it =>
+                        it.IsOutside ? 0
+                        : it.Position is null ? 1
+                        : 2
+                    )
+                    .Take(Paging.Most),
+            ],
+            policies,
+            Rights.AskPolicy(by) is null
+        );
 
         long Members(Func<CircleUnit, bool> which) => units.Where(which).Sum(static it => it.Members);
 
@@ -61,28 +121,58 @@ public sealed class Circle(CommandRunner commands, HubDatabase database, IOrgani
         {
             var nearest = place is null ? null : VenueQueries.Nearest(place.Value, open);
             return new CircleUnit(
-                id, name, members, address, place is { } at ? new Coordinates(CoordinateSystem.Wgs84, at.Latitude, at.Longitude) : null, nearest, place is not null && !(nearest?.Metres <= metres));
+                id,
+                name,
+                members,
+                address,
+                place is { } at ? new Coordinates(CoordinateSystem.Wgs84, at.Latitude, at.Longitude) : null,
+                nearest,
+                place is not null && !(nearest?.Metres <= metres)
+            );
         }
     }
 
-    public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace asked) => commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ =>
-        await organisation.Node(node, default) is not { } unit || !Hosts.Organises(by, unit.Path) ? Rulebook.NotFound
-        : (ActivityRules.Line(asked.Address), Position.Of(asked.Position)) is not ({ } address, { } at) ? VenueRefusals.Place
-        : Place(node, address, at).Audit(VenueActions.Place, node));
+    public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace asked) =>
+        commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ => await organisation.Node(
+                node,
+                default
+            )
+                is not { } unit
+            || !Hosts.Organises(by, unit.Path)
+                ? Rulebook.NotFound
+            : (ActivityRules.Line(asked.Address), Position.Of(asked.Position)) is not ({ } address, { } at)
+                ? VenueRefusals.Place
+            : Place(node, address, at).Audit(VenueActions.Place, node));
 
     /// <summary>It applies from the first day of the next month.</summary>
-    public Task<Refusal?> Set(Actor by, SetCirclePolicy asked) => commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now =>
-        Rights.AskPolicy(by) is { } refusal ? refusal
-        : asked.Metres is < MetresLeast or > MetresMost || ActivityRules.Line(asked.Source) is not { } source ? VenueRefusals.Circle
-        : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
-        : new Changes().Audit(VenueActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node).Must($"""
-            insert into circle_policy (version, day, metres, source) values ({asked.Version + 1}, {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(1)}, {asked.Metres}, {source})
-            """));
+    public Task<Refusal?> Set(Actor by, SetCirclePolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now => Rights.AskPolicy(by)
+                is { } refusal
+                ? refusal
+            : asked.Metres is < MetresLeast or > MetresMost || ActivityRules.Line(asked.Source) is not { } source
+                ? VenueRefusals.Circle
+            : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
+            : new Changes()
+                .Audit(VenueActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
+                .Must(
+                    $"""
+                    insert into circle_policy (version, day, metres, source) values ({asked.Version
+                        + 1}, {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(
+                        1
+                    )}, {asked.Metres}, {source})
+                    """
+                ));
 
-    public static Changes Place(string node, string address, Position at) => new Changes().Must($"""
-        insert into registered_place (node, address, latitude, longitude) values ({node}, {address}, {at.StoredLatitude}, {at.StoredLongitude})
-        on conflict (node) do update set address = excluded.address, latitude = excluded.latitude, longitude = excluded.longitude
-        """);
+    public static Changes Place(string node, string address, Position at) =>
+        new Changes().Must(
+            $"""
+            insert into registered_place (node, address, latitude, longitude)
+                values ({node}, {address}, {at.StoredLatitude}, {at.StoredLongitude})
+            on conflict (node) do update set address = excluded.address, latitude = excluded.latitude,
+                longitude = excluded.longitude
+            """
+        );
 
-    private Task<IReadOnlyList<CirclePolicy>> Policies() => database.Query<CirclePolicy>($"select * from circle_policy order by version");
+    private Task<IReadOnlyList<CirclePolicy>> Policies() =>
+        database.Query<CirclePolicy>($"select * from circle_policy order by version");
 }

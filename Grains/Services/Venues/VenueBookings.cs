@@ -5,7 +5,14 @@ namespace Grains.Services;
 
 /// <param name="Times">More than one make a series, with <paramref name="EveryDays"/> from one to the next.</param>
 public sealed record BookVenue(
-    string? RequestId, string? Unit, string? Purpose, [property: JsonRequired] long From, [property: JsonRequired] long To, int Times = 1, int EveryDays = 7);
+    string? RequestId,
+    string? Unit,
+    string? Purpose,
+    [property: JsonRequired] long From,
+    [property: JsonRequired] long To,
+    int Times = 1,
+    int EveryDays = 7
+);
 
 /// <param name="Reason">Is needed to decline.</param>
 public sealed record DecideBooking(string? RequestId, [property: JsonRequired] bool Approve, [Optional] string? Reason);
@@ -14,8 +21,16 @@ public sealed record DecideBooking(string? RequestId, [property: JsonRequired] b
 /// <param name="Reason">Is needed where the venue cancels.</param>
 public sealed record CancelBooking(string? RequestId, [Optional] long? From, [Optional] string? Reason);
 
-/// <summary>Books venues. Whether a time is free and how many bookings a unit has is decided inside the transaction.</summary>
-public sealed class VenueBookings(CommandRunner commands, HubDatabase database, VenueQueries venues, ActivityNotices notices, WorkingDays days) : IFeature, IDueSource, IExpiring
+/// <summary>
+/// Books venues. Whether a time is free and how many bookings a unit has is decided inside the transaction.
+/// </summary>
+public sealed class VenueBookings(
+    CommandRunner commands,
+    HubDatabase database,
+    VenueQueries venues,
+    ActivityNotices notices,
+    WorkingDays days
+) : IFeature, IDueSource, IExpiring
 {
     /// <summary>For appointments too.</summary>
     internal static readonly Kept Kept = new(1, KeptUnit.Years);
@@ -26,92 +41,175 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
     private const int MinutesLeast = 15;
 
     /// <summary>Answers the booking's id. A series is one booking.</summary>
-    public Task<CommandOutcome> Book(Actor by, string id, BookVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
-    {
-        if (await venues.Visible(by, id) is not { } venue || (await venues.UnitsFor(by)).All(it => it.Id != asked.Unit))
+    public Task<CommandOutcome> Book(Actor by, string id, BookVenue asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await venues.Visible(by, id) is not { } venue
+                || (await venues.UnitsFor(by)).All(it => it.Id != asked.Unit)
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        if ((ActivityRules.Line(asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
+            if ((ActivityRules.Line(asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
+            {
+                return ActivityRules.Line(asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
+            }
+
+            // A second tap under another request id asks for what the person has already.
+            if (
+                await database.First<string>(
+                    $"""
+                    select b.id from venue_booking b join venue_time t on t.booking = b.id
+                    where b.member = {by.Member} and b.venue = {id} and b.unit = {asked.Unit} and b.ends_at = {times[
+                        ^1
+                    ].To} and t.starts_at = {times[0].From} and t.holds = 1
+                        and (select count(*) from venue_time where booking = b.id and holds = 1) = {times.Length}
+                    """
+                ) is
+                { } same
+            )
+            {
+                return new Changes().Answer(same);
+            }
+
+            Sql open =
+                $"select count(*) from venue_booking b where b.unit = {asked.Unit} and b.ends_at > {now} and exists (select 1 from venue_time where booking = b.id and holds = 1 and ends_at > {now})";
+            if (
+                (
+                    await Conflicts(venue, times)
+                    ?? (await database.First<long>(open) >= OpenMost ? VenueRefusals.VenuesOpen : null)
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
+
+            // Nobody needs approval for a room that they keep themselves.
+            var (booking, limit) = (Ids.New("vb-"), days.EndOf(now, HeldDays));
+            DateTimeOffset? heldUntil =
+                !venue.Approves || Hosts.ActsFor(by, venue.Node) ? null
+                : limit < times[0].From ? limit
+                : times[0].From;
+            var changes = venue
+                .Lock()
+                .Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
+                .Then(Insert(booking, id, asked.Unit!, by.Member, purpose, times, heldUntil, now))
+                .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {OpenMost}")
+                .Answer(booking);
+            return heldUntil is null ? changes : changes.TellDesk(venue.Node);
+        });
+
+    public Task<Refusal?> Decide(Actor by, string id, DecideBooking asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Approve}", async now => await venues.Bookings(
+                $"b.id = {id}"
+            )
+                is not [var row]
+            || !row.IsDecidedBy(by)
+                ? Rulebook.NotFound
+            : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
+            : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
+            : row.Becomes(asked.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason)
+                .Audit(VenueActions.Decide, row.Node, row.Venue)
+                .Then(
+                    await Tell(
+                        row,
+                        asked.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined,
+                        await venues.TimesOf(id),
+                        reason,
+                        now
+                    )
+                ));
+
+    public Task<Refusal?> Cancel(Actor by, string id, CancelBooking asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id} {asked.From}", async now =>
         {
-            return ActivityRules.Line(asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
-        }
+            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.IsDecidedBy(by)))
+            {
+                return Rulebook.NotFound;
+            }
 
-        // A second tap under another request id asks for what the person has already.
-        if (await database.First<string>($"""
-            select b.id from venue_booking b join venue_time t on t.booking = b.id
-            where b.member = {by.Member} and b.venue = {id} and b.unit = {asked.Unit} and b.ends_at = {times[^1].To} and t.starts_at = {times[0].From} and t.holds = 1
-                and (select count(*) from venue_time where booking = b.id and holds = 1) = {times.Length}
-            """) is { } same)
-        {
-            return new Changes().Answer(same);
-        }
-
-        Sql open = $"select count(*) from venue_booking b where b.unit = {asked.Unit} and b.ends_at > {now} and exists (select 1 from venue_time where booking = b.id and holds = 1 and ends_at > {now})";
-        if ((await Conflicts(venue, times) ?? (await database.First<long>(open) >= OpenMost ? VenueRefusals.VenuesOpen : null)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        // Nobody needs approval for a room that they keep themselves.
-        var (booking, limit) = (Ids.New("vb-"), days.EndOf(now, HeldDays));
-        DateTimeOffset? heldUntil = !venue.Approves || Hosts.ActsFor(by, venue.Node) ? null : limit < times[0].From ? limit : times[0].From;
-        var changes = venue.Lock().Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
-            .Then(Insert(booking, id, asked.Unit!, by.Member, purpose, times, heldUntil, now))
-            .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {OpenMost}").Answer(booking);
-        return heldUntil is null ? changes : changes.TellDesk(venue.Node);
-    });
-
-    public Task<Refusal?> Decide(Actor by, string id, DecideBooking asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Approve}", async now =>
-        await venues.Bookings($"b.id = {id}") is not [var row] || !row.IsDecidedBy(by) ? Rulebook.NotFound
-        : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
-        : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
-        : row.Becomes(asked.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason).Audit(VenueActions.Decide, row.Node, row.Venue)
-            .Then(await Tell(row, asked.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined, await venues.TimesOf(id), reason, now)));
-
-    public Task<Refusal?> Cancel(Actor by, string id, CancelBooking asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id} {asked.From}", async now =>
-    {
-        if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.IsDecidedBy(by)))
-        {
-            return Rulebook.NotFound;
-        }
-
-        return ActivityRules.Text(asked.Reason, needed: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
-            : await Release(row, it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()), by, reason, now) is not { } changes ? VenueRefusals.Over
-            : row.IsOurs(by) ? changes : changes.Audit(VenueActions.Cancel, row.Node, row.Venue);
-    });
+            return ActivityRules.Text(asked.Reason, needed: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
+                : await Release(
+                    row,
+                    it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()),
+                    by,
+                    reason,
+                    now
+                )
+                    is not { } changes
+                    ? VenueRefusals.Over
+                : row.IsOurs(by) ? changes
+                : changes.Audit(VenueActions.Cancel, row.Node, row.Venue);
+        });
 
     public Task RecountDeadlines()
     {
         Sql begins = $"(select min(t.starts_at) from venue_time t where t.booking = venue_booking.id)";
-        return new StoredDeadline($"venue_booking", $"held_until", $"at", $"state = 'Held'") { Latest = begins }.Recount(database, days, HeldDays);
+        return new StoredDeadline($"venue_booking", $"held_until", $"at", $"state = 'Held'")
+        {
+            Latest = begins,
+        }.Recount(database, days, HeldDays);
     }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var row in await venues.Bookings($"b.held_until <= {now}"))
         {
-            await commands.Run(row.Becomes(BookingState.Lapsed, null, "").Then(await Tell(row, ActivityNews.VenueLapsed, await venues.TimesOf(row.Id), "", now)));
+            await commands.Run(
+                row.Becomes(BookingState.Lapsed, null, "")
+                    .Then(await Tell(row, ActivityNews.VenueLapsed, await venues.TimesOf(row.Id), "", now))
+            );
         }
     }
 
-    public Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) => Task.FromResult(
-        ((string[])["venue_time", "venue_booking"]).Select(table => Expiry.Rows(database, DataKind.Bookings, Kept, table, "ends_at", $"ends_at < {Kept.Before(now)}")));
+    public Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) =>
+        Task.FromResult(
+            ((string[])["venue_time", "venue_booking"]).Select(table =>
+                Expiry.Rows(database, DataKind.Bookings, Kept, table, "ends_at", $"ends_at < {Kept.Before(now)}")
+            )
+        );
 
     /// <summary>Each time is written only if nothing else holds any part of it.</summary>
-    public static Changes Insert(string id, string venue, string unit, string member, string purpose, TimeRange[] times, DateTimeOffset? heldUntil, DateTimeOffset now) => times.Aggregate(
-        new Changes().Must($"""
-            insert into venue_booking (id, venue, unit, member, purpose, state, at, ends_at, held_until)
-            values ({id}, {venue}, {unit}, {member}, {purpose}, {(heldUntil is null ? BookingState.Booked : BookingState.Held)}, {now}, {times[^1].To}, {heldUntil})
-            """),
-        (changes, it) => changes.Must($"""
-            insert into venue_time (booking, venue, starts_at, ends_at) select {id}, {venue}, {it.From}, {it.To}
-            where not exists (select 1 from venue_time where venue = {venue} and holds = 1 and ends_at > {it.From} and starts_at < {it.To})
-            """));
+    public static Changes Insert(
+        string id,
+        string venue,
+        string unit,
+        string member,
+        string purpose,
+        TimeRange[] times,
+        DateTimeOffset? heldUntil,
+        DateTimeOffset now
+    ) =>
+        times.Aggregate(
+            new Changes().Must(
+                $"""
+                insert into venue_booking (id, venue, unit, member, purpose, state, at, ends_at, held_until)
+                values ({id}, {venue}, {unit}, {member}, {purpose}, {(
+                    heldUntil is null ? BookingState.Booked : BookingState.Held
+                )}, {now}, {times[^1].To}, {heldUntil})
+                """
+            ),
+            (changes, it) =>
+                changes.Must(
+                    $"""
+                    insert into venue_time (booking, venue, starts_at, ends_at) select {id}, {venue}, {it.From}, {it.To}
+                    where not exists (select 1 from venue_time where venue = {venue} and holds = 1
+                        and ends_at > {it.From} and starts_at < {it.To})
+                    """
+                )
+        );
 
     /// <summary>Frees some times of a booking, and tells whoever made it. Null: it has none of them.</summary>
-    internal async Task<Changes?> Release(BookingRow row, Func<TimeRange, bool> which, Actor by, string reason, DateTimeOffset now)
+    internal async Task<Changes?> Release(
+        BookingRow row,
+        Func<TimeRange, bool> which,
+        Actor by,
+        string reason,
+        DateTimeOffset now
+    )
     {
         var times = await venues.TimesOf(row.Id);
         if (times.Where(which).ToArray() is not { Length: > 0 } lost)
@@ -121,44 +219,101 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
 
         var changes = lost.Aggregate(
             row.Becomes(lost.Length == times.Count ? BookingState.Cancelled : row.State, by.Member, reason),
-            (all, it) => all.May($"update venue_time set holds = 0 where booking = {row.Id} and starts_at = {it.From}"));
-        return row.Member == by.Member ? changes : changes.Then(await Tell(row, ActivityNews.VenueCancelled, lost, reason, now));
+            (all, it) => all.May($"update venue_time set holds = 0 where booking = {row.Id} and starts_at = {it.From}")
+        );
+        return row.Member == by.Member
+            ? changes
+            : changes.Then(await Tell(row, ActivityNews.VenueCancelled, lost, reason, now));
     }
 
     private TimeRange[]? TimesOf(BookVenue asked, DateTimeOffset now)
     {
-        if (!Moments.Is(asked.From) || !Moments.Is(asked.To) || asked.Times is < 1 or > DaysAhead + 1 || asked.EveryDays is < 1 or > DaysAhead
-            || asked.From <= now.Ms() || asked.From > now.AddDays(DaysAhead + 1).Ms() || (asked.To.Moment() - asked.From.Moment()).TotalMinutes is < MinutesLeast or > VenueService.DayMinutes)
+        if (
+            !Moments.Is(asked.From)
+            || !Moments.Is(asked.To)
+            || asked.Times is < 1 or > DaysAhead + 1
+            || asked.EveryDays is < 1 or > DaysAhead
+            || asked.From <= now.Ms()
+            || asked.From > now.AddDays(DaysAhead + 1).Ms()
+            || (asked.To.Moment() - asked.From.Moment()).TotalMinutes is < MinutesLeast or > VenueService.DayMinutes
+        )
         {
             return null;
         }
 
-        TimeRange[] times = [.. Enumerable.Range(0, asked.Times).Select(nth => new TimeRange(asked.From.Moment().AddDays(nth * asked.EveryDays), asked.To.Moment().AddDays(nth * asked.EveryDays)))];
+        TimeRange[] times =
+        [
+            .. Enumerable
+                .Range(0, asked.Times)
+                .Select(nth => new TimeRange(
+                    asked.From.Moment().AddDays(nth * asked.EveryDays),
+                    asked.To.Moment().AddDays(nth * asked.EveryDays)
+                )),
+        ];
         return times[^1].From < days.EndOf(now, Limit.CalendarDays(DaysAhead)) ? times : null;
     }
 
-    /// <summary>Lists every time that cannot be had. Where the venue is closed, it names the nearest one that has them all free.</summary>
+    /// <summary>
+    /// Lists every time that cannot be had. Where the venue is closed, it names the nearest one that has them all free.
+    /// </summary>
     private async Task<Refusal?> Conflicts(VenueRow venue, TimeRange[] times)
     {
         var taken = await Taken($"venue = {venue.Id}");
-        if (times.Where(it => !venue.IsOpenFor(it, days) || taken[venue.Id].Any(it.Overlaps)).ToArray() is not { Length: > 0 } lost)
+        if (
+            times.Where(it => !venue.IsOpenFor(it, days) || taken[venue.Id].Any(it.Overlaps)).ToArray()
+            is not { Length: > 0 } lost
+        )
         {
             return null;
         }
 
         string[] listed = [.. lost.Select(it => it.Text(days.Calendar))];
         var isClosed = !lost.All(it => venue.IsOpenFor(it, days));
-        var refusal = (isClosed ? VenueRefusals.Closed : VenueRefusals.Taken).And($"有冲突的时段：{string.Join('、', listed)}。", $"In conflict: {string.Join(", ", listed)}.");
+        var refusal = (isClosed ? VenueRefusals.Closed : VenueRefusals.Taken).And(
+            $"有冲突的时段：{string.Join('、', listed)}。",
+            $"In conflict: {string.Join(", ", listed)}."
+        );
         var others = isClosed ? await Taken($"venue <> {venue.Id}") : null;
-        return others is not null && await venues.Nearest(venue, other => times.All(it => other.IsOpenFor(it, days) && !others[other.Id].Any(it.Overlaps))) is { } near
-            ? refusal.And($"最近的可用场地是{near.Name}，相距 {near.Metres} 米。", $"The nearest one that is free then is {near.Name}, {near.Metres} m away.") : refusal;
+        return
+            others is not null
+            && await venues.Nearest(venue, other =>
+                times.All(it => other.IsOpenFor(it, days) && !others[other.Id].Any(it.Overlaps))
+            )
+                is { } near
+            ? refusal.And(
+                $"最近的可用场地是{near.Name}，相距 {near.Metres} 米。",
+                $"The nearest one that is free then is {near.Name}, {near.Metres} m away."
+            )
+            : refusal;
 
-        async Task<ILookup<string, TimeRange>> Taken(Sql which) => (await database.Query<(string Venue, DateTimeOffset From, DateTimeOffset To)>($"""
-            select venue, starts_at, ends_at from venue_time where {which} and holds = 1 and ends_at > {times[0].From} and starts_at < {times[^1].To}
-            """)).ToLookup(static it => it.Venue, static it => new TimeRange(it.From, it.To));
+        async Task<ILookup<string, TimeRange>> Taken(Sql which) =>
+            (
+                await database.Query<(string Venue, DateTimeOffset From, DateTimeOffset To)>(
+                    $"""
+                    select venue, starts_at, ends_at from venue_time where {which} and holds = 1 and ends_at > {times[
+                        0
+                    ].From} and starts_at < {times[^1].To}
+                    """
+                )
+            ).ToLookup(static it => it.Venue, static it => new TimeRange(it.From, it.To));
     }
 
-    private Task<Changes> Tell(BookingRow row, ActivityNews news, IReadOnlyList<TimeRange> times, string why, DateTimeOffset now) => notices.Send(
-        new ActivityNotice(news, $"{row.Venue}/{row.Id}", $"{row.VenueName} {string.Join(", ", times.Take(3).Select(it => it.Text(days.Calendar)))}{(times.Count > 3 ? " …" : "")}", why, now),
-        $"{row.Member}", urgency: news == ActivityNews.VenueCancelled ? Urgency.Alarm : Urgency.Soon);
+    private Task<Changes> Tell(
+        BookingRow row,
+        ActivityNews news,
+        IReadOnlyList<TimeRange> times,
+        string why,
+        DateTimeOffset now
+    ) =>
+        notices.Send(
+            new ActivityNotice(
+                news,
+                $"{row.Venue}/{row.Id}",
+                $"{row.VenueName} {string.Join(", ", times.Take(3).Select(it => it.Text(days.Calendar)))}{(times.Count > 3 ? " …" : "")}",
+                why,
+                now
+            ),
+            $"{row.Member}",
+            urgency: news == ActivityNews.VenueCancelled ? Urgency.Alarm : Urgency.Soon
+        );
 }

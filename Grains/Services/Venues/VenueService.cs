@@ -13,111 +13,184 @@ public sealed record ChangeVenue(string? RequestId, long Version, VenuePlan? Pla
 /// <param name="ForGood">It leaves the list, now.</param>
 /// <param name="Lifts">The closure that is lifted. Without one, all are.</param>
 public sealed record CloseVenue(
-    string? RequestId, [Optional] DateOnly? From, [Optional] DateOnly? Until, [Optional] string? Reason, bool ForGood = false, string? Lifts = null);
+    string? RequestId,
+    [Optional] DateOnly? From,
+    [Optional] DateOnly? Until,
+    [Optional] string? Reason,
+    bool ForGood = false,
+    string? Lifts = null
+);
 
 /// <summary>Keeps the directory of venues: for the officers of a venue's node and of those above it.</summary>
-public sealed class VenueService(CommandRunner commands, VenueQueries venues, VenueBookings bookings, HubCalendar calendar) : IFeature, INodeEnds
+public sealed class VenueService(
+    CommandRunner commands,
+    VenueQueries venues,
+    VenueBookings bookings,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     internal const int DayMinutes = 24 * 60;
     private const int SeatsMost = 10_000;
     private const int ClosedYearsMost = 5;
 
-    /// <summary>Ids are a fifth of the list, so these have 60 random bits. If one is taken, the command is decided again.</summary>
+    /// <summary>
+    /// Ids are a fifth of the list, so these have 60 random bits. If one is taken, the command is decided again.
+    /// </summary>
     private const int IdLength = 13;
 
     /// <summary>Answers the venue's id.</summary>
-    public Task<CommandOutcome> Add(Actor by, AddVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"add venue {asked.Node}", _ =>
-    {
-        var id = NewId();
-        return Task.FromResult(!Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
-            : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
-            : Insert(id, asked.Node!, plan).Answer(id).Audit(VenueActions.Save, asked.Node!, id).TellOpenPages(VenueRow.Notice, id));
-    });
+    public Task<CommandOutcome> Add(Actor by, AddVenue asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"add venue {asked.Node}", _ =>
+        {
+            var id = NewId();
+            return Task.FromResult(
+                !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
+                : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
+                : Insert(id, asked.Node!, plan)
+                    .Answer(id)
+                    .Audit(VenueActions.Save, asked.Node!, id)
+                    .TellOpenPages(VenueRow.Notice, id)
+            );
+        });
 
     /// <summary>Bookings that were made stay, also outside the new hours.</summary>
-    public Task<Refusal?> Change(Actor by, string id, ChangeVenue asked) => commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Version}", async _ =>
-        await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by) ? Rulebook.NotFound
-        : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
-        : asked.Version != row.Version ? VenueRefusals.Changed
-        : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
+    public Task<Refusal?> Change(Actor by, string id, ChangeVenue asked) =>
+        commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Version}", async _ => await venues.Visible(by, id)
+                is not { } row
+            || !row.IsKeptBy(by)
+                ? Rulebook.NotFound
+            : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
+            : asked.Version != row.Version ? VenueRefusals.Changed
+            : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
 
     /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
-    public Task<Refusal?> Close(Actor by, string id, CloseVenue asked) => commands.Run(by.Member, asked.RequestId, $"close {id}", async now =>
-    {
-        if (await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by))
+    public Task<Refusal?> Close(Actor by, string id, CloseVenue asked) =>
+        commands.Run(by.Member, asked.RequestId, $"close {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (today, changes) = (calendar.DateOf(now), row.Lock().Audit(VenueActions.Close, row.Node, id));
-        var (first, last) = asked.ForGood ? (today, null) : (asked.From, asked.Until);
-        if (first is null)
-        {
-            return changes.May($"delete from venue_closure where venue = {id} and ({asked.Lifts is null} = 1 or id = {asked.Lifts ?? ""})")
-                .Must($"update venue set version = version + 1 where id = {id}");
-        }
+            var (today, changes) = (calendar.DateOf(now), row.Lock().Audit(VenueActions.Close, row.Node, id));
+            var (first, last) = asked.ForGood ? (today, null) : (asked.From, asked.Until);
+            if (first is null)
+            {
+                return changes
+                    .May(
+                        $"delete from venue_closure where venue = {id} and ({asked.Lifts is null} = 1 or id = {asked.Lifts ?? ""})"
+                    )
+                    .Must($"update venue set version = version + 1 where id = {id}");
+            }
 
-        if (first < today || last < first || (last ?? first) > today.AddYears(ClosedYearsMost) || ActivityRules.Line(asked.Reason) is not { } reason)
-        {
-            return VenueRefusals.Closure;
-        }
+            if (
+                first < today
+                || last < first
+                || (last ?? first) > today.AddYears(ClosedYearsMost)
+                || ActivityRules.Line(asked.Reason) is not { } reason
+            )
+            {
+                return VenueRefusals.Closure;
+            }
 
-        DateTimeOffset? until = last is { } day ? calendar.At(day.AddDays(1), TimeOnly.MinValue) : null;
-        var from = calendar.At(first.Value, TimeOnly.MinValue);
-        var lost = new TimeRange(from > now ? from : now, until ?? now.AddYears(ClosedYearsMost + 1));
-        foreach (var booking in await venues.Bookings($"b.venue = {id} and b.ends_at > {lost.From} and b.state in ('Held', 'Booked')", int.MaxValue))
-        {
-            changes.Then(await bookings.Release(booking, lost.Overlaps, by, reason, now) ?? new Changes());
-        }
+            DateTimeOffset? until = last is { } day ? calendar.At(day.AddDays(1), TimeOnly.MinValue) : null;
+            var from = calendar.At(first.Value, TimeOnly.MinValue);
+            var lost = new TimeRange(from > now ? from : now, until ?? now.AddYears(ClosedYearsMost + 1));
+            foreach (
+                var booking in await venues.Bookings(
+                    $"b.venue = {id} and b.ends_at > {lost.From} and b.state in ('Held', 'Booked')",
+                    int.MaxValue
+                )
+            )
+            {
+                changes.Then(await bookings.Release(booking, lost.Overlaps, by, reason, now) ?? new Changes());
+            }
 
-        changes.May($"delete from venue_closure where venue = {id} and ends_at <= {now}").Then(InsertClosure(id, from, until, reason));
+            changes
+                .May($"delete from venue_closure where venue = {id} and ends_at <= {now}")
+                .Then(InsertClosure(id, from, until, reason));
 
-        // Finds no row if somebody has booked meanwhile, who has to be told too.
-        return changes.Must($"""
-            update venue set removed_at = {(asked.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
-            where id = {id} and not exists (select 1 from venue_time where venue = {id} and holds = 1 and ends_at > {lost.From} and starts_at < {lost.To})
-            """);
-    });
+            // Finds no row if somebody has booked meanwhile, who has to be told too.
+            return changes.Must(
+                $"""
+                update venue set removed_at = {(asked.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
+                where id = {id} and not exists (select 1 from venue_time where venue = {id} and holds = 1
+                    and ends_at > {lost.From} and starts_at < {lost.To})
+                """
+            );
+        });
 
     public static Changes Insert(string id, string node, VenuePlan plan)
     {
         var at = Position.Of(plan.Position)!.Value;
-        return new Changes().Must($"""
-            insert into venue (id, node, kind, name, address, phone, seats, opens, closes, days_off, approves, latitude, longitude)
-            values ({id}, {node}, {plan.Kind}, {plan.Name}, {plan.Address}, {plan.Phone}, {plan.Seats}, {plan.Opens}, {plan.Closes}, {plan.DaysOff}, {plan.Approves},
+        return new Changes().Must(
+            $"""
+            insert into venue (id, node, kind, name, address, phone, seats, opens, closes, days_off, approves, latitude,
+                longitude)
+            values ({id}, {node}, {plan.Kind}, {plan.Name}, {plan.Address}, {plan.Phone}, {plan.Seats}, {plan.Opens},
+                {plan.Closes}, {plan.DaysOff}, {plan.Approves},
                 {at.StoredLatitude}, {at.StoredLongitude})
-            """);
+            """
+        );
     }
 
     public static Changes InsertClosure(string venue, DateTimeOffset from, DateTimeOffset? until, string reason) =>
-        new Changes().Must($"insert into venue_closure (id, venue, starts_at, ends_at, reason) values ({Ids.New("vc-")}, {venue}, {from}, {until}, {reason})");
+        new Changes().Must(
+            $"insert into venue_closure (id, venue, starts_at, ends_at, reason) values ({Ids.New("vc-")}, {venue}, {from}, {until}, {reason})"
+        );
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update venue set node = {into}, version = version + 1 where node = {node}").May($"update venue_booking set unit = {into}, version = version + 1 where unit = {node}")
-        .May($"delete from registered_place where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update venue set node = {into}, version = version + 1 where node = {node}")
+            .May($"update venue_booking set unit = {into}, version = version + 1 where unit = {node}")
+            .May($"delete from registered_place where node = {node}");
 
     /// <summary>A room outlasts the unit that kept it. What that unit had booked is free again.</summary>
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes
-        .May($"update venue set node = (select coalesce(parent, id) from node where id = {node}), version = version + 1 where node = {node}")
-        .May($"update venue_time set holds = 0 where booking in (select id from venue_booking where unit = {node} and ends_at > {change.At})")
-        .May($"update venue_booking set state = 'Cancelled', held_until = null, version = version + 1 where unit = {node} and ends_at > {change.At} and state in ('Held', 'Booked')")
-        .May($"delete from registered_place where node = {node}");
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes
+            .May(
+                $"update venue set node = (select coalesce(parent, id) from node where id = {node}), version = version + 1 where node = {node}"
+            )
+            .May(
+                $"update venue_time set holds = 0 where booking in (select id from venue_booking where unit = {node} and ends_at > {change.At})"
+            )
+            .May(
+                $"update venue_booking set state = 'Cancelled', held_until = null, version = version + 1 where unit = {node} and ends_at > {change.At} and state in ('Held', 'Booked')"
+            )
+            .May($"delete from registered_place where node = {node}");
 
     internal static string NewId() => Ids.New("vn-")[..IdLength];
 
     internal static Changes Update(VenueRow row, VenuePlan plan)
     {
         var at = Position.Of(plan.Position)!.Value;
-        return new Changes().Must($"""
-            update venue set kind = {plan.Kind}, name = {plan.Name}, address = {plan.Address}, phone = {plan.Phone}, seats = {plan.Seats}, opens = {plan.Opens}, closes = {plan.Closes},
-                days_off = {plan.DaysOff}, approves = {plan.Approves}, latitude = {at.StoredLatitude}, longitude = {at.StoredLongitude}, version = version + 1
+        return new Changes().Must(
+            $"""
+            update venue set kind = {plan.Kind}, name = {plan.Name}, address = {plan.Address}, phone = {plan.Phone},
+                seats = {plan.Seats}, opens = {plan.Opens}, closes = {plan.Closes},
+                days_off = {plan.DaysOff}, approves = {plan.Approves}, latitude = {at.StoredLatitude},
+                    longitude = {at.StoredLongitude}, version = version + 1
             where id = {row.Id} and version = {row.Version}
-            """);
+            """
+        );
     }
 
     /// <summary>The plan with its texts cleaned; null where something is wrong with it.</summary>
     internal static VenuePlan? Clean(VenuePlan? plan) =>
-        plan is { Seats: >= 0 and <= SeatsMost, Opens: >= 0, Closes: <= DayMinutes } && plan.Opens < plan.Closes && Position.Of(plan.Position) is not null
-        && (ActivityRules.Line(plan.Name), ActivityRules.Line(plan.Address), ActivityRules.Line(plan.Phone, needed: false)) is ({ } name, { } address, { } phone)
-            ? plan with { Name = name, Address = address, Phone = phone } : null;
+        plan is { Seats: >= 0 and <= SeatsMost, Opens: >= 0, Closes: <= DayMinutes }
+        && plan.Opens < plan.Closes
+        && Position.Of(plan.Position) is not null
+        && (
+            ActivityRules.Line(plan.Name),
+            ActivityRules.Line(plan.Address),
+            ActivityRules.Line(plan.Phone, needed: false)
+        )
+            is ({ } name, { } address, { } phone)
+            ? plan with
+            {
+                Name = name,
+                Address = address,
+                Phone = phone,
+            }
+            : null;
 }

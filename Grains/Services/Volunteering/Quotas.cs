@@ -22,10 +22,24 @@ public sealed record SetStintPolicy(string? RequestId, long Version, int Year, i
 
 /// <param name="Quotas">Every version, of the nodes that the reader has a post at or above.</param>
 /// <param name="Units">The first of those for which the reader can set one, among the names that were searched for.</param>
-public sealed record QuotasView(int Year, IReadOnlyList<VolunteerQuota> Quotas, StintPolicy Policy, IReadOnlyList<HostUnit> Units, bool SetsPolicy);
+public sealed record QuotasView(
+    int Year,
+    IReadOnlyList<VolunteerQuota> Quotas,
+    StintPolicy Policy,
+    IReadOnlyList<HostUnit> Units,
+    bool SetsPolicy
+);
 
-/// <summary>Keeps every version of the quotas and of a stint's least length, and works out what somebody owes.</summary>
-public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock) : IFeature
+/// <summary>
+/// Keeps every version of the quotas and of a stint's least length, and works out what somebody owes.
+/// </summary>
+public sealed class Quotas(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int StintsMost = 24;
     private const int MinutesLeast = 30;
@@ -33,39 +47,68 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
     private static readonly StintPolicy Default = new(0, 0, 120, "");
 
     public async Task<StintPolicy> PolicyOf(int year) =>
-        await database.First<StintPolicy>($"select * from volunteer_policy where year <= {year} order by version desc limit 1") ?? Default;
+        await database.First<StintPolicy>(
+            $"select * from volunteer_policy where year <= {year} order by version desc limit 1"
+        ) ?? Default;
 
-    public async Task<QuotasView> View(Actor by, string? word = null) => new(
-        calendar.DateOf(clock.Now()).Year,
-        await database.Query<VolunteerQuota>($"select q.*, n.name from volunteer_quota q join node n on n.id = q.node where n.dissolved_at is null and {Hosts.Organised(by)} order by n.path, q.version"),
-        await PolicyOf(int.MaxValue), await Units(by, word), Rights.AskPolicy(by) is null);
+    public async Task<QuotasView> View(Actor by, string? word = null) =>
+        new(
+            calendar.DateOf(clock.Now()).Year,
+            await database.Query<VolunteerQuota>(
+                $"select q.*, n.name from volunteer_quota q join node n on n.id = q.node where n.dissolved_at is null and {Hosts.Organised(by)} order by n.path, q.version"
+            ),
+            await PolicyOf(int.MaxValue),
+            await Units(by, word),
+            Rights.AskPolicy(by) is null
+        );
 
-    /// <summary>The level above sets it. A quota changes from the next year; only where there is none yet may it begin with this one.</summary>
-    public Task<Refusal?> Set(Actor by, SetQuota asked) => commands.Run(by.Member, asked.RequestId, $"quota {asked.Node} {asked.Version}", async now =>
-    {
-        if (await organisation.Node(asked.Node ?? "", default) is not { Kind: not NodeKind.Group } node
-            || (Rights.IsRoot(node.Path) ? Rights.AskPersonnel(by, node.Path) : Rights.AskSuperior(by, node.Path)) is not null)
+    /// <summary>
+    /// The level above sets it. A quota changes from the next year; only where there is none yet may it begin with this
+    /// one.
+    /// </summary>
+    public Task<Refusal?> Set(Actor by, SetQuota asked) =>
+        commands.Run(by.Member, asked.RequestId, $"quota {asked.Node} {asked.Version}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await organisation.Node(asked.Node ?? "", default) is not { Kind: not NodeKind.Group } node
+                || (Rights.IsRoot(node.Path) ? Rights.AskPersonnel(by, node.Path) : Rights.AskSuperior(by, node.Path))
+                    is not null
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var year = calendar.DateOf(now).Year;
-        var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
-        return asked.Stints is < 0 or > StintsMost || ActivityRules.Line(asked.Source) is not { } source ? StintRefusals.QuotaFigures
-            : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
-            : asked.Version != await database.First<long>($"select count(*) from volunteer_quota where node = {node.Id}") ? StintRefusals.QuotaChanged
-            : new Changes().Audit(VolunteeringActions.Quota, node.Id).Must($"""
-                insert into volunteer_quota (node, version, year, stints, source) values ({node.Id}, {asked.Version + 1}, {asked.Year}, {asked.Stints}, {source})
-                """);
-    });
+            var year = calendar.DateOf(now).Year;
+            var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
+            return asked.Stints is < 0 or > StintsMost || ActivityRules.Line(asked.Source) is not { } source
+                    ? StintRefusals.QuotaFigures
+                : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
+                : asked.Version
+                != await database.First<long>($"select count(*) from volunteer_quota where node = {node.Id}")
+                    ? StintRefusals.QuotaChanged
+                : new Changes()
+                    .Audit(VolunteeringActions.Quota, node.Id)
+                    .Must(
+                        $"""
+                        insert into volunteer_quota (node, version, year, stints, source) values ({node.Id}, {asked.Version
+                            + 1}, {asked.Year}, {asked.Stints}, {source})
+                        """
+                    );
+        });
 
-    public Task<Refusal?> Set(Actor by, SetStintPolicy asked) => commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now =>
-        Rights.AskPolicy(by) is { } refusal ? refusal
-        : asked.Minutes is < MinutesLeast or > MinutesMost || ActivityRules.Line(asked.Source) is not { } source ? StintRefusals.QuotaFigures
-        : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
-        : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
-        : new Changes().Audit(VolunteeringActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
-            .Must($"insert into volunteer_policy (version, year, minutes, source) values ({asked.Version + 1}, {asked.Year}, {asked.Minutes}, {source})"));
+    public Task<Refusal?> Set(Actor by, SetStintPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now => Rights.AskPolicy(by)
+                is { } refusal
+                ? refusal
+            : asked.Minutes is < MinutesLeast or > MinutesMost || ActivityRules.Line(asked.Source) is not { } source
+                ? StintRefusals.QuotaFigures
+            : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
+            : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
+            : new Changes()
+                .Audit(VolunteeringActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
+                .Must(
+                    $"insert into volunteer_policy (version, year, minutes, source) values ({asked.Version + 1}, {asked.Year}, {asked.Minutes}, {source})"
+                ));
 
     /// <summary>
     /// ⌊quota × months ÷ 12⌋ for each of the people, with the months that count. A month belongs to the branch where the person is at
@@ -74,29 +117,58 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
     internal async Task<Dictionary<string, (int Stints, int Months)>> Owed(string[] members, int year)
     {
         var quotas = await InForce(year);
-        var homes = await database.Query<(string Member, string Path, long Since, long? Until)>($"""
-            select s.member, n.path, s.since, s.until from membership s join node n on n.id = s.node where s.member in {members} and s.kind = {MembershipKind.Home}
-            """);
-        long[] ends = [.. Enumerable.Range(1, 12).Select(month => calendar.At(new DateOnly(year, month, 2), TimeOnly.MinValue).Ms())];
-        var months = homes.SelectMany(home => ends.Where(end => home.Since < end && !(home.Until < end)).Select(_ => (home.Member, Quota: QuotaOf(home.Path, quotas) ?? 0)))
+        var homes = await database.Query<(string Member, string Path, long Since, long? Until)>(
+            $"""
+            select s.member, n.path, s.since, s.until from membership s join node n on n.id = s.node
+                where s.member in {members} and s.kind = {MembershipKind.Home}
+            """
+        );
+        long[] ends =
+        [
+            .. Enumerable
+                .Range(1, 12)
+                .Select(month => calendar.At(new DateOnly(year, month, 2), TimeOnly.MinValue).Ms()),
+        ];
+        var months = homes
+            .SelectMany(home =>
+                ends.Where(end => home.Since < end && !(home.Until < end))
+                    .Select(_ => (home.Member, Quota: QuotaOf(home.Path, quotas) ?? 0))
+            )
             .ToLookup(static it => it.Member, static it => it.Quota);
-        return members.ToDictionary(static it => it, it => (months[it].Sum() / 12, months[it].Count(static quota => quota > 0)));
+        return members.ToDictionary(
+            static it => it,
+            it => (months[it].Sum() / 12, months[it].Count(static quota => quota > 0))
+        );
     }
 
     /// <summary>A group has its branch's quota, else a branch could set its own by way of its groups.</summary>
     private Task<IReadOnlyList<HostUnit>> Units(Actor by, string? word)
     {
-        string[] posts = [.. by.Offices.Where(it => Rights.AskPersonnel(by, it.Path) is null).Select(static it => it.Node)];
-        return database.Query<HostUnit>($"""
-            select n.id, n.name from node n where n.dissolved_at is null and n.kind <> 'Group' and lower(n.name) like {Like.Holding(PlainText.Clean(word))} escape '!' and exists (
-                select 1 from node above where above.id in {posts} and substr(n.path, 1, length(above.path)) = above.path and (n.id <> above.id or n.parent is null))
+        string[] posts =
+        [
+            .. by.Offices.Where(it => Rights.AskPersonnel(by, it.Path) is null).Select(static it => it.Node),
+        ];
+        return database.Query<HostUnit>(
+            $"""
+            select n.id, n.name from node n where n.dissolved_at is null and n.kind <> 'Group' and lower(n.name) like {Like.Holding(
+                PlainText.Clean(word)
+            )} escape '!' and exists (
+                select 1 from node above where above.id in {posts}
+                    and substr(n.path, 1, length(above.path)) = above.path and (n.id <> above.id or n.parent is null))
             order by length(n.path), n.name, n.id limit {Hosts.Found}
-            """);
+            """
+        );
     }
 
     private async Task<Dictionary<string, int>> InForce(int year) =>
-        (await database.Query<(string Node, int Stints)>($"select node, stints from volunteer_quota where year <= {year} order by year desc, version desc"))
-            .DistinctBy(static it => it.Node).ToDictionary(static it => it.Node, static it => it.Stints);
+        (
+            await database.Query<(string Node, int Stints)>(
+                $"select node, stints from volunteer_quota where year <= {year} order by year desc, version desc"
+            )
+        )
+            .DistinctBy(static it => it.Node)
+            .ToDictionary(static it => it.Node, static it => it.Stints);
 
-    private static int? QuotaOf(string path, Dictionary<string, int> quotas) => path.Split('/').LastOrDefault(quotas.ContainsKey) is { } node ? quotas[node] : null;
+    private static int? QuotaOf(string path, Dictionary<string, int> quotas) =>
+        path.Split('/').LastOrDefault(quotas.ContainsKey) is { } node ? quotas[node] : null;
 }

@@ -6,7 +6,13 @@ using Storage;
 namespace Grains.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum StintState { Reported, Confirmed, Refused, Withdrawn }
+public enum StintState
+{
+    Reported,
+    Confirmed,
+    Refused,
+    Withdrawn,
+}
 
 /// <summary>Voluntary work on one day. Nothing says where it was.</summary>
 /// <param name="Minutes">Without travel.</param>
@@ -14,8 +20,19 @@ public enum StintState { Reported, Confirmed, Refused, Withdrawn }
 /// <param name="Answer">Why the host refused it, or took its confirmation back.</param>
 [method: ExplicitConstructor]
 public sealed record Stint(
-    string Id, [property: JsonIgnore] string Member, string Name, [property: JsonIgnore] string Host, string HostName, DateOnly Day, int Minutes, bool FrontLine, string Work,
-    StintState State, string Answer, DateTimeOffset? DecidedAt)
+    string Id,
+    [property: JsonIgnore] string Member,
+    string Name,
+    [property: JsonIgnore] string Host,
+    string HostName,
+    DateOnly Day,
+    int Minutes,
+    bool FrontLine,
+    string Work,
+    StintState State,
+    string Answer,
+    DateTimeOffset? DecidedAt
+)
 {
     /// <summary>It is one of the year's 一线 stints.</summary>
     public bool Counts { get; init; }
@@ -44,88 +61,164 @@ public static class VolunteeringActions
     public const string ShortLook = "volunteering.short.look";
 }
 
-/// <summary>Stints are reported and confirmed. A wrong one is taken back and entered anew, never edited. Nobody confirms their own.</summary>
+/// <summary>
+/// Stints are reported and confirmed. A wrong one is taken back and entered anew, never edited. Nobody confirms their
+/// own.
+/// </summary>
 public sealed class Stints(
-    CommandRunner commands, HubDatabase database, StintQueries stints, Hosts hosts, ActivityPlaces places, ProjectQueries projects, ActivityNotices notices, HubCalendar calendar)
-    : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    StintQueries stints,
+    Hosts hosts,
+    ActivityPlaces places,
+    ProjectQueries projects,
+    ActivityNotices notices,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     private const int ReportedMost = 5;
     private const int MinutesMost = 16 * 60;
 
-    public Task<Refusal?> Report(Actor by, ReportStint asked) => commands.Run(by.Member, asked.RequestId, $"stint {asked.Host}", async now =>
-    {
-        Sql waiting = $"select count(*) from stint where member = {by.Member} and state = {StintState.Reported}";
-        var id = Ids.New("st-");
-        return Checked(asked.Facts, now) is not { } facts ? StintRefusals.Facts
-            : !await hosts.Exist(asked.Host ?? "") ? StintRefusals.Host
-            : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? StintRefusals.Twice
-            : await database.First<long>(waiting) >= ReportedMost ? StintRefusals.StintsOpen
-            : Insert(id, by.Member, asked.Host!, facts, null, now).Must($"update stint set at = at where id = {id} and ({waiting}) <= {ReportedMost}")
-                .TellDesk(asked.Host!);
-    });
-
-    public Task<Refusal?> Enter(Actor by, EnterStints asked) => commands.Run(by.Member, asked.RequestId, $"stints {asked.Subject}", async now =>
-    {
-        if ((await places.Roster(by, asked.Subject ?? "") ?? await projects.Roster(by, asked.Subject ?? "")) is not { } roster)
+    public Task<Refusal?> Report(Actor by, ReportStint asked) =>
+        commands.Run(by.Member, asked.RequestId, $"stint {asked.Host}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            Sql waiting = $"select count(*) from stint where member = {by.Member} and state = {StintState.Reported}";
+            var id = Ids.New("st-");
+            return Checked(asked.Facts, now) is not { } facts ? StintRefusals.Facts
+                : !await hosts.Exist(asked.Host ?? "") ? StintRefusals.Host
+                : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? StintRefusals.Twice
+                : await database.First<long>(waiting) >= ReportedMost ? StintRefusals.StintsOpen
+                : Insert(id, by.Member, asked.Host!, facts, null, now)
+                    .Must($"update stint set at = at where id = {id} and ({waiting}) <= {ReportedMost}")
+                    .TellDesk(asked.Host!);
+        });
 
-        var (members, facts) = (asked.Members ?? [], Checked(asked.Facts, now));
-        var refusal = facts is null ? StintRefusals.Facts : members.Contains(by.Member) ? StintRefusals.Own
-            : members.Length == 0 || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any() ? StintRefusals.People : null;
-        if (refusal is not null)
+    public Task<Refusal?> Enter(Actor by, EnterStints asked) =>
+        commands.Run(by.Member, asked.RequestId, $"stints {asked.Subject}", async now =>
         {
-            return refusal;
-        }
+            if (
+                (await places.Roster(by, asked.Subject ?? "") ?? await projects.Roster(by, asked.Subject ?? ""))
+                is not { } roster
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        string[] fresh = [.. members.Except(await Entered(members, roster.Node, facts!))];
-        Sql people = $"select id from member where id in {fresh}";
-        Sql confirmed = $"select member from stint where host = {roster.Node} and state = {StintState.Confirmed} and decided_by = {by.Member} and at = {now}";
-        return fresh.Aggregate(new Changes(), (changes, member) => changes.Then(Insert(Ids.New("st-"), member, roster.Node, facts!, by.Member, now)))
-            .Audit(VolunteeringActions.Confirm, roster.Node, asked.Subject!)
-            .Then(await notices.Send(new ActivityNotice(ActivityNews.StintConfirmed, asked.Subject!, facts!.Work, "", now), confirmed, people));
-    });
+            var (members, facts) = (asked.Members ?? [], Checked(asked.Facts, now));
+            var refusal =
+                facts is null ? StintRefusals.Facts
+                : members.Contains(by.Member) ? StintRefusals.Own
+                : members.Length == 0
+                || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any()
+                    ? StintRefusals.People
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideStint asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now =>
-        await stints.One(id) is not { } stint || !Hosts.ActsFor(by, stint.Host) ? Rulebook.NotFound
-        : stint.Member == by.Member ? StintRefusals.Own
-        : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed) ? StintRefusals.Decided
-        : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
-        : Becomes(stint, asked.Confirm ? StintState.Confirmed : StintState.Refused)
-            .Must($"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}")
-            .Audit(asked.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
-            .Then(await notices.Send(new ActivityNotice(asked.Confirm ? ActivityNews.StintConfirmed : ActivityNews.StintRefused, id, stint.Work, reason, now), $"{stint.Member}")));
+            string[] fresh = [.. members.Except(await Entered(members, roster.Node, facts!))];
+            Sql people = $"select id from member where id in {fresh}";
+            Sql confirmed =
+                $"select member from stint where host = {roster.Node} and state = {StintState.Confirmed} and decided_by = {by.Member} and at = {now}";
+            return fresh
+                .Aggregate(new Changes(), (changes, member) =>
+                    changes.Then(Insert(Ids.New("st-"), member, roster.Node, facts!, by.Member, now))
+                )
+                .Audit(VolunteeringActions.Confirm, roster.Node, asked.Subject!)
+                .Then(
+                    await notices.Send(
+                        new ActivityNotice(ActivityNews.StintConfirmed, asked.Subject!, facts!.Work, "", now),
+                        confirmed,
+                        people
+                    )
+                );
+        });
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async _ =>
-        await stints.One(id) is not { } stint || stint.Member != by.Member ? Rulebook.NotFound
-        : stint.State != StintState.Reported ? StintRefusals.Decided
-        : Becomes(stint, StintState.Withdrawn));
+    public Task<Refusal?> Decide(Actor by, string id, DecideStint asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now => await stints.One(id)
+                is not { } stint
+            || !Hosts.ActsFor(by, stint.Host)
+                ? Rulebook.NotFound
+            : stint.Member == by.Member ? StintRefusals.Own
+            : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed)
+                ? StintRefusals.Decided
+            : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
+            : Becomes(stint, asked.Confirm ? StintState.Confirmed : StintState.Refused)
+                .Must(
+                    $"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}"
+                )
+                .Audit(asked.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
+                .Then(
+                    await notices.Send(
+                        new ActivityNotice(
+                            asked.Confirm ? ActivityNews.StintConfirmed : ActivityNews.StintRefused,
+                            id,
+                            stint.Work,
+                            reason,
+                            now
+                        ),
+                        $"{stint.Member}"
+                    )
+                ));
+
+    public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
+            || stint.Member != by.Member
+                ? Rulebook.NotFound
+            : stint.State != StintState.Reported ? StintRefusals.Decided
+            : Becomes(stint, StintState.Withdrawn));
 
     /// <param name="confirmedBy">Null for one that waits for its host.</param>
-    public static Changes Insert(string id, string member, string host, StintFacts facts, string? confirmedBy, DateTimeOffset now) => new Changes().Must($"""
-        insert into stint (id, member, host, day, minutes, front_line, work, at, state, decided_by, decided_at)
-        select {id}, {member}, {host}, {facts.Day}, {facts.Minutes}, {facts.FrontLine}, {facts.Work}, {now},
-            {(confirmedBy is null ? StintState.Reported : StintState.Confirmed)}, nullif({confirmedBy ?? ""}, ''), nullif({(confirmedBy is null ? 0 : now.Ms())}, 0)
-        where not exists (select 1 from stint where member = {member} and {Same(host, facts)})
-        """);
+    public static Changes Insert(
+        string id,
+        string member,
+        string host,
+        StintFacts facts,
+        string? confirmedBy,
+        DateTimeOffset now
+    ) =>
+        new Changes().Must(
+            $"""
+            insert into stint (id, member, host, day, minutes, front_line, work, at, state, decided_by, decided_at)
+            select {id}, {member}, {host}, {facts.Day}, {facts.Minutes}, {facts.FrontLine}, {facts.Work}, {now},
+                {(confirmedBy is null ? StintState.Reported : StintState.Confirmed)}, nullif({confirmedBy
+                ?? ""}, ''), nullif({(confirmedBy is null ? 0 : now.Ms())}, 0)
+            where not exists (select 1 from stint where member = {member} and {Same(host, facts)})
+            """
+        );
 
     // Certificates keep the name of the unit that issued them; what still waits goes to whoever can confirm it.
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update stint set host = {into} where host = {node} and state = {StintState.Reported}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"update stint set host = {into} where host = {node} and state = {StintState.Reported}");
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"""
-        update stint set host = coalesce((select parent from node where id = {node}), host) where host = {node} and state = {StintState.Reported}
-        """);
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes.May(
+            $"""
+            update stint set host = coalesce((select parent from node where id = {node}), host) where host = {node}
+                and state = {StintState.Reported}
+            """
+        );
 
     private static Changes Becomes(Stint stint, StintState state) =>
-        new Changes().Must($"update stint set state = {state} where id = {stint.Id} and state = {stint.State}").TellDesk(stint.Host);
+        new Changes()
+            .Must($"update stint set state = {state} where id = {stint.Id} and state = {stint.State}")
+            .TellDesk(stint.Host);
 
-    private static Sql Same(string host, StintFacts facts) => $"host = {host} and day = {facts.Day} and work = {facts.Work} and state in ('Reported', 'Confirmed')";
+    private static Sql Same(string host, StintFacts facts) =>
+        $"host = {host} and day = {facts.Day} and work = {facts.Work} and state in ('Reported', 'Confirmed')";
 
     private Task<IReadOnlyList<string>> Entered(string[] members, string host, StintFacts facts) =>
         database.Query<string>($"select member from stint where member in {members} and {Same(host, facts)}");
 
     private StintFacts? Checked(StintFacts? facts, DateTimeOffset now) =>
-        facts is { Minutes: >= 1 and <= MinutesMost } && facts.Day <= calendar.DateOf(now) && facts.Day > calendar.DateOf(now).AddYears(-1) && ActivityRules.Line(facts.Work) is { } work
-            ? facts with { Work = work } : null;
+        facts is { Minutes: >= 1 and <= MinutesMost }
+        && facts.Day <= calendar.DateOf(now)
+        && facts.Day > calendar.DateOf(now).AddYears(-1)
+        && ActivityRules.Line(facts.Work) is { } work
+            ? facts with
+            {
+                Work = work,
+            }
+            : null;
 }

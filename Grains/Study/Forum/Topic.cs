@@ -12,13 +12,21 @@ public sealed record OpenTopic(string? RequestId, string? Node, string? Title, s
 /// <param name="Title">Empty once its first text is hidden or taken back.</param>
 /// <param name="ActiveAt">When the latest text was written.</param>
 [method: ExplicitConstructor]
-public sealed record Topic(string Id, string Title, string NodeName, string AuthorName, DateTimeOffset ActiveAt, long Replies)
+public sealed record Topic(
+    string Id,
+    string Title,
+    string NodeName,
+    string AuthorName,
+    DateTimeOffset ActiveAt,
+    long Replies
+)
 {
-
     /// <summary>The text that opens a topic, and that its replies hang below.</summary>
     internal const long Opening = 1;
 
-    /// <summary>A word of the protocol: some list of topics has changed. It names no topic, because everybody may listen.</summary>
+    /// <summary>
+    /// A word of the protocol: some list of topics has changed. It names no topic, because everybody may listen.
+    /// </summary>
     internal const string Notice = "topics";
 }
 
@@ -31,5 +39,6 @@ public sealed record TopicsView(Topic[] Items, string? Next, IReadOnlyList<Topic
 /// <summary>A reply moves its topic to the top. A flag does not, which would give it away.</summary>
 internal sealed record TopicReplied(DateTimeOffset At) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update forum_topic set active_at = {At} where id = {gathering}");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must($"update forum_topic set active_at = {At} where id = {gathering}");
 }

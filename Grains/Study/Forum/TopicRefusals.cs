@@ -2,7 +2,16 @@ namespace Grains.Study;
 
 public static class TopicRefusals
 {
-    public static readonly Refusal Text = new("topic.text", "请填写标题（100 字以内）和内容（4000 字以内）。", "Write a title of up to 100 characters and a text of up to 4,000.", 400);
+    public static readonly Refusal Text = new(
+        "topic.text",
+        "请填写标题（100 字以内）和内容（4000 字以内）。",
+        "Write a title of up to 100 characters and a text of up to 4,000.",
+        400
+    );
 
-    public static readonly Refusal TopicsToday = new("topic.too-many", "24 小时内最多发起 5 个话题，请稍后再发。", "You can open 5 topics in 24 hours. Please try again later.");
+    public static readonly Refusal TopicsToday = new(
+        "topic.too-many",
+        "24 小时内最多发起 5 个话题，请稍后再发。",
+        "You can open 5 topics in 24 hours. Please try again later."
+    );
 }

@@ -6,14 +6,26 @@ namespace Grains.Study;
 /// Chooses each committee's 精品党课 when a month ends. A sharer counts in the month in which they first became one, so a
 /// lesson from the 31st has its chance in the next month, and the same people cannot make a lesson win twice.
 /// </summary>
-public sealed class BestLessons(CommandRunner commands, HubDatabase database, LessonQueries lessons, LessonService service, Shelves shelves, HubCalendar calendar)
-    : IFeature, IDueSource
+public sealed class BestLessons(
+    CommandRunner commands,
+    HubDatabase database,
+    LessonQueries lessons,
+    LessonService service,
+    Shelves shelves,
+    HubCalendar calendar
+) : IFeature, IDueSource
 {
-    /// <summary>Chooses for every month that is over. After a failure the next turn goes on with the committees that are missing.</summary>
+    /// <summary>
+    /// Chooses for every month that is over. After a failure the next turn goes on with the committees that are
+    /// missing.
+    /// </summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var running = Month.Of(calendar.DateOf(now));
-        var month = Month.Parse(await database.First<string>($"select max(month) from lesson_month", cancellation))?.Add(1) ?? running.Add(-1);
+        var month = Month
+            .Parse(await database.First<string>($"select max(month) from lesson_month", cancellation))
+            ?.Add(1)
+            ?? running.Add(-1);
         while (month.First < running.First && await Choose(month, now))
         {
             month = month.Add(1);
@@ -27,34 +39,57 @@ public sealed class BestLessons(CommandRunner commands, HubDatabase database, Le
         {
             var lesson = (await lessons.Get(tally.Lesson))!;
             string[] above = [.. lesson.Path.Split('/'), .. await shelves.Sector(lesson.Node)];
-            candidates.AddRange((await database.Query<string>($"""
-                select n.id from node n where n.id in {above} and n.kind = {NodeKind.Committee} and n.dissolved_at is null
-                    and not exists (select 1 from lesson_best b where b.node = n.id and b.month = {month.Text})
-                """)).Select(committee => (committee, tally)));
+            candidates.AddRange(
+                (
+                    await database.Query<string>(
+                        $"""
+                        select n.id from node n where n.id in {above} and n.kind = {NodeKind.Committee}
+                            and n.dissolved_at is null
+                            and not exists (select 1 from lesson_best b where b.node = n.id and b.month = {month.Text})
+                        """
+                    )
+                ).Select(committee => (committee, tally))
+            );
         }
 
         foreach (var committee in candidates.GroupBy(static it => it.Committee, static it => it.Tally))
         {
-            if (LessonRules.Best(committee) is { } best && await commands.Run(await Award(committee.Key, month, (await lessons.Get(best.Lesson))!, now)) is not null)
+            if (
+                LessonRules.Best(committee) is { } best
+                && await commands.Run(await Award(committee.Key, month, (await lessons.Get(best.Lesson))!, now))
+                    is not null
+            )
             {
                 return false;
             }
         }
 
-        return await commands.Run(new Changes().May($"insert into lesson_month (month) values ({month.Text}) on conflict do nothing")) is null;
+        return await commands.Run(
+            new Changes().May($"insert into lesson_month (month) values ({month.Text}) on conflict do nothing")
+        )
+            is null;
     }
 
-    private Task<IReadOnlyList<LessonTally>> Tallies(Month month) => database.Query<LessonTally>($"""
-        select l.id as lesson, count(*) as sharers, max(s.sharer_at) as reached_at, l.at as uploaded_at from {LessonQueries.Tables} join lesson_listener s on s.lesson = l.id
-        where s.sharer_at is not null and s.first_at >= {calendar.At(month.First, TimeOnly.MinValue)} and s.first_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
-            and {LessonQueries.NotWithdrawn}
-        group by l.id, l.at having count(*) >= {LessonRules.SharersLeast}
-        """);
+    private Task<IReadOnlyList<LessonTally>> Tallies(Month month) =>
+        database.Query<LessonTally>(
+            $"""
+            select l.id as lesson, count(*) as sharers, max(s.sharer_at) as reached_at, l.at as uploaded_at
+                from {LessonQueries.Tables} join lesson_listener s on s.lesson = l.id
+            where s.sharer_at is not null and s.first_at >= {calendar.At(
+                month.First,
+                TimeOnly.MinValue
+            )} and s.first_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
+                and {LessonQueries.NotWithdrawn}
+            group by l.id, l.at having count(*) >= {LessonRules.SharersLeast}
+            """
+        );
 
     // Winning does not replace the review: it puts the lesson on the committee's desk.
     private async Task<Changes> Award(string committee, Month month, Lesson lesson, DateTimeOffset now)
     {
-        var changes = (await service.Offer(lesson.Id, committee, now)).Must($"insert into lesson_best (node, month, lesson, at) values ({committee}, {month.Text}, {lesson.Id}, {now})");
+        var changes = (await service.Offer(lesson.Id, committee, now)).Must(
+            $"insert into lesson_best (node, month, lesson, at) values ({committee}, {month.Text}, {lesson.Id}, {now})"
+        );
         foreach (var author in new[] { lesson.Member, lesson.TextMember }.OfType<string>())
         {
             changes.May(new Word(author, Urgency.Soon, now).Line).Tell(author, LessonRules.Notice, lesson.Id);

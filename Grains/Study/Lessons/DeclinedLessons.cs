@@ -7,13 +7,27 @@ public sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealabl
 {
     public DecisionKind Kind => DecisionKind.Lesson;
 
-    public Task<IReadOnlyList<Decision>> Against(string member) => database.Query<Decision>($"""
-        select {Kind} as kind, l.id, r.node, r.at, l.title as what, '' as reason, {Decision.LastActor(LessonActions.Decline, $"r.node", $"l.id")} as decider
-        from lesson l join lesson_review r on r.lesson = l.id join node n on n.id = r.node
-        where l.member = {member} and l.withdrawn_at is null and r.state = {LessonReviewState.Declined} and n.path like '/b-%'
-        """);
+    public Task<IReadOnlyList<Decision>> Against(string member) =>
+        database.Query<Decision>(
+            $"""
+            select {Kind} as kind, l.id, r.node, r.at, l.title as what, '' as reason, {Decision.LastActor(
+                LessonActions.Decline,
+                $"r.node",
+                $"l.id"
+            )} as decider
+            from lesson l join lesson_review r on r.lesson = l.id join node n on n.id = r.node
+            where l.member = {member} and l.withdrawn_at is null and r.state = {LessonReviewState.Declined}
+                and n.path like '/b-%'
+            """
+        );
 
-    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) => Task.FromResult(new Changes()
-        .Must($"update lesson_review set state = {LessonReviewState.Waiting}, at = {now} where lesson = {decision.Id} and node = {decision.Node} and state = {LessonReviewState.Declined}")
-        .Tell(member.Member, LessonRules.Notice, decision.Id).TellDesk(decision.Node));
+    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
+        Task.FromResult(
+            new Changes()
+                .Must(
+                    $"update lesson_review set state = {LessonReviewState.Waiting}, at = {now} where lesson = {decision.Id} and node = {decision.Node} and state = {LessonReviewState.Declined}"
+                )
+                .Tell(member.Member, LessonRules.Notice, decision.Id)
+                .TellDesk(decision.Node)
+        );
 }

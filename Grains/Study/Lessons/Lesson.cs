@@ -7,7 +7,13 @@ namespace Grains.Study;
 /// <param name="Bytes">The size of the whole recording.</param>
 /// <param name="Item">The study item that is read out; absent for the member's own words.</param>
 /// <param name="Call">The call for lessons that it answers.</param>
-public sealed record SendLesson(string? Id, string? Title, long Bytes, [Optional] string? Item, [Optional] string? Call);
+public sealed record SendLesson(
+    string? Id,
+    string? Title,
+    long Bytes,
+    [Optional] string? Item,
+    [Optional] string? Call
+);
 
 /// <summary>Shows a lesson to an organisation's members, or keeps it from them.</summary>
 public sealed record ReviewLesson(string? RequestId, string? Node, [property: JsonRequired] bool Release);
@@ -18,16 +24,36 @@ public sealed record ShareLesson(string? RequestId, string? Node, [property: Jso
 public sealed record WithdrawLesson(string? RequestId, string? Why);
 
 /// <summary>What an organisation has decided about a lesson. The names are stored.</summary>
-public enum LessonReviewState { Waiting, Released, Declined }
+public enum LessonReviewState
+{
+    Waiting,
+    Released,
+    Declined,
+}
 
 /// <summary>A lesson of up to five minutes that a member recorded.</summary>
 /// <param name="Item">The study item that is read out, which <paramref name="TextAuthor"/> wrote.</param>
 /// <param name="WithdrawnAt">A reading is also withdrawn with its text.</param>
 [method: ExplicitConstructor]
 public sealed record Lesson(
-    string Id, string Title, [property: JsonIgnore] string Member, string Speaker, [property: JsonIgnore] string Node, string NodeName, [property: JsonIgnore] string Path,
-    [property: JsonIgnore] string Media, bool Video, int Seconds, DateTimeOffset At, string? Item, string? TextAuthor, [property: JsonIgnore] string? TextMember,
-    DateTimeOffset? ReleasedAt, DateTimeOffset? WithdrawnAt, string? WithdrawnWhy)
+    string Id,
+    string Title,
+    [property: JsonIgnore] string Member,
+    string Speaker,
+    [property: JsonIgnore] string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    [property: JsonIgnore] string Media,
+    bool Video,
+    int Seconds,
+    DateTimeOffset At,
+    string? Item,
+    string? TextAuthor,
+    [property: JsonIgnore] string? TextMember,
+    DateTimeOffset? ReleasedAt,
+    DateTimeOffset? WithdrawnAt,
+    string? WithdrawnWhy
+)
 {
     internal bool IsBy(string member) => member == Member || member == TextMember;
 }
@@ -37,7 +63,15 @@ public sealed record Lesson(
 /// <param name="Played">The caller has played at least half of it.</param>
 /// <param name="Sharers">Only its authors see this number, because it is also their points.</param>
 public sealed record LessonPage(
-    Lesson Lesson, bool Own, bool Played, long? Sharers, bool MayWithdraw, IReadOnlyList<ShareTarget> Targets, IReadOnlyList<LessonReview> Reviews, IReadOnlyList<BestLesson> Best);
+    Lesson Lesson,
+    bool Own,
+    bool Played,
+    long? Sharers,
+    bool MayWithdraw,
+    IReadOnlyList<ShareTarget> Targets,
+    IReadOnlyList<LessonReview> Reviews,
+    IReadOnlyList<BestLesson> Best
+);
 
 /// <summary>A group or branch to which the caller can pass a lesson on.</summary>
 [method: ExplicitConstructor]
@@ -49,7 +83,14 @@ public sealed record LessonReview(string Node, string Name, LessonReviewState St
 
 /// <summary>A committee's 精品党课 of a month.</summary>
 [method: ExplicitConstructor]
-public sealed record BestLesson(string Lesson, string Title, string Month, string Node, string NodeName, DateTimeOffset At);
+public sealed record BestLesson(
+    string Lesson,
+    string Title,
+    string Month,
+    string Node,
+    string NodeName,
+    DateTimeOffset At
+);
 
 /// <summary>A page of lessons, the newest first. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
 public sealed record LessonList(IReadOnlyList<Lesson> Items, string? Next);

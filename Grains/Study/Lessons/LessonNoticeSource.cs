@@ -7,8 +7,29 @@ public sealed class LessonNoticeSource(LessonQueries lessons) : IFeature, INotic
     {
         var won = await lessons.WonBy(request.Member, request.Since, cancellation);
         var withdrawn = await lessons.WithdrawnFrom(request.Member, request.Since, cancellation);
-        return [.. won.DistinctBy(static award => award.Lesson).Select(static award =>
-                new NoticeView(NoticeKind.BestLesson, award.Lesson, award.Node, award.NodeName, award.At) { Title = award.Title }), .. withdrawn.Select(static lesson =>
-                new NoticeView(NoticeKind.LessonWithdrawn, lesson.Id, "", "", lesson.WithdrawnAt!.Value) { Title = lesson.Title })];
+        return
+        [
+            .. won.DistinctBy(static award => award.Lesson)
+                .Select(static award => new NoticeView(
+                    NoticeKind.BestLesson,
+                    award.Lesson,
+                    award.Node,
+                    award.NodeName,
+                    award.At
+                )
+                {
+                    Title = award.Title,
+                }),
+            .. withdrawn.Select(static lesson => new NoticeView(
+                NoticeKind.LessonWithdrawn,
+                lesson.Id,
+                "",
+                "",
+                lesson.WithdrawnAt!.Value
+            )
+            {
+                Title = lesson.Title,
+            }),
+        ];
     }
 }

@@ -7,7 +7,8 @@ namespace Grains.Study;
 /// Finds out from the heartbeats on this web node, by its own clock, when a member has played half of a lesson. Reading time
 /// is stored only once a minute, which is too late for somebody who wants to share now. Only the beat that reaches the half writes.
 /// </summary>
-public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, LessonShares shares, TimeProvider clock) : IFeature
+public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, LessonShares shares, TimeProvider clock)
+    : IFeature
 {
     private readonly ConcurrentDictionary<(string Member, string Lesson), Progress> _playing = new();
 
@@ -34,7 +35,10 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
         return true;
     }
 
-    /// <summary>Forgets players that have stopped. Their time is in the stored reading time by now, and the next start goes on from there.</summary>
+    /// <summary>
+    /// Forgets players that have stopped. Their time is in the stored reading time by now, and the next start goes on
+    /// from there.
+    /// </summary>
     public void Sweep()
     {
         var before = clock.Now() - ReadingBook.Open;
@@ -51,8 +55,13 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
             return null;
         }
 
-        var earlier = await database.First<long>($"select cast(coalesce(sum(heard_ms), 0) as bigint) from reading where member = {by.Member} and item = {id}");
-        return new Progress(TimeSpan.FromSeconds(lesson.Seconds / 2.0) - TimeSpan.FromMilliseconds(earlier), now) { IsStored = await lessons.HasPlayed(by.Member, id) };
+        var earlier = await database.First<long>(
+            $"select cast(coalesce(sum(heard_ms), 0) as bigint) from reading where member = {by.Member} and item = {id}"
+        );
+        return new Progress(TimeSpan.FromSeconds(lesson.Seconds / 2.0) - TimeSpan.FromMilliseconds(earlier), now)
+        {
+            IsStored = await lessons.HasPlayed(by.Member, id),
+        };
     }
 
     private sealed class Progress(TimeSpan missing, DateTimeOffset start)

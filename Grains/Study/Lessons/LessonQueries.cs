@@ -17,7 +17,10 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     public async Task<Lesson?> Find(Actor by, string id, CancellationToken cancellation = default)
     {
         var visible = await VisibleTo(by);
-        return await database.First<Lesson>(Select($"l.id = {id} and ({By(by.Member)} or {visible} or {ReviewableBy(by)})"), cancellation);
+        return await database.First<Lesson>(
+            Select($"l.id = {id} and ({By(by.Member)} or {visible} or {ReviewableBy(by)})"),
+            cancellation
+        );
     }
 
     public async Task<LessonPage?> Page(Actor by, string id, CancellationToken cancellation = default)
@@ -29,11 +32,36 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
 
         var own = lesson.IsBy(by.Member);
         return lesson.WithdrawnAt is not null
-            ? new LessonPage(lesson with { Title = "", Speaker = "", TextAuthor = null }, own, false, null, false, [], [], [])
+            ? new LessonPage(
+                lesson with
+                {
+                    Title = "",
+                    Speaker = "",
+                    TextAuthor = null,
+                },
+                own,
+                false,
+                null,
+                false,
+                [],
+                [],
+                []
+            )
             : new LessonPage(
-                lesson, own, await HasPlayed(by.Member, id),
-                own ? await database.First<long>($"select count(*) from lesson_listener where lesson = {id} and sharer_at is not null", cancellation) : null,
-                LessonRules.MayWithdraw(by, lesson), await Targets(by, id), own ? [] : await Reviews(by, lesson), await Best($"l.id = {id}", cancellation));
+                lesson,
+                own,
+                await HasPlayed(by.Member, id),
+                own
+                    ? await database.First<long>(
+                        $"select count(*) from lesson_listener where lesson = {id} and sharer_at is not null",
+                        cancellation
+                    )
+                    : null,
+                LessonRules.MayWithdraw(by, lesson),
+                await Targets(by, id),
+                own ? [] : await Reviews(by, lesson),
+                await Best($"l.id = {id}", cancellation)
+            );
     }
 
     /// <summary>The lessons of the member's branch, and those that were released for the member.</summary>
@@ -44,11 +72,18 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     }
 
     /// <summary>The lessons that the member spoke or wrote, including withdrawn ones.</summary>
-    public Task<LessonList> Own(string member, string? after, CancellationToken cancellation = default) => List(By(member), after, cancellation);
+    public Task<LessonList> Own(string member, string? after, CancellationToken cancellation = default) =>
+        List(By(member), after, cancellation);
 
-    /// <summary>The lessons from below or passed on to the officer's organisations; or only those that wait for a decision.</summary>
-    public Task<LessonList> ForOfficer(Actor by, bool waiting, string? after, CancellationToken cancellation = default) =>
-        List($"{NotWithdrawn} and {(waiting ? WaitingFor(by) : ReviewableBy(by))}", after, cancellation);
+    /// <summary>
+    /// The lessons from below or passed on to the officer's organisations; or only those that wait for a decision.
+    /// </summary>
+    public Task<LessonList> ForOfficer(
+        Actor by,
+        bool waiting,
+        string? after,
+        CancellationToken cancellation = default
+    ) => List($"{NotWithdrawn} and {(waiting ? WaitingFor(by) : ReviewableBy(by))}", after, cancellation);
 
     /// <summary>The latest 精品党课 of the committees above the member.</summary>
     public async Task<IReadOnlyList<BestLesson>> Best(Actor by, CancellationToken cancellation = default)
@@ -57,13 +92,25 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         return await Best($"b.node in {levels} and {visible}", cancellation);
     }
 
-    public Task<IReadOnlyList<BestLesson>> WonBy(string member, DateTimeOffset since, CancellationToken cancellation = default) =>
-        Best($"{By(member)} and b.at > {since}", cancellation);
+    public Task<IReadOnlyList<BestLesson>> WonBy(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation = default
+    ) => Best($"{By(member)} and b.at > {since}", cancellation);
 
-    public Task<IReadOnlyList<Lesson>> WithdrawnFrom(string member, DateTimeOffset since, CancellationToken cancellation = default) =>
-        database.Query<Lesson>(Select($"l.member = {member} and l.withdrawn_by <> l.member and l.withdrawn_at > {since}"), cancellation);
+    public Task<IReadOnlyList<Lesson>> WithdrawnFrom(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<Lesson>(
+            Select($"l.member = {member} and l.withdrawn_by <> l.member and l.withdrawn_at > {since}"),
+            cancellation
+        );
 
-    /// <summary>Null if the member is not in the chat. A share shows a lesson only to people who may see it anyway.</summary>
+    /// <summary>
+    /// Null if the member is not in the chat. A share shows a lesson only to people who may see it anyway.
+    /// </summary>
     public async Task<SharedLesson[]?> SharedIn(Actor by, string chat, CancellationToken cancellation = default)
     {
         if (await chats.Since(chat, by.Member, cancellation) is not { } since)
@@ -72,41 +119,67 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         }
 
         var visible = await VisibleTo(by);
-        var shares = await database.Query<SharedLesson>($"""
-            select l.id as lesson, l.title, m.name as shared_by, s.at from {Tables} join lesson_share s on s.lesson = l.id join member m on m.id = s.member
-            where s.node = {Chat.NodeOf(chat)} and s.at >= {since} and {NotWithdrawn} and {visible} order by s.at desc, l.id limit {Paging.Most}
-            """, cancellation);
+        var shares = await database.Query<SharedLesson>(
+            $"""
+            select l.id as lesson, l.title, m.name as shared_by, s.at from {Tables}
+                join lesson_share s on s.lesson = l.id join member m on m.id = s.member
+            where s.node = {Chat.NodeOf(
+                chat
+            )} and s.at >= {since} and {NotWithdrawn} and {visible} order by s.at desc, l.id limit {Paging.Most}
+            """,
+            cancellation
+        );
         return [.. shares.DistinctBy(static share => share.Lesson).Take(Few)];
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await ForOfficer(officer, waiting: true, null, cancellation)).Items.Select(static it => new Matter(MatterKind.Lesson, it.Id, it.Title, it.At, null));
+        (await ForOfficer(officer, waiting: true, null, cancellation)).Items.Select(static it => new Matter(
+            MatterKind.Lesson,
+            it.Id,
+            it.Title,
+            it.At,
+            null
+        ));
 
     internal Task<Lesson?> Get(string id) => database.First<Lesson>(Select($"l.id = {id}"));
 
     internal async Task<bool> HasPlayed(string member, string lesson) =>
-        await database.First<long>($"select count(*) from lesson_listener where lesson = {lesson} and member = {member} and played = 1") > 0;
+        await database.First<long>(
+            $"select count(*) from lesson_listener where lesson = {lesson} and member = {member} and played = 1"
+        ) > 0;
 
-    /// <summary>The member's own groups and branches, then the branches next to theirs, and wherever they shared it before.</summary>
+    /// <summary>
+    /// The member's own groups and branches, then the branches next to theirs, and wherever they shared it before.
+    /// </summary>
     internal async Task<IReadOnlyList<ShareTarget>> Targets(Actor by, string lesson)
     {
         string[] own = [.. (await chats.OfMember(by.Member, default)).Select(static chat => chat.Node)];
         Sql shared = $"select node from lesson_share where lesson = {lesson} and member = {by.Member}";
-        return await database.Query<ShareTarget>($"""
+        return await database.Query<ShareTarget>(
+            $"""
             select id as node, name, case when id in ({shared}) then 1 else 0 end as shared from node
             where id in (
                 select id from node where id in {own} union {shared}
                 union select x.id from node b join node x on x.parent in (b.parent, b.id)
-                where b.id in ({Branches([PlaceOf(by)])}) and x.kind in ('Branch', 'JointBranch') and x.dissolved_at is null)
+                where b.id in ({Branches([
+                PlaceOf(by),
+            ])}) and x.kind in ('Branch', 'JointBranch') and x.dissolved_at is null)
             order by case when id in {own} then 0 else 1 end, name, id limit {Paging.Most}
-            """);
+            """
+        );
     }
 
     /// <summary>The speaker's own branch has nothing to release: it sees the lesson already.</summary>
-    internal Task<IReadOnlyList<LessonReview>> Reviews(Actor by, Lesson lesson) => database.Query<LessonReview>($"""
-        select n.id as node, n.name, coalesce(r.state, {LessonReviewState.Waiting}) as state from node n left join lesson_review r on r.node = n.id and r.lesson = {lesson.Id}
-        where n.id in {LessonRules.PublishesFor(by)} and not (n.id = {lesson.Node} and n.kind in ('Branch', 'JointBranch')) order by n.path
-        """);
+    internal Task<IReadOnlyList<LessonReview>> Reviews(Actor by, Lesson lesson) =>
+        database.Query<LessonReview>(
+            $"""
+            select n.id as node, n.name, coalesce(r.state, {LessonReviewState.Waiting}) as state from node n
+                left join lesson_review r on r.node = n.id and r.lesson = {lesson.Id}
+            where n.id in {LessonRules.PublishesFor(
+                by
+            )} and not (n.id = {lesson.Node} and n.kind in ('Branch', 'JointBranch')) order by n.path
+            """
+        );
 
     /// <summary>The branch in which the member takes part: the host's, with an activity card.</summary>
     internal async Task<string> BranchOf(Actor by) => (await database.First<string>(Branches([PlaceOf(by)])))!;
@@ -114,58 +187,86 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// <summary>Every organisation that publishes for the member.</summary>
     internal async Task<string[]> Levels(Actor by) => [.. (await readers.Of(by, new OwnStudy([], [], []))).Nodes];
 
-    private static string PlaceOf(Actor by) => by.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? by.Node;
+    private static string PlaceOf(Actor by) =>
+        by.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? by.Node;
 
-    private static Sql Branches(string[] nodes) => $"select case when kind = 'Group' then parent else id end from node where id in {nodes}";
+    private static Sql Branches(string[] nodes) =>
+        $"select case when kind = 'Group' then parent else id end from node where id in {nodes}";
 
-    private static Sql By(string member) => $"""
-        l.id in (select id from lesson where member = {member} union all select v.id from study_item t join lesson v on v.item = t.id where t.member = {member})
-        """;
+    private static Sql By(string member) =>
+        $"""
+            l.id in (select id from lesson where member = {member} union all select v.id from study_item t
+                join lesson v on v.item = t.id where t.member = {member})
+            """;
 
     private async Task<Sql> VisibleTo(Actor by)
     {
-        string[] places = [by.Node, .. by.Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat).Select(static it => it.Node)];
+        string[] places =
+        [
+            by.Node,
+            .. by
+                .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
+                .Select(static it => it.Node),
+        ];
         var levels = await Levels(by);
         Sql visible = $"""
             l.id in (select id from lesson where node in ({Branches(places)})
-                union all select lesson from lesson_review where node in {levels} and state = {LessonReviewState.Released})
+                union all select lesson from lesson_review where node in {levels}
+                    and state = {LessonReviewState.Released})
             """;
         return visible;
     }
 
-    private static Sql ReviewableBy(Actor by) => $"""
-        exists (select 1 from node o where o.id in {LessonRules.PublishesFor(by)}
-            and (substr(n.path, 1, length(o.path)) = o.path or exists (select 1 from lesson_review r where r.lesson = l.id and r.node = o.id)))
-        """;
+    private static Sql ReviewableBy(Actor by) =>
+        $"""
+            exists (select 1 from node o where o.id in {LessonRules.PublishesFor(by)}
+                and (substr(n.path, 1, length(o.path)) = o.path or exists (select 1 from lesson_review r
+                    where r.lesson = l.id and r.node = o.id)))
+            """;
 
     // Once a level above has released it, there is nothing left to decide.
-    private static Sql WaitingFor(Actor by) => $"""
-        not ({By(by.Member)}) and l.id in (
-            select r.lesson from lesson_review r join node o on o.id = r.node
-            where r.node in {LessonRules.PublishesFor(by)} and r.state = {LessonReviewState.Waiting} and not exists (
-                select 1 from lesson_review x join node a on a.id = x.node
-                where x.lesson = r.lesson and x.state = {LessonReviewState.Released} and substr(o.path, 1, length(a.path)) = a.path))
-        """;
+    private static Sql WaitingFor(Actor by) =>
+        $"""
+            not ({By(by.Member)}) and l.id in (
+                select r.lesson from lesson_review r join node o on o.id = r.node
+                where r.node in {LessonRules.PublishesFor(
+                by
+            )} and r.state = {LessonReviewState.Waiting} and not exists (
+                    select 1 from lesson_review x join node a on a.id = x.node
+                    where x.lesson = r.lesson and x.state = {LessonReviewState.Released}
+                        and substr(o.path, 1, length(a.path)) = a.path))
+            """;
 
     private async Task<LessonList> List(Sql which, string? after, CancellationToken cancellation)
     {
         Sql older = after is null ? $"" : OlderThan(after);
-        var items = await database.Query<Lesson>(Select($"{which} {older} order by l.at desc, l.id desc limit {Paging.Default}"), cancellation);
+        var items = await database.Query<Lesson>(
+            Select($"{which} {older} order by l.at desc, l.id desc limit {Paging.Default}"),
+            cancellation
+        );
         return new LessonList(items, items.Count == Paging.Default ? items[^1].Id : null);
     }
 
-    private Task<IReadOnlyList<BestLesson>> Best(Sql which, CancellationToken cancellation) => database.Query<BestLesson>($"""
-        select l.id as lesson, l.title, b.month, c.id as node, c.name as node_name, b.at from {Tables} join lesson_best b on b.lesson = l.id join node c on c.id = b.node
-        where {NotWithdrawn} and {which} order by b.month desc, c.path limit {Paging.Default}
-        """, cancellation);
+    private Task<IReadOnlyList<BestLesson>> Best(Sql which, CancellationToken cancellation) =>
+        database.Query<BestLesson>(
+            $"""
+            select l.id as lesson, l.title, b.month, c.id as node, c.name as node_name, b.at from {Tables}
+                join lesson_best b on b.lesson = l.id join node c on c.id = b.node
+            where {NotWithdrawn} and {which} order by b.month desc, c.path limit {Paging.Default}
+            """,
+            cancellation
+        );
 
-    private static Sql Select(Sql which) => $"""
-        select l.id, l.title, l.member, m.name as speaker, l.node, n.name as node_name, n.path, l.media, case when f.content_type = 'video/mp4' then 1 else 0 end as video,
-            f.seconds, l.at, l.item, l.text_author, i.member as text_member, l.released_at,
-            coalesce(l.withdrawn_at, i.withdrawn_at) as withdrawn_at, coalesce(l.withdrawn_why, i.withdrawn_why) as withdrawn_why
-        from {Tables} join member m on m.id = l.member join media f on f.id = l.media
-        where {which}
-        """;
+    private static Sql Select(Sql which) =>
+        $"""
+            select l.id, l.title, l.member, m.name as speaker, l.node, n.name as node_name, n.path, l.media, case
+                when f.content_type = 'video/mp4' then 1 else 0 end as video,
+                f.seconds, l.at, l.item, l.text_author, i.member as text_member, l.released_at,
+                coalesce(l.withdrawn_at, i.withdrawn_at) as withdrawn_at, coalesce(l.withdrawn_why,
+                    i.withdrawn_why) as withdrawn_why
+            from {Tables} join member m on m.id = l.member join media f on f.id = l.media
+            where {which}
+            """;
 
     private static Sql OlderThan(string after) => $"and (l.at, l.id) < (select at, id from lesson where id = {after})";
 }

@@ -11,18 +11,31 @@ public static class LessonRules
 {
     public const int SecondsMost = 300;
     internal const int SharersLeast = 3;
+
     /// <summary>The kind of the live notice that makes pages reload.</summary>
     internal const string Notice = "lesson";
 
-    public static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("y-", StringComparison.Ordinal) && RequestId.IsValid(id);
+    public static bool IsId(string? id) =>
+        id is { Length: 24 } && id.StartsWith("y-", StringComparison.Ordinal) && RequestId.IsValid(id);
 
     /// <summary>The organisations for which somebody releases lessons and calls for them.</summary>
     internal static string[] PublishesFor(Actor actor) =>
-        [.. actor.Offices.Select(static office => office.Node).Distinct().Where(node => StudyRules.AskPublish(actor, node) is null)];
+        [
+            .. actor
+                .Offices.Select(static office => office.Node)
+                .Distinct()
+                .Where(node => StudyRules.AskPublish(actor, node) is null),
+        ];
 
-    internal static bool MayWithdraw(Actor actor, Lesson lesson) => lesson.Member == actor.Member || StudyRules.AskOversee(actor, lesson.Path) is null;
+    internal static bool MayWithdraw(Actor actor, Lesson lesson) =>
+        lesson.Member == actor.Member || StudyRules.AskOversee(actor, lesson.Path) is null;
 
-    internal static LessonTally? Best(IEnumerable<LessonTally> tallies) => tallies.Where(static it => it.Sharers >= SharersLeast)
-        .OrderByDescending(static it => it.Sharers).ThenBy(static it => it.ReachedAt).ThenBy(static it => it.UploadedAt).ThenBy(static it => it.Lesson, StringComparer.Ordinal)
-        .FirstOrDefault();
+    internal static LessonTally? Best(IEnumerable<LessonTally> tallies) =>
+        tallies
+            .Where(static it => it.Sharers >= SharersLeast)
+            .OrderByDescending(static it => it.Sharers)
+            .ThenBy(static it => it.ReachedAt)
+            .ThenBy(static it => it.UploadedAt)
+            .ThenBy(static it => it.Lesson, StringComparer.Ordinal)
+            .FirstOrDefault();
 }

@@ -6,78 +6,121 @@ namespace Grains.Study;
 
 /// <summary>Sending, releasing and withdrawing lessons.</summary>
 public sealed class LessonService(
-    CommandRunner commands, HubDatabase database, LessonQueries lessons, LessonScripts scripts, LessonCalls calls, LessonPoints points, ResumableUploads uploads, MediaStore media)
-    : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    LessonQueries lessons,
+    LessonScripts scripts,
+    LessonCalls calls,
+    LessonPoints points,
+    ResumableUploads uploads,
+    MediaStore media
+) : IFeature, INodeEnds
 {
     /// <summary>The lesson's id is the request's id, so a phone can repeat this until it gets an answer.</summary>
     /// <param name="scratch">An empty stream in which the parts are put together.</param>
-    public Task<Refusal?> Send(Actor by, SendLesson asked, Stream scratch) => commands.Run(by.Member, asked.Id, "send lesson", async now =>
-    {
-        var (id, title) = (asked.Id!, PlainText.Clean(asked.Title));
-        var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
-        var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
-        var refusal = !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
-            : asked.Bytes > ResumableUploads.FileMost ? MediaRefusals.LessonSize
-            : PlainText.CodePoints(title) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
-            : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
-            : asked.Call is not null && caller is null ? LessonRefusals.CallOver
-            : await lessons.Get(id) is not null ? Rulebook.Conflict
-            : null;
-        (refusal, var file) = refusal is null ? await Store(by.Member, id, asked.Bytes, scratch) : (refusal, null);
-        if (refusal is not null)
+    public Task<Refusal?> Send(Actor by, SendLesson asked, Stream scratch) =>
+        commands.Run(by.Member, asked.Id, "send lesson", async now =>
         {
-            return refusal;
-        }
+            var (id, title) = (asked.Id!, PlainText.Clean(asked.Title));
+            var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
+            var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
+            var refusal =
+                !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
+                : asked.Bytes > ResumableUploads.FileMost ? MediaRefusals.LessonSize
+                : PlainText.CodePoints(title) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
+                : asked.Call is not null && caller is null ? LessonRefusals.CallOver
+                : await lessons.Get(id) is not null ? Rulebook.Conflict
+                : null;
+            (refusal, var file) = refusal is null ? await Store(by.Member, id, asked.Bytes, scratch) : (refusal, null);
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var branch = await lessons.BranchOf(by);
-        var above = await database.First<string>($"select case when kind in ('Branch', 'JointBranch') then parent else id end from node where id = {branch}");
-        var changes = new Changes().Audit(LessonActions.Send, branch, id).May(ResumableUploads.Remove(by.Member, id)).Must($"""
-            insert into lesson (id, member, node, title, media, at, item, text_author, call)
-            values ({id}, {by.Member}, {branch}, {title}, {file}, {now}, {asked.Item}, {script?.Author}, {asked.Call})
-            """);
-        foreach (var node in new[] { above, caller == branch ? null : caller }.OfType<string>().Distinct())
-        {
-            changes.Then(await Offer(id, node, now));
-        }
+            var branch = await lessons.BranchOf(by);
+            var above = await database.First<string>(
+                $"select case when kind in ('Branch', 'JointBranch') then parent else id end from node where id = {branch}"
+            );
+            var changes = new Changes()
+                .Audit(LessonActions.Send, branch, id)
+                .May(ResumableUploads.Remove(by.Member, id))
+                .Must(
+                    $"""
+                    insert into lesson (id, member, node, title, media, at, item, text_author, call)
+                    values ({id}, {by.Member}, {branch}, {title}, {file}, {now}, {asked.Item}, {script?.Author},
+                        {asked.Call})
+                    """
+                );
+            foreach (var node in new[] { above, caller == branch ? null : caller }.OfType<string>().Distinct())
+            {
+                changes.Then(await Offer(id, node, now));
+            }
 
-        return changes.Then(await Announce(id, branch)).Tell(by.Member, LessonRules.Notice, id);
-    });
+            return changes.Then(await Announce(id, branch)).Tell(by.Member, LessonRules.Notice, id);
+        });
 
     public async Task<Refusal?> Review(Actor by, string id, ReviewLesson asked)
     {
-        var refusal = await commands.Run(by.Member, asked.RequestId, $"review {id} {asked.Node} {asked.Release}", async now =>
-            await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
-            : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? LessonRefusals.Reviewer
-            : lesson.IsBy(by.Member) ? LessonRefusals.Own
-            : (await Decide(lesson, asked.Node!, asked.Release, now)).Tell(by.Member, LessonRules.Notice, id));
+        var refusal = await commands.Run(
+            by.Member,
+            asked.RequestId,
+            $"review {id} {asked.Node} {asked.Release}",
+            async now =>
+                await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
+                : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? LessonRefusals.Reviewer
+                : lesson.IsBy(by.Member) ? LessonRefusals.Own
+                : (await Decide(lesson, asked.Node!, asked.Release, now)).Tell(by.Member, LessonRules.Notice, id)
+        );
         await points.Settle();
         return refusal;
     }
 
-    /// <summary>The speaker or an officer above takes the lesson away from everybody. Points that it earned stay.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
-    {
-        var why = PlainText.Clean(asked.Why);
-        return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson) ? Rulebook.NotFound
-            : lesson.WithdrawnAt is not null ? new Changes()
-            : PlainText.CodePoints(why) is 0 or > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
-            : (lesson.Member == by.Member ? new Changes() : new Changes().May(new Word(lesson.Member, Urgency.Soon, now).Line))
-                .Must($"update lesson set withdrawn_at = {now}, withdrawn_by = {by.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null")
-                .Then(await Announce(id, lesson.Node))
-                .Audit(LessonActions.Withdraw, lesson.Node, id).Tell(lesson.Member, LessonRules.Notice, id).Tell(by.Member, LessonRules.Notice, id);
-    });
+    /// <summary>
+    /// The speaker or an officer above takes the lesson away from everybody. Points that it earned stay.
+    /// </summary>
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson asked) =>
+        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
+        {
+            var why = PlainText.Clean(asked.Why);
+            return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson)
+                    ? Rulebook.NotFound
+                : lesson.WithdrawnAt is not null ? new Changes()
+                : PlainText.CodePoints(why) is 0 or > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
+                : (
+                    lesson.Member == by.Member
+                        ? new Changes()
+                        : new Changes().May(new Word(lesson.Member, Urgency.Soon, now).Line)
+                )
+                    .Must(
+                        $"update lesson set withdrawn_at = {now}, withdrawn_by = {by.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null"
+                    )
+                    .Then(await Announce(id, lesson.Node))
+                    .Audit(LessonActions.Withdraw, lesson.Node, id)
+                    .Tell(lesson.Member, LessonRules.Notice, id)
+                    .Tell(by.Member, LessonRules.Notice, id);
+        });
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update lesson set node = {into} where node = {node}")
-        .May($"update lesson_call set node = {into} where node = {node}")
-        .May($"update lesson_review set node = {into} where node = {node} and lesson not in (select lesson from lesson_review where node = {into})");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update lesson set node = {into} where node = {node}")
+            .May($"update lesson_call set node = {into} where node = {node}")
+            .May(
+                $"update lesson_review set node = {into} where node = {node} and lesson not in (select lesson from lesson_review where node = {into})"
+            );
 
     /// <summary>Puts a lesson on the desk of an organisation's publishers, unless they have had it before.</summary>
     internal async Task<Changes> Offer(string lesson, string node, DateTimeOffset now)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
-        var changes = new Changes().May($"insert into lesson_review (lesson, node, state, at) values ({lesson}, {node}, {LessonReviewState.Waiting}, {now}) on conflict do nothing");
-        foreach (var officer in await database.Query<string>($"select distinct member from office where node = {node} and role in {roles} and ended_at is null"))
+        var changes = new Changes().May(
+            $"insert into lesson_review (lesson, node, state, at) values ({lesson}, {node}, {LessonReviewState.Waiting}, {now}) on conflict do nothing"
+        );
+        foreach (
+            var officer in await database.Query<string>(
+                $"select distinct member from office where node = {node} and role in {roles} and ended_at is null"
+            )
+        )
         {
             changes.Tell(officer, LessonRules.Notice, lesson);
         }
@@ -85,21 +128,40 @@ public sealed class LessonService(
         return changes;
     }
 
-    /// <summary>Reloads the open pages of a branch or group. In a very large one, the others see the change with their next page.</summary>
-    internal async Task<Changes> Announce(string lesson, string node) => (await database.Query<string>($"""
-        select distinct s.member from node n join membership s on s.node = n.id and s.until is null
-        where n.id = {node} or (n.parent = {node} and n.kind = 'Group') limit {Paging.Most}
-        """)).Aggregate(new Changes(), (changes, member) => changes.Tell(member, LessonRules.Notice, lesson));
+    /// <summary>
+    /// Reloads the open pages of a branch or group. In a very large one, the others see the change with their next
+    /// page.
+    /// </summary>
+    internal async Task<Changes> Announce(string lesson, string node) =>
+        (
+            await database.Query<string>(
+                $"""
+                select distinct s.member from node n join membership s on s.node = n.id and s.until is null
+                where n.id = {node} or (n.parent = {node} and n.kind = 'Group') limit {Paging.Most}
+                """
+            )
+        ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, LessonRules.Notice, lesson));
 
     private async Task<Changes> Decide(Lesson lesson, string node, bool release, DateTimeOffset now)
     {
-        var changes = new Changes().Audit(release ? LessonActions.Release : LessonActions.Decline, node, lesson.Id).Tell(lesson.Member, LessonRules.Notice, lesson.Id).Must($"""
-            insert into lesson_review (lesson, node, state, at) values ({lesson.Id}, {node}, {(release ? LessonReviewState.Released : LessonReviewState.Declined)}, {now})
-            on conflict (lesson, node) do update set state = excluded.state, at = excluded.at
-            """);
-        return !release || lesson.ReleasedAt is not null ? changes : changes
-            .Must($"update lesson set released_at = {now} where id = {lesson.Id} and released_at is null and withdrawn_at is null")
-            .Then(await points.Released(lesson, now));
+        var changes = new Changes()
+            .Audit(release ? LessonActions.Release : LessonActions.Decline, node, lesson.Id)
+            .Tell(lesson.Member, LessonRules.Notice, lesson.Id)
+            .Must(
+                $"""
+                insert into lesson_review (lesson, node, state, at) values ({lesson.Id}, {node}, {(
+                    release ? LessonReviewState.Released : LessonReviewState.Declined
+                )}, {now})
+                on conflict (lesson, node) do update set state = excluded.state, at = excluded.at
+                """
+            );
+        return !release || lesson.ReleasedAt is not null
+            ? changes
+            : changes
+                .Must(
+                    $"update lesson set released_at = {now} where id = {lesson.Id} and released_at is null and withdrawn_at is null"
+                )
+                .Then(await points.Released(lesson, now));
     }
 
     // If the lesson is not committed after all, nothing refers to the file, and the daily clean-up removes it.
@@ -111,7 +173,18 @@ public sealed class LessonService(
         return file.Length != bytes ? (LessonRefusals.Incomplete, null)
             : Recording.Probe(file) is not { } recording ? (MediaRefusals.RecordingType, null)
             : recording.Seconds > LessonRules.SecondsMost ? (MediaRefusals.LessonSize, null)
-            : (null, (await media.SaveAsync(
-                new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0) { Seconds = recording.Seconds, Most = ResumableUploads.FileMost }, file)).Id);
+            : (
+                null,
+                (
+                    await media.SaveAsync(
+                        new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0)
+                        {
+                            Seconds = recording.Seconds,
+                            Most = ResumableUploads.FileMost,
+                        },
+                        file
+                    )
+                ).Id
+            );
     }
 }

@@ -11,21 +11,29 @@ public enum MonthFigure
 {
     /// <summary>Days with a visit.</summary>
     Days,
+
     /// <summary>Columns of the week that were opened, each of the seven once a day.</summary>
     Columns,
+
     /// <summary>Items that were open for at least 5 s, each once a day.</summary>
     Items,
+
     /// <summary>心得 that stand.</summary>
     Reflections,
+
     /// <summary>Own articles that were published.</summary>
     Articles,
+
     /// <summary>Lessons that the member recorded and that were not withdrawn.</summary>
     Lessons,
     Suggestions,
+
     /// <summary>Gatherings in which the member spoke.</summary>
     Spoke,
+
     /// <summary>Sessions at which the member was expected.</summary>
     Expected,
+
     /// <summary>Of those, the ones to which they came.</summary>
     Attended,
 }
@@ -41,7 +49,9 @@ public sealed class MonthOptions
 /// <summary>A month of the hub's calendar. It is written yyyy-MM.</summary>
 public readonly record struct Month(DateOnly First)
 {
-    /// <summary>Months back for which members see their figures and can dispute them. What they are counted from is kept longer.</summary>
+    /// <summary>
+    /// Months back for which members see their figures and can dispute them. What they are counted from is kept longer.
+    /// </summary>
     public const int Back = 6;
     private const string Format = "yyyy-MM";
 
@@ -50,12 +60,15 @@ public readonly record struct Month(DateOnly First)
     public static Month Of(DateOnly day) => new(new DateOnly(day.Year, day.Month, 1));
 
     public static Month? Parse(string? text) =>
-        DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var first) ? new Month(first) : null;
+        DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
+            ? new Month(first)
+            : null;
 
     public Month Add(int months) => new(First.AddMonths(months));
 
     /// <summary>00:00 on the 2nd of the month that follows: on the 1st everybody sees what will be filed.</summary>
-    public DateTimeOffset FreezesAt(HubCalendar calendar) => calendar.At(First.AddMonths(1).AddDays(1), TimeOnly.MinValue);
+    public DateTimeOffset FreezesAt(HubCalendar calendar) =>
+        calendar.At(First.AddMonths(1).AddDays(1), TimeOnly.MinValue);
 
     /// <summary>As it is stored.</summary>
     public string Text => First.ToString(Format, CultureInfo.InvariantCulture);
@@ -78,7 +91,14 @@ public sealed record MonthAddition(string Month, MonthCount[] Figures);
 /// <param name="Filed">It is frozen.</param>
 /// <param name="Figures">Empty: nothing is filed about this person. With everything that was added later.</param>
 /// <param name="Periods">More than one where the member moved.</param>
-public sealed record MonthLine(string Month, DateTimeOffset FreezesAt, bool Filed, MonthCount[] Figures, MonthPeriod[] Periods, MonthAddition[] Later);
+public sealed record MonthLine(
+    string Month,
+    DateTimeOffset FreezesAt,
+    bool Filed,
+    MonthCount[] Figures,
+    MonthPeriod[] Periods,
+    MonthAddition[] Later
+);
 
 /// <summary>One event behind a figure, for the member alone.</summary>
 /// <param name="Title">Of the item or gathering; absent where the reader has cleared it, and for a visit.</param>

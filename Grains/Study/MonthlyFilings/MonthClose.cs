@@ -13,17 +13,28 @@ namespace Grains.Study;
 /// off goes on where it stopped, nothing large is ever in memory, and no room waits long for the database.
 /// </summary>
 public sealed partial class MonthClose(
-    CommandRunner commands, HubDatabase database, MonthFacts facts, FilingPost post, IOptions<MonthOptions> options, HubCalendar calendar, TimeProvider clock,
-    ILogger<MonthClose> log) : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    MonthFacts facts,
+    FilingPost post,
+    IOptions<MonthOptions> options,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ILogger<MonthClose> log
+) : IFeature, IDueSource
 {
     /// <summary>Members whose lines are written together: some 50,000 events.</summary>
     private const int Part = 400;
-    /// <summary>How far back late facts are filed. Older months cannot be counted again, because their reading is deleted.</summary>
+
+    /// <summary>
+    /// How far back late facts are filed. Older months cannot be counted again, because their reading is deleted.
+    /// </summary>
     private const int AdjustedMonths = 11;
     private const int SentAtOnce = 50;
     private static readonly BulkTable Lines = new(
         "month_line",
-        "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, lessons, suggestions, spoke, expected, attended");
+        "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, lessons, suggestions, spoke, expected, attended"
+    );
 
     private Task _running = Task.CompletedTask;
 
@@ -37,7 +48,9 @@ public sealed partial class MonthClose(
         return Task.CompletedTask;
     }
 
-    /// <summary>Closes every month that has ended and sends the filings that are due. Does nothing if there are none.</summary>
+    /// <summary>
+    /// Closes every month that has ended and sends the filings that are due. Does nothing if there are none.
+    /// </summary>
     internal async Task Turn(DateTimeOffset now)
     {
         try
@@ -59,27 +72,64 @@ public sealed partial class MonthClose(
     /// <summary>Freezes a month and files it. Done again, it adds nothing.</summary>
     internal async Task Close(Month month, CancellationToken cancellation = default)
     {
-        if (await database.First<string>($"select month from month_close where month = {month.Text}", cancellation) is not null)
+        if (
+            await database.First<string>($"select month from month_close where month = {month.Text}", cancellation)
+            is not null
+        )
         {
             return;
         }
 
-        var nodes = (await database.Query<MonthNode>($"""
-            select id, kind, path, region, case when dissolved_at is null then 0 else 1 end as dissolved from node where kind not in ('Virtual', 'LifeGroup')
-            """, cancellation)).ToDictionary(static node => node.Id);
-        var last = await database.First<string>($"select max(member) from month_line where month = {month.Text}", cancellation) ?? "";
-        while (await database.Query<string>($"select id from member where id > {last} order by id limit {Part}", cancellation) is { Count: > 0 } members)
+        var nodes = (
+            await database.Query<MonthNode>(
+                $"""
+                select id, kind, path, region, case when dissolved_at is null then 0 else 1 end as dissolved from node
+                    where kind not in ('Virtual', 'LifeGroup')
+                """,
+                cancellation
+            )
+        ).ToDictionary(static node => node.Id);
+        var last = await database.First<string>(
+            $"select max(member) from month_line where month = {month.Text}",
+            cancellation
+        ) ?? "";
+        while (
+            await database.Query<string>(
+                $"select id from member where id > {last} order by id limit {Part}",
+                cancellation
+            )
+                is { Count: > 0 } members
+        )
         {
             var started = clock.GetTimestamp();
             var rows = await Count(month, [.. members], nodes, cancellation);
-            await database.WriteAsync(async (connection, transaction) =>
-            {
-                await database.Bulk.WriteAsync(connection, transaction, Lines, rows.Select(static row => (object?[])
-                [
-                    row.Month, row.Member, row.About, row.Since.Text(), row.Until.Text(), row.Node, row.Centre, row.Office, .. row.Figures.Cast<object?>(),
-                ]), cancellation);
-                return true;
-            }, cancellation);
+            await database.WriteAsync(
+                async (connection, transaction) =>
+                {
+                    await database.Bulk.WriteAsync(
+                        connection,
+                        transaction,
+                        Lines,
+                        rows.Select(static row =>
+                            (object?[])
+                                [
+                                    row.Month,
+                                    row.Member,
+                                    row.About,
+                                    row.Since.Text(),
+                                    row.Until.Text(),
+                                    row.Node,
+                                    row.Centre,
+                                    row.Office,
+                                    .. row.Figures.Cast<object?>(),
+                                ]
+                        ),
+                        cancellation
+                    );
+                    return true;
+                },
+                cancellation
+            );
             last = members[^1];
             // Rooms come first: the close leaves them at least half of the time.
             await Task.Delay(clock.GetElapsedTime(started), cancellation);
@@ -89,34 +139,84 @@ public sealed partial class MonthClose(
     }
 
     /// <summary>The lines of some members, and what is to be added to those that were filed before.</summary>
-    private async Task<List<MonthRow>> Count(Month month, string[] members, Dictionary<string, MonthNode> nodes, CancellationToken cancellation)
+    private async Task<List<MonthRow>> Count(
+        Month month,
+        string[] members,
+        Dictionary<string, MonthNode> nodes,
+        CancellationToken cancellation
+    )
     {
-        var (stays, disputes) = (await facts.Stays(members, month, cancellation), await facts.Disputes(members, cancellation));
-        var spans = stays.SelectMany(its => MonthPlaces.Spans(month, [.. its], calendar).Where(span => nodes.ContainsKey(span.Node)).Select(span => (its.Key, span))).ToList();
+        var (stays, disputes) = (
+            await facts.Stays(members, month, cancellation),
+            await facts.Disputes(members, cancellation)
+        );
+        var spans = stays
+            .SelectMany(its =>
+                MonthPlaces
+                    .Spans(month, [.. its], calendar)
+                    .Where(span => nodes.ContainsKey(span.Node))
+                    .Select(span => (its.Key, span))
+            )
+            .ToList();
         var rows = await Rows(month, $"{month}", spans, disputes, nodes, cancellation);
 
         // The month before is counted again for everybody, older ones only for the few for whom something has changed.
         string[] older = [.. Enumerable.Range(2, AdjustedMonths - 1).Select(back => month.Add(-back).Text)];
-        string[] changed = [.. (await Changed(members, older, cancellation)).Union(disputes.Select(static its => its.Key))];
-        var filed = (await database.Query<MonthRow>($"""
-            select * from month_line where about = {month.Add(-1).Text} and member in {members} and month < {month.Text}
-            union all select * from month_line where about in {older} and member in {changed} and month < {month.Text}
-            order by member, month, since
-            """, cancellation)).ToLookup(static row => row.About);
+        string[] changed =
+        [
+            .. (await Changed(members, older, cancellation)).Union(disputes.Select(static its => its.Key)),
+        ];
+        var filed = (
+            await database.Query<MonthRow>(
+                $"""
+                select * from month_line where about = {month.Add(
+                    -1
+                ).Text} and member in {members} and month < {month.Text}
+                union all select * from month_line where about in {older} and member in {changed}
+                    and month < {month.Text}
+                order by member, month, since
+                """,
+                cancellation
+            )
+        ).ToLookup(static row => row.About);
         foreach (var about in filed)
         {
-            var then = about.Where(static row => row.Month == row.About).Select(static row => (row.Member, new MonthSpan(row.Since, row.Until, row.Node)));
-            var now = (await Rows(Month.Parse(about.Key)!.Value, $"{month}", [.. then], disputes, nodes, cancellation)).ToLookup(static row => row.Member);
+            var then = about
+                .Where(static row => row.Month == row.About)
+                .Select(static row => (row.Member, new MonthSpan(row.Since, row.Until, row.Node)));
+            var now = (
+                await Rows(Month.Parse(about.Key)!.Value, $"{month}", [.. then], disputes, nodes, cancellation)
+            ).ToLookup(static row => row.Member);
             var sent = about.ToLookup(static row => row.Member);
             foreach (var its in now)
             {
                 // What is still disputed waits for the answer.
-                long?[] more = [.. Enum.GetValues<MonthFigure>().Select(it =>
-                    its.Any(row => row.Figures[(int)it] is null) ? 0L : its.Sum(row => row.Figures[(int)it]) - sent[its.Key].Sum(row => row.Figures[(int)it] ?? 0))];
+                long?[] more =
+                [
+                    .. Enum.GetValues<MonthFigure>()
+                        .Select(it =>
+                            its.Any(row => row.Figures[(int)it] is null)
+                                ? 0L
+                                : its.Sum(row => row.Figures[(int)it])
+                                    - sent[its.Key].Sum(row => row.Figures[(int)it] ?? 0)
+                        ),
+                ];
                 if (more.Any(static it => it != 0))
                 {
-                    var (first, place) = (Month.Parse(about.Key)!.Value, rows.FindLast(row => row.Member == its.Key) ?? its.Last());
-                    rows.Add(Row($"{month}", its.Key, about.Key, new MonthSpan(first.First, first.Last, place.Node), (place.Centre, place.Office), more));
+                    var (first, place) = (
+                        Month.Parse(about.Key)!.Value,
+                        rows.FindLast(row => row.Member == its.Key) ?? its.Last()
+                    );
+                    rows.Add(
+                        Row(
+                            $"{month}",
+                            its.Key,
+                            about.Key,
+                            new MonthSpan(first.First, first.Last, place.Node),
+                            (place.Centre, place.Office),
+                            more
+                        )
+                    );
                 }
             }
         }
@@ -132,14 +232,23 @@ public sealed partial class MonthClose(
     {
         var changed = new List<string>();
         Sql lines = $"from month_line where about in {months} and member in {members}";
-        var filed = (await database.Query<MonthCounts>($"""
-            select member, 0 as days, 0 as columns, 0 as items, cast(sum(reflections) as bigint) as reflections, cast(sum(articles) as bigint) as articles,
-                cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
-                cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected, cast(sum(attended) as bigint) as attended
-            {lines} group by member
-            """, cancellation)).ToDictionary(static row => row.Member, static row => row.All);
+        var filed = (
+            await database.Query<MonthCounts>(
+                $"""
+                select member, 0 as days, 0 as columns, 0 as items, cast(sum(reflections) as bigint) as reflections,
+                    cast(sum(articles) as bigint) as articles,
+                    cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
+                    cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected,
+                        cast(sum(attended) as bigint) as attended
+                {lines} group by member
+                """,
+                cancellation
+            )
+        ).ToDictionary(static row => row.Member, static row => row.All);
         var spans = await database.Query<(string Member, DateOnly Since, DateOnly Until)>(
-            $"select member, min(since) as since, max(until) as until {lines} and month = about group by member", cancellation);
+            $"select member, min(since) as since, max(until) as until {lines} and month = about group by member",
+            cancellation
+        );
         foreach (var same in spans.GroupBy(static it => (it.Since, it.Until), static it => it.Member))
         {
             var counted = await facts.Count([.. same], same.Key.Since, same.Key.Until, cancellation, daily: false);
@@ -151,14 +260,35 @@ public sealed partial class MonthClose(
 
     /// <summary>What the facts and the decisions say now about these people, place by place.</summary>
     private async Task<List<MonthRow>> Rows(
-        Month about, string month, List<(string Member, MonthSpan Span)> spans, ILookup<string, MonthDispute> disputes, Dictionary<string, MonthNode> nodes,
-        CancellationToken cancellation)
+        Month about,
+        string month,
+        List<(string Member, MonthSpan Span)> spans,
+        ILookup<string, MonthDispute> disputes,
+        Dictionary<string, MonthNode> nodes,
+        CancellationToken cancellation
+    )
     {
         var rows = new List<MonthRow>();
         foreach (var same in spans.GroupBy(static it => (it.Span.Since, it.Span.Until)))
         {
-            var counts = await facts.Count([.. same.Select(static it => it.Member)], same.Key.Since, same.Key.Until, cancellation);
-            rows.AddRange(same.Select(it => Row(month, it.Member, $"{about}", it.Span, MonthPlaces.Addressees(it.Span.Node, nodes), counts[it.Member])));
+            var counts = await facts.Count(
+                [.. same.Select(static it => it.Member)],
+                same.Key.Since,
+                same.Key.Until,
+                cancellation
+            );
+            rows.AddRange(
+                same.Select(it =>
+                    Row(
+                        month,
+                        it.Member,
+                        $"{about}",
+                        it.Span,
+                        MonthPlaces.Addressees(it.Span.Node, nodes),
+                        counts[it.Member]
+                    )
+                )
+            );
         }
 
         var result = new List<MonthRow>(rows.Count);
@@ -168,39 +298,97 @@ public sealed partial class MonthClose(
             var figures = ordered.ConvertAll(static row => row.Figures);
             MonthLines.Decide($"{about}", disputes[its.Key], figures);
             // The whole line goes to whom the last place belongs.
-            result.AddRange(ordered.Select((row, nth) => Row(
-                month, row.Member, row.About, new MonthSpan(row.Since, row.Until, row.Node), (ordered[^1].Centre, ordered[^1].Office), figures[nth])));
+            result.AddRange(
+                ordered.Select(
+                    (row, nth) =>
+                        Row(
+                            month,
+                            row.Member,
+                            row.About,
+                            new MonthSpan(row.Since, row.Until, row.Node),
+                            (ordered[^1].Centre, ordered[^1].Office),
+                            figures[nth]
+                        )
+                )
+            );
         }
 
         return result;
     }
 
-    private static MonthRow Row(string month, string member, string about, MonthSpan span, (string Centre, string Office) to, long?[] f) =>
-        new(month, member, about, span.Since, span.Until, span.Node, to.Centre, to.Office, f[0], f[1], f[2], f[3], f[4], f[5], f[6], f[7], f[8], f[9]);
+    private static MonthRow Row(
+        string month,
+        string member,
+        string about,
+        MonthSpan span,
+        (string Centre, string Office) to,
+        long?[] f
+    ) =>
+        new(
+            month,
+            member,
+            about,
+            span.Since,
+            span.Until,
+            span.Node,
+            to.Centre,
+            to.Office,
+            f[0],
+            f[1],
+            f[2],
+            f[3],
+            f[4],
+            f[5],
+            f[6],
+            f[7],
+            f[8],
+            f[9]
+        );
 
     private async Task File(Month month, CancellationToken cancellation)
     {
         var at = clock.Now();
-        var addressees = await database.Query<Addressee>($"""
-            select distinct centre as id, centre from month_line where month = {month.Text} union select distinct office, centre from month_line where month = {month.Text} order by 1
-            """, cancellation);
+        var addressees = await database.Query<Addressee>(
+            $"""
+            select distinct centre as id, centre from month_line where month = {month.Text}
+                union select distinct office, centre from month_line where month = {month.Text} order by 1
+            """,
+            cancellation
+        );
         foreach (var to in addressees)
         {
             var previous = await database.First<string>(
-                $"select sha256 from month_file where addressee = {to.Id} and month < {month.Text} order by month desc limit 1", cancellation) ?? "";
-            var head = await Head(month, to.Id == to.Centre ? FilingTo.Centre : FilingTo.County, to.Id, previous, cancellation);
+                $"select sha256 from month_file where addressee = {to.Id} and month < {month.Text} order by month desc limit 1",
+                cancellation
+            ) ?? "";
+            var head = await Head(
+                month,
+                to.Id == to.Centre ? FilingTo.Centre : FilingTo.County,
+                to.Id,
+                previous,
+                cancellation
+            );
             var people = !options.Value.SumsOnly;
             var sha256 = await Hashing.Of((stream, stop) => Write(stream, head, people, stop), cancellation);
             var id = $"{month}/{to.Id}";
-            await Must(new Changes()
-                .May($"""
-                    insert into month_file (month, addressee, people, sha256, previous, format)
-                    values ({month.Text}, {to.Id}, {people}, {sha256}, {previous}, {MonthFile.Format}) on conflict do nothing
-                    """)
-                .May(FilingPost.Queue(id, month.Text, head.To, to.Id, MonthFile.Notice(head, sha256), at)));
+            await Must(
+                new Changes()
+                    .May(
+                        $"""
+                        insert into month_file (month, addressee, people, sha256, previous, format)
+                        values ({month.Text}, {to.Id}, {people}, {sha256}, {previous}, {MonthFile.Format})
+                            on conflict do nothing
+                        """
+                    )
+                    .May(FilingPost.Queue(id, month.Text, head.To, to.Id, MonthFile.Notice(head, sha256), at))
+            );
         }
 
-        await Must(new Changes().Must($"insert into month_close (month, at) values ({month.Text}, {at})").Audit(MonthActions.Close, $"{month}"));
+        await Must(
+            new Changes()
+                .Must($"insert into month_close (month, at) values ({month.Text}, {at})")
+                .Audit(MonthActions.Close, $"{month}")
+        );
     }
 
     private async Task Must(Changes changes)
@@ -214,34 +402,73 @@ public sealed partial class MonthClose(
     /// <summary>Sends the filings that are due. A retry keeps the filing's id.</summary>
     private async Task Send(DateTimeOffset now)
     {
-        foreach (var filing in await database.Query<Filing>($"""
-            select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
-            where next_at <= {now} and sent_to in ('Centre', 'County') order by next_at, id limit {SentAtOnce}
-            """))
+        foreach (
+            var filing in await database.Query<Filing>(
+                $"""
+                select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
+                where next_at <= {now} and sent_to in ('Centre', 'County') order by next_at, id limit {SentAtOnce}
+                """
+            )
+        )
         {
             var month = Month.Parse(filing.Id.Split('/')[0])!.Value;
-            var file = (await database.First<FileRow>($"select people, sha256, previous, format from month_file where month = {month.Text} and addressee = {filing.Addressee}"))!;
-            var head = await Head(month, filing.To, filing.Addressee, file.Previous, default) with { Format = file.Format };
-            var (_, noted) = await post.Send(filing with { File = new FilingFile(file.Sha256, (stream, stop) => Write(stream, head, file.People, stop)) }, now);
+            var file = (
+                await database.First<FileRow>(
+                    $"select people, sha256, previous, format from month_file where month = {month.Text} and addressee = {filing.Addressee}"
+                )
+            )!;
+            var head = await Head(month, filing.To, filing.Addressee, file.Previous, default) with
+            {
+                Format = file.Format,
+            };
+            var (_, noted) = await post.Send(
+                filing with
+                {
+                    File = new FilingFile(file.Sha256, (stream, stop) => Write(stream, head, file.People, stop)),
+                },
+                now
+            );
             await commands.Run(noted);
         }
     }
 
-    private async Task<MonthHead> Head(Month month, FilingTo to, string addressee, string previous, CancellationToken cancellation) =>
-        new(month, to, addressee, previous, await database.Query<MonthSums>($"""
-            select about as month, count(*) as members, cast(sum(disputed) as bigint) as disputed, cast(sum(days) as bigint) as days, cast(sum(columns) as bigint) as columns,
-                cast(sum(items) as bigint) as items, cast(sum(reflections) as bigint) as reflections, cast(sum(articles) as bigint) as articles,
-                cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
-                cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected, cast(sum(attended) as bigint) as attended
-            from (
-                select about, member, max(case when days is null or columns is null or items is null or reflections is null or articles is null or spoke is null
-                        or lessons is null or suggestions is null or expected is null or attended is null then 1 else 0 end) as disputed,
-                    sum(coalesce(days, 0)) as days, sum(coalesce(columns, 0)) as columns, sum(coalesce(items, 0)) as items, sum(coalesce(reflections, 0)) as reflections,
-                    sum(coalesce(lessons, 0)) as lessons, sum(coalesce(suggestions, 0)) as suggestions,
-                    sum(coalesce(articles, 0)) as articles, sum(coalesce(spoke, 0)) as spoke, sum(coalesce(expected, 0)) as expected, sum(coalesce(attended, 0)) as attended
-                from month_line where month = {month.Text} and {Of(to, addressee)} group by about, member) people
-            group by about order by about desc
-            """, cancellation));
+    private async Task<MonthHead> Head(
+        Month month,
+        FilingTo to,
+        string addressee,
+        string previous,
+        CancellationToken cancellation
+    ) =>
+        new(
+            month,
+            to,
+            addressee,
+            previous,
+            await database.Query<MonthSums>(
+                $"""
+                select about as month, count(*) as members, cast(sum(disputed) as bigint) as disputed,
+                    cast(sum(days) as bigint) as days, cast(sum(columns) as bigint) as columns,
+                    cast(sum(items) as bigint) as items, cast(sum(reflections) as bigint) as reflections,
+                        cast(sum(articles) as bigint) as articles,
+                    cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
+                    cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected,
+                        cast(sum(attended) as bigint) as attended
+                from (
+                    select about, member, max(case when days is null or columns is null or items is null
+                        or reflections is null or articles is null or spoke is null
+                            or lessons is null or suggestions is null or expected is null or attended is null then 1
+                                else 0 end) as disputed,
+                        sum(coalesce(days, 0)) as days, sum(coalesce(columns, 0)) as columns,
+                            sum(coalesce(items, 0)) as items, sum(coalesce(reflections, 0)) as reflections,
+                        sum(coalesce(lessons, 0)) as lessons, sum(coalesce(suggestions, 0)) as suggestions,
+                        sum(coalesce(articles, 0)) as articles, sum(coalesce(spoke, 0)) as spoke,
+                            sum(coalesce(expected, 0)) as expected, sum(coalesce(attended, 0)) as attended
+                    from month_line where month = {month.Text} and {Of(to, addressee)} group by about, member) people
+                group by about order by about desc
+                """,
+                cancellation
+            )
+        );
 
     // Each has an index in the order of the file.
     private static Sql Of(FilingTo to, string addressee)
@@ -258,11 +485,22 @@ public sealed partial class MonthClose(
         MonthFile.Write(stream, head, people ? Read(head, cancellation) : null, cancellation);
 
     // One row after the other: a province has more than fit into memory.
-    private async IAsyncEnumerable<MonthRow> Read(MonthHead head, [EnumeratorCancellation] CancellationToken cancellation)
+    private async IAsyncEnumerable<MonthRow> Read(
+        MonthHead head,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
-        await foreach (var row in database.Stream<MonthRow>($"""
-            select * from month_line where month = {head.Month.Text} and {Of(head.To, head.Addressee)} order by member, about, since
-            """, cancellation))
+        await foreach (
+            var row in database.Stream<MonthRow>(
+                $"""
+                select * from month_line where month = {head.Month.Text} and {Of(
+                    head.To,
+                    head.Addressee
+                )} order by member, about, since
+                """,
+                cancellation
+            )
+        )
         {
             yield return row;
         }

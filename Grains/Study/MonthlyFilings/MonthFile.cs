@@ -8,10 +8,28 @@ namespace Grains.Study;
 /// <summary>A row of <c>month_line</c>.</summary>
 [method: ExplicitConstructor]
 internal sealed record MonthRow(
-    string Month, string Member, string About, DateOnly Since, DateOnly Until, string Node, string Centre, string Office, long? Days, long? Columns, long? Items,
-    long? Reflections, long? Articles, long? Lessons, long? Suggestions, long? Spoke, long? Expected, long? Attended)
+    string Month,
+    string Member,
+    string About,
+    DateOnly Since,
+    DateOnly Until,
+    string Node,
+    string Centre,
+    string Office,
+    long? Days,
+    long? Columns,
+    long? Items,
+    long? Reflections,
+    long? Articles,
+    long? Lessons,
+    long? Suggestions,
+    long? Spoke,
+    long? Expected,
+    long? Attended
+)
 {
-    public long?[] Figures => [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
+    public long?[] Figures =>
+        [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
 }
 
 /// <summary>Sums of the lines that an addressee got, for the month itself and for each earlier one that was added to.</summary>
@@ -19,16 +37,36 @@ internal sealed record MonthRow(
 /// <param name="Disputed">People of whom a figure is left out because it was in dispute.</param>
 [method: ExplicitConstructor]
 public sealed record MonthSums(
-    string Month, long Members, long Disputed, long Days, long Columns, long Items, long Reflections, long Articles, long Lessons, long Suggestions,
-    long Spoke, long Expected, long Attended)
+    string Month,
+    long Members,
+    long Disputed,
+    long Days,
+    long Columns,
+    long Items,
+    long Reflections,
+    long Articles,
+    long Lessons,
+    long Suggestions,
+    long Spoke,
+    long Expected,
+    long Attended
+)
 {
-    internal long?[] Figures => [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
+    internal long?[] Figures =>
+        [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
 }
 
 /// <summary>What an addressee's file says about itself.</summary>
 /// <param name="Previous">What the file before it hashes to; empty for the first.</param>
 /// <param name="Format">1 for files from before lessons and suggestions were counted.</param>
-internal sealed record MonthHead(Month Month, FilingTo To, string Addressee, string Previous, IReadOnlyList<MonthSums> Sums, int Format = MonthFile.Format);
+internal sealed record MonthHead(
+    Month Month,
+    FilingTo To,
+    string Addressee,
+    string Previous,
+    IReadOnlyList<MonthSums> Sums,
+    int Format = MonthFile.Format
+);
 
 /// <summary>
 /// The file that is filed of a month: canonical JSON (RFC 8785), so the same lines are always the same bytes. Names of
@@ -39,10 +77,19 @@ internal static class MonthFile
     public const int Format = 2;
     private const int Flushed = 64 * 1024;
     private static readonly (string Name, int At)[] Names =
-        [.. Enum.GetValues<MonthFigure>().Select(static it => (JsonNamingPolicy.CamelCase.ConvertName($"{it}"), (int)it)).OrderBy(static it => it.Item1, StringComparer.Ordinal)];
+    [
+        .. Enum.GetValues<MonthFigure>()
+            .Select(static it => (JsonNamingPolicy.CamelCase.ConvertName($"{it}"), (int)it))
+            .OrderBy(static it => it.Item1, StringComparer.Ordinal),
+    ];
 
     /// <param name="lines">Ordered by member, month and day; null where the policy is to file sums only.</param>
-    public static async Task Write(Stream stream, MonthHead head, IAsyncEnumerable<MonthRow>? lines, CancellationToken cancellation)
+    public static async Task Write(
+        Stream stream,
+        MonthHead head,
+        IAsyncEnumerable<MonthRow>? lines,
+        CancellationToken cancellation
+    )
     {
         await using var json = new Utf8JsonWriter(stream);
         json.WriteStartObject();

@@ -10,7 +10,14 @@ namespace Grains.Study;
 /// <param name="Addressee">The organisation's name.</param>
 /// <param name="Sha256">What the file hashes to, and the one before it in the chain.</param>
 /// <param name="Sums">Of the month itself first, then of earlier months that were added to.</param>
-public sealed record ReceivedMonth(string Month, string Addressee, DateTimeOffset At, string Sha256, string Previous, MonthSums[] Sums);
+public sealed record ReceivedMonth(
+    string Month,
+    string Addressee,
+    DateTimeOffset At,
+    string Sha256,
+    string Previous,
+    MonthSums[] Sums
+);
 
 /// <summary>A transfer that an organisation was told of.</summary>
 /// <param name="Category">As it was on that day. Absent where a whole unit moved.</param>
@@ -20,7 +27,11 @@ public sealed record ReceivedTransfer(DateTimeOffset At, string From, string To,
 public sealed record TransferSums(string Month, long In, long Out);
 
 /// <summary>What was filed with an officer's organisations, the latest first.</summary>
-public sealed record ReceivedFilings(ReceivedMonth[] Months, IReadOnlyList<ReceivedTransfer> Transfers, TransferSums[] Sums);
+public sealed record ReceivedFilings(
+    ReceivedMonth[] Months,
+    IReadOnlyList<ReceivedTransfer> Transfers,
+    TransferSums[] Sums
+);
 
 /// <summary>Reads what organisations of this hub received. No line of a person is in it.</summary>
 public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) : IFeature
@@ -31,32 +42,66 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
     public async Task<ReceivedFilings> Of(string[] nodes, DateTimeOffset now, CancellationToken cancellation = default)
     {
         var since = calendar.At(Month.Of(calendar.DateOf(now)).Add(1 - MonthsShown).First, TimeOnly.MinValue);
-        var months = await database.Query<NoticeRow>($"""
-            select n.name as addressee, i.at, i.body from filing_inbox i join filing f on f.id = i.id join node n on n.id = i.addressee
-            where i.addressee in {nodes} and f.sent_to in ('Centre', 'County') order by f.matter desc, n.name, n.id limit {Paging.Default}
-            """, cancellation);
-        var transfers = await database.Query<TransferRow>($"""
+        var months = await database.Query<NoticeRow>(
+            $"""
+            select n.name as addressee, i.at, i.body from filing_inbox i join filing f on f.id = i.id
+                join node n on n.id = i.addressee
+            where i.addressee in {nodes} and f.sent_to in ('Centre', 'County') order by f.matter desc, n.name,
+                n.id limit {Paging.Default}
+            """,
+            cancellation
+        );
+        var transfers = await database.Query<TransferRow>(
+            $"""
             select i.at, t.source_name as "from", t.target_name as "to", t.members,
                 coalesce((select c.from_category from organisation_change c
-                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at and c.from_category is not null order by c.seq limit 1), m.category, '') as category
-            from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter left join member m on m.id = t.member
-            where i.addressee in {nodes} and f.sent_to in ('Source', 'Target') order by i.at desc, i.id limit {Paging.Default}
-            """, cancellation);
-        var days = await database.Query<DayRow>($"""
-            select (i.at + {(long)calendar.Offset.TotalMilliseconds}) / 86400000 as day, f.sent_to as side, cast(sum(t.members) as bigint) as members
+                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at
+                        and c.from_category is not null order by c.seq limit 1), m.category, '') as category
+            from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter
+                left join member m on m.id = t.member
+            where i.addressee in {nodes} and f.sent_to in ('Source', 'Target')
+                order by i.at desc, i.id limit {Paging.Default}
+            """,
+            cancellation
+        );
+        var days = await database.Query<DayRow>(
+            $"""
+            select (i.at + {(long)
+                calendar.Offset.TotalMilliseconds}) / 86400000 as day, f.sent_to as side, cast(sum(t.members) as bigint) as members
             from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter
             where i.addressee in {nodes} and i.at >= {since} and f.sent_to in ('Source', 'Target') group by 1, 2
-            """, cancellation);
+            """,
+            cancellation
+        );
         return new ReceivedFilings(
-            [.. months.Select(static row => JsonSerializer.Deserialize<NoticeBody>(row.Body, Json)!.Received(row.Addressee, row.At))],
-            [.. transfers.Select(static row => new ReceivedTransfer(row.At, row.From, row.To, row.Category.Length == 0 ? null : Enum.Parse<Category>(row.Category), row.Members))],
             [
-                .. days.GroupBy(static row => Month.Of(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.Day)))).OrderByDescending(static it => it.Key.First)
-                    .Select(static it => new TransferSums($"{it.Key}", Sum(it, FilingTo.Target), Sum(it, FilingTo.Source))),
-            ]);
+                .. months.Select(static row =>
+                    JsonSerializer.Deserialize<NoticeBody>(row.Body, Json)!.Received(row.Addressee, row.At)
+                ),
+            ],
+            [
+                .. transfers.Select(static row => new ReceivedTransfer(
+                    row.At,
+                    row.From,
+                    row.To,
+                    row.Category.Length == 0 ? null : Enum.Parse<Category>(row.Category),
+                    row.Members
+                )),
+            ],
+            [
+                .. days.GroupBy(static row => Month.Of(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.Day))))
+                    .OrderByDescending(static it => it.Key.First)
+                    .Select(static it => new TransferSums(
+                        $"{it.Key}",
+                        Sum(it, FilingTo.Target),
+                        Sum(it, FilingTo.Source)
+                    )),
+            ]
+        );
     }
 
-    private static long Sum(IEnumerable<DayRow> days, FilingTo side) => days.Where(day => day.Side == side).Sum(static day => day.Members);
+    private static long Sum(IEnumerable<DayRow> days, FilingTo side) =>
+        days.Where(day => day.Side == side).Sum(static day => day.Members);
 
     [method: ExplicitConstructor]
     private sealed record NoticeRow(string Addressee, DateTimeOffset At, string Body);
@@ -76,10 +121,24 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
 
     private sealed record NoticeSums(long Disputed, Dictionary<string, long> Figures, long Members, string Month)
     {
-        public MonthSums Read() => new(
-            Month, Members, Disputed, Of(MonthFigure.Days), Of(MonthFigure.Columns), Of(MonthFigure.Items), Of(MonthFigure.Reflections), Of(MonthFigure.Articles),
-            Of(MonthFigure.Lessons), Of(MonthFigure.Suggestions), Of(MonthFigure.Spoke), Of(MonthFigure.Expected), Of(MonthFigure.Attended));
+        public MonthSums Read() =>
+            new(
+                Month,
+                Members,
+                Disputed,
+                Of(MonthFigure.Days),
+                Of(MonthFigure.Columns),
+                Of(MonthFigure.Items),
+                Of(MonthFigure.Reflections),
+                Of(MonthFigure.Articles),
+                Of(MonthFigure.Lessons),
+                Of(MonthFigure.Suggestions),
+                Of(MonthFigure.Spoke),
+                Of(MonthFigure.Expected),
+                Of(MonthFigure.Attended)
+            );
 
-        private long Of(MonthFigure figure) => Figures.GetValueOrDefault(JsonNamingPolicy.CamelCase.ConvertName($"{figure}"));
+        private long Of(MonthFigure figure) =>
+            Figures.GetValueOrDefault(JsonNamingPolicy.CamelCase.ConvertName($"{figure}"));
     }
 }

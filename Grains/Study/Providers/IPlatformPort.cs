@@ -5,8 +5,10 @@ public enum Platform
 {
     /// <summary>微信公众号</summary>
     WeChat,
+
     /// <summary>微博</summary>
     Weibo,
+
     /// <summary>视频号</summary>
     Video,
 }
@@ -16,24 +18,44 @@ public enum Platform
 /// <param name="Correction">Why this version replaces the one before; empty for the first.</param>
 /// <param name="Pictures">The JPEGs that the body names, by id.</param>
 public sealed record PlatformText(
-    string Node, long Version, string Title, string Body, string Author, string Source, string Link, string Editor, string Correction, IReadOnlyDictionary<string, byte[]> Pictures);
+    string Node,
+    long Version,
+    string Title,
+    string Body,
+    string Author,
+    string Source,
+    string Link,
+    string Editor,
+    string Correction,
+    IReadOnlyDictionary<string, byte[]> Pictures
+);
 
 /// <summary>How a call to a platform ended.</summary>
 public enum PlatformOutcome
 {
     Done,
+
     /// <summary>The platform does not accept this text, and nothing has changed there.</summary>
     Refused,
+
     /// <summary>The post is there, and can only be changed or removed by hand.</summary>
     Locked,
+
     /// <summary>A limit, a fault or no answer. The call may have taken effect.</summary>
     TryLater,
 }
 
 /// <param name="Note">The platform's reason.</param>
-public sealed record PlatformAnswer(PlatformOutcome Outcome, string? Url = null, string? Note = null, TimeSpan? RetryAfter = null);
+public sealed record PlatformAnswer(
+    PlatformOutcome Outcome,
+    string? Url = null,
+    string? Note = null,
+    TimeSpan? RetryAfter = null
+);
 
-/// <summary>The way to other platforms. Both calls are safe to repeat: one id is one post, and a removed id never comes back.</summary>
+/// <summary>
+/// The way to other platforms. Both calls are safe to repeat: one id is one post, and a removed id never comes back.
+/// </summary>
 public interface IPlatformPort
 {
     bool IsOn { get; }

@@ -6,7 +6,9 @@ using Microsoft.Extensions.Options;
 
 namespace Grains.Study;
 
-/// <summary>The gateway that holds the organisation's accounts on other platforms. Without it, none are offered.</summary>
+/// <summary>
+/// The gateway that holds the organisation's accounts on other platforms. Without it, none are offered.
+/// </summary>
 [Section("Platforms", Applies.OnServer)]
 public sealed class PlatformOptions : IChannelSettings
 {
@@ -16,10 +18,12 @@ public sealed class PlatformOptions : IChannelSettings
     /// <summary>Sent as a bearer token.</summary>
     public string Secret { get; set; } = "";
 
-    internal static bool IsSafe(Uri address) => address is { IsAbsoluteUri: true } and ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true });
+    internal static bool IsSafe(Uri address) =>
+        address is { IsAbsoluteUri: true } and ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true });
 
     IEnumerable<string> IChannelSettings.Faults(string name) =>
-        SettingFaults.Missing(name, (nameof(Gateway), Gateway is not null), (nameof(Secret), Secret.Length > 0))
+        SettingFaults
+            .Missing(name, (nameof(Gateway), Gateway is not null), (nameof(Secret), Secret.Length > 0))
             .Concat(Gateway is null || IsSafe(Gateway) ? [] : [$"{name}:{nameof(Gateway)} has to begin with https://"]);
 }
 
@@ -30,7 +34,8 @@ public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeatur
 
     public bool IsOn => options.Value.Gateway is not null;
 
-    public Task<PlatformAnswer> Publish(Platform platform, string id, PlatformText text) => Call(HttpMethod.Put, platform, id, JsonContent.Create(text));
+    public Task<PlatformAnswer> Publish(Platform platform, string id, PlatformText text) =>
+        Call(HttpMethod.Put, platform, id, JsonContent.Create(text));
 
     public Task<PlatformAnswer> Remove(Platform platform, string id) => Call(HttpMethod.Delete, platform, id, null);
 
@@ -41,12 +46,18 @@ public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeatur
             return new PlatformAnswer(PlatformOutcome.TryLater);
         }
 
-        using var request = new HttpRequestMessage(method, $"{gateway.AbsoluteUri.TrimEnd('/')}/{platform}/{id}") { Content = content };
+        using var request = new HttpRequestMessage(method, $"{gateway.AbsoluteUri.TrimEnd('/')}/{platform}/{id}")
+        {
+            Content = content,
+        };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", options.Value.Secret);
         try
         {
             using var response = await Http.SendAsync(request);
-            var reply = response.Content.Headers.ContentType?.MediaType == "application/json" ? await response.Content.ReadFromJsonAsync<Reply>() : null;
+            var reply =
+                response.Content.Headers.ContentType?.MediaType == "application/json"
+                    ? await response.Content.ReadFromJsonAsync<Reply>()
+                    : null;
             var outcome = response.StatusCode switch
             {
                 HttpStatusCode.Conflict => PlatformOutcome.Locked,
@@ -54,8 +65,13 @@ public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeatur
                 _ => response.IsSuccessStatusCode ? PlatformOutcome.Done : PlatformOutcome.TryLater,
             };
             return new PlatformAnswer(
-                outcome, reply?.Url is { } url && PlatformOptions.IsSafe(url) ? url.AbsoluteUri : null,
-                reply?.Note is { } note ? string.Concat(PlainText.Clean(note).EnumerateRunes().Take(StudyRules.ReasonCodePoints)) : null, response.Headers.RetryAfter?.Delta);
+                outcome,
+                reply?.Url is { } url && PlatformOptions.IsSafe(url) ? url.AbsoluteUri : null,
+                reply?.Note is { } note
+                    ? string.Concat(PlainText.Clean(note).EnumerateRunes().Take(StudyRules.ReasonCodePoints))
+                    : null,
+                response.Headers.RetryAfter?.Delta
+            );
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException or JsonException)
         {

@@ -10,8 +10,10 @@ public enum PostState
     /// <summary>The post, its correction or its removal is on the way.</summary>
     Pending,
     Published,
+
     /// <summary>The platform did not accept it. Nothing is there.</summary>
     Refused,
+
     /// <summary>An outdated or withdrawn text may still be there, and an officer has to remove it.</summary>
     RemoveByHand,
     Removed,
@@ -29,53 +31,103 @@ public sealed record PlatformsView(bool MayPost, IReadOnlyList<PlatformPost> Pos
 public sealed record OnPlatform(string? RequestId, Platform? Platform);
 
 /// <summary>What officers decide about other platforms. <see cref="PlatformSync"/> carries it out.</summary>
-public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port) : IFeature, IDesk
+public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
+    : IFeature,
+        IDesk
 {
     public async Task<PlatformsView?> Of(Actor by, string id, CancellationToken cancellation = default) =>
-        await study.Open(by, id, cancellation) is not { } item ? null : new PlatformsView(
-            await AskPost(by, item) is null,
-            await database.Query<PlatformPost>($"select platform, state, url, note from study_post where item = {id} order by platform", cancellation));
+        await study.Open(by, id, cancellation) is not { } item
+            ? null
+            : new PlatformsView(
+                await AskPost(by, item) is null,
+                await database.Query<PlatformPost>(
+                    $"select platform, state, url, note from study_post where item = {id} order by platform",
+                    cancellation
+                )
+            );
 
     /// <summary>Changes nothing while an earlier post may still be there.</summary>
-    public Task<Refusal?> Post(Actor by, string id, OnPlatform asked) => Run(by, id, asked, StudyActions.Post, async (item, platform, now) =>
-        await AskPost(by, item) is { } refusal ? refusal : new Changes()
-            .May($"delete from study_post where item = {id} and platform = {platform} and state in ({PostState.Refused}, {PostState.Removed})")
-            .May($"""
-                insert into study_post (item, platform, id, state, changed_at, next_at) values ({id}, {platform}, {Ids.New("o-")}, {PostState.Pending}, {now}, {now})
-                on conflict do nothing
-                """));
+    public Task<Refusal?> Post(Actor by, string id, OnPlatform asked) =>
+        Run(by, id, asked, StudyActions.Post, async (item, platform, now) => await AskPost(by, item) is { } refusal
+                ? refusal
+                : new Changes()
+                    .May(
+                        $"delete from study_post where item = {id} and platform = {platform} and state in ({PostState.Refused}, {PostState.Removed})"
+                    )
+                    .May(
+                        $"""
+                        insert into study_post (item, platform, id, state, changed_at, next_at) values ({id}, {platform}, {Ids.New(
+                            "o-"
+                        )}, {PostState.Pending}, {now}, {now})
+                        on conflict do nothing
+                        """
+                    ));
 
-    public Task<Refusal?> ConfirmRemoved(Actor by, string id, OnPlatform asked) => Run(by, id, asked, StudyActions.PostRemoved, async (_, platform, now) =>
-    {
-        Sql listed = $"item = {id} and platform = {platform} and state = {PostState.RemoveByHand}";
-        return await database.First<long>($"select count(*) from study_post where {listed}") == 0 ? StudyRefusals.Stage
-            : new Changes().Must($"update study_post set state = {PostState.Removed}, note = null, next_at = null, changed_at = {now}, revision = revision + 1 where {listed}");
-    });
+    public Task<Refusal?> ConfirmRemoved(Actor by, string id, OnPlatform asked) =>
+        Run(by, id, asked, StudyActions.PostRemoved, async (_, platform, now) =>
+        {
+            Sql listed = $"item = {id} and platform = {platform} and state = {PostState.RemoveByHand}";
+            return await database.First<long>($"select count(*) from study_post where {listed}") == 0
+                ? StudyRefusals.Stage
+                : new Changes().Must(
+                    $"update study_post set state = {PostState.Removed}, note = null, next_at = null, changed_at = {now}, revision = revision + 1 where {listed}"
+                );
+        });
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        string[] own = [.. officer.Offices.Where(static it => StudyRules.Publishers.Contains(it.Role)).Select(static it => it.Node)];
-        return own.Length == 0 ? [] : (await database.Query<(string Id, string Title, DateTimeOffset Since)>($"""
-            select i.id, i.title, min(p.changed_at) as since from study_post p join study_item i on i.id = p.item
-            where p.state = 'RemoveByHand' and i.node in {own} group by i.id, i.title order by since limit {Paging.Most}
-            """, cancellation)).Select(static it => new Matter(MatterKind.Platform, it.Id, it.Title, it.Since, null));
+        string[] own =
+        [
+            .. officer.Offices.Where(static it => StudyRules.Publishers.Contains(it.Role)).Select(static it => it.Node),
+        ];
+        return own.Length == 0
+            ? []
+            : (
+                await database.Query<(string Id, string Title, DateTimeOffset Since)>(
+                    $"""
+                    select i.id, i.title, min(p.changed_at) as since from study_post p
+                        join study_item i on i.id = p.item
+                    where p.state = 'RemoveByHand' and i.node in {own} group by i.id, i.title
+                        order by since limit {Paging.Most}
+                    """,
+                    cancellation
+                )
+            ).Select(static it => new Matter(MatterKind.Platform, it.Id, it.Title, it.Since, null));
     }
 
     /// <summary>Committed with every correction and withdrawal, so that no restart can lose one.</summary>
-    internal static Sql Follow(string item, DateTimeOffset now) => $"""
-        update study_post set state = {PostState.Pending}, note = null, attempts = 0, changed_at = {now}, next_at = {now}, revision = revision + 1
-        where item = {item} and state not in ({PostState.Refused}, {PostState.Removed})
-        """;
+    internal static Sql Follow(string item, DateTimeOffset now) =>
+        $"""
+            update study_post set state = {PostState.Pending}, note = null, attempts = 0, changed_at = {now},
+                next_at = {now}, revision = revision + 1
+            where item = {item} and state not in ({PostState.Refused}, {PostState.Removed})
+            """;
 
     // The released text has to be open: a tick in the draft has not been reviewed.
-    private async Task<Refusal?> AskPost(Actor by, WorkingItem item) => StudyRules.AskPublish(by, item.Node)
-        ?? (item.WithdrawnAt is not null || await database.First<long>($"select count(*) from study_text where item = {item.Id} and version = {item.Version} and open = 1") == 0
-            ? StudyRefusals.NotOpen
-            : port.IsOn ? null : StudyRefusals.NoPlatforms);
+    private async Task<Refusal?> AskPost(Actor by, WorkingItem item) =>
+        StudyRules.AskPublish(by, item.Node)
+        ?? (
+            item.WithdrawnAt is not null
+            || await database.First<long>(
+                $"select count(*) from study_text where item = {item.Id} and version = {item.Version} and open = 1"
+            ) == 0
+                ? StudyRefusals.NotOpen
+            : port.IsOn ? null
+            : StudyRefusals.NoPlatforms
+        );
 
-    private Task<Refusal?> Run(Actor by, string id, OnPlatform asked, string action, Func<WorkingItem, Platform, DateTimeOffset, Task<Changes>> decide) =>
-        commands.Run(by.Member, asked.RequestId, $"{action} {id} {asked.Platform}", async now =>
-            await study.Open(by, id) is not { } item ? Rulebook.NotFound
+    private Task<Refusal?> Run(
+        Actor by,
+        string id,
+        OnPlatform asked,
+        string action,
+        Func<WorkingItem, Platform, DateTimeOffset, Task<Changes>> decide
+    ) => commands.Run(by.Member, asked.RequestId, $"{action} {id} {asked.Platform}", async now => await study.Open(
+                by,
+                id
+            )
+                is not { } item
+                ? Rulebook.NotFound
             : asked.Platform is not { } platform || !Enum.IsDefined(platform) ? Rulebook.Invalid
             : await study.Told((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item));
 }

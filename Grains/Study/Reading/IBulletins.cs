@@ -6,7 +6,12 @@ namespace Grains.Study;
 public interface IBulletins
 {
     /// <summary>Those of the member's organisations that were published in this time.</summary>
-    Task<IReadOnlyList<BulletinLine>> Between(Actor by, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation);
+    Task<IReadOnlyList<BulletinLine>> Between(
+        Actor by,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellation
+    );
 }
 
 /// <param name="At">When it was published; absent for a draft.</param>

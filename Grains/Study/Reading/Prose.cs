@@ -16,14 +16,27 @@ public static partial class Prose
     private const int LeadMost = 70;
     private const int MaxAlt = 100;
 
-    /// <summary>The words alone: without marks, addresses and rules of tables. What others copy from a text is compared with this.</summary>
+    /// <summary>
+    /// The words alone: without marks, addresses and rules of tables. What others copy from a text is compared with
+    /// this.
+    /// </summary>
     public static string Plain(string text) =>
-        Link().Replace(Rule().Replace(Mark().Replace(Picture().Replace(text, ""), ""), ""), "$1").Replace("**", "", StringComparison.Ordinal).Replace('|', ' ');
+        Link()
+            .Replace(Rule().Replace(Mark().Replace(Picture().Replace(text, ""), ""), ""), "$1")
+            .Replace("**", "", StringComparison.Ordinal)
+            .Replace('|', ' ');
 
     /// <summary>How it begins: whole sentences where they fit.</summary>
     public static string Lead(string text)
     {
-        var first = Plain(text.Split('\n').FirstOrDefault(static line => line.Length > 0 && line[0] is not ('#' or '|') && !Picture().IsMatch(line)) ?? "").Trim();
+        var first = Plain(
+                text.Split('\n')
+                    .FirstOrDefault(static line =>
+                        line.Length > 0 && line[0] is not ('#' or '|') && !Picture().IsMatch(line)
+                    )
+                    ?? ""
+            )
+            .Trim();
         if (PlainText.CodePoints(first) <= LeadMost)
         {
             return first;
@@ -37,7 +50,13 @@ public static partial class Prose
     public static int Minutes(string text) => Math.Max(1, (PlainText.CodePoints(Plain(text)) + Pace - 1) / Pace);
 
     public static IEnumerable<ProsePicture> Pictures(string text) =>
-        Picture().Matches(text).Select(static it => new ProsePicture(it.Groups[1].Value, int.Parse(it.Groups[2].Value, null), int.Parse(it.Groups[3].Value, null)));
+        Picture()
+            .Matches(text)
+            .Select(static it => new ProsePicture(
+                it.Groups[1].Value,
+                int.Parse(it.Groups[2].Value, null),
+                int.Parse(it.Groups[3].Value, null)
+            ));
 
     /// <param name="alt">What a screen reader says instead.</param>
     public static string PictureLine(ProsePicture picture, string alt) =>
@@ -47,9 +66,15 @@ public static partial class Prose
     public static bool LinksAreSafe(string text) => Link().Matches(text).All(static it => IsSafe(it.Groups[2].Value));
 
     public static bool IsSafe(string link) =>
-        link.Length <= 1_000 && Uri.TryCreate(link, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps && address.UserInfo.Length == 0;
+        link.Length <= 1_000
+        && Uri.TryCreate(link, UriKind.Absolute, out var address)
+        && address.Scheme == Uri.UriSchemeHttps
+        && address.UserInfo.Length == 0;
 
-    [GeneratedRegex(@"^[^\S\n]*!\[[^\]\n]*\]\((p-[\w-]{22}) ([0-9]{1,4})x([0-9]{1,4})\)[^\S\n]*$", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^[^\S\n]*!\[[^\]\n]*\]\((p-[\w-]{22}) ([0-9]{1,4})x([0-9]{1,4})\)[^\S\n]*$",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Picture();
 
     [GeneratedRegex(@"^(#{1,2}|-|>) |\[\^[0-9]+\]:?", RegexOptions.Multiline)]

@@ -8,10 +8,13 @@ namespace Grains.Study;
 /// <param name="Why">Shown once the question was answered.</param>
 public sealed record QuizQuestion(string Id, string Text, string[] Options, int Right, string Why);
 
-/// <summary>Five questions a day: what makes a question, what a round earns, and when a mistake comes back. Pure.</summary>
+/// <summary>
+/// Five questions a day: what makes a question, what a round earns, and when a mistake comes back. Pure.
+/// </summary>
 public static class QuizRules
 {
     public const int Round = 5;
+
     /// <summary>After the first round whoever likes goes on, up to here.</summary>
     public const int RoundsMost = 4;
     public const int QuestionsMost = 10;
@@ -19,11 +22,18 @@ public static class QuizRules
     public const int TextCodePoints = 200;
     private const int OptionsLeast = 2;
     private const int EnoughPercent = 60;
-    /// <summary>Days until a question comes back: after the wrong answer, and after each right one that follows it.</summary>
+
+    /// <summary>
+    /// Days until a question comes back: after the wrong answer, and after each right one that follows it.
+    /// </summary>
     private static readonly int[] Back = [1, 7, 30];
 
     /// <summary>What a finished first round earns: 2 if all answers are right, 1 if 60 % are.</summary>
-    public static int Points(int right, int asked) => asked == 0 ? 0 : right == asked ? 2 : right * 100 >= asked * EnoughPercent ? 1 : 0;
+    public static int Points(int right, int asked) =>
+        asked == 0 ? 0
+        : right == asked ? 2
+        : right * 100 >= asked * EnoughPercent ? 1
+        : 0;
 
     /// <summary>When a question comes back that was wrong once; null: it does not.</summary>
     /// <param name="step">How often it was right since.</param>
@@ -35,19 +45,47 @@ public static class QuizRules
         QuizQuestion[] cleaned =
         [
             .. (typed ?? []).Select(static it => new QuizQuestion(
-                it?.Id ?? "", PlainText.Clean(it?.Text), [.. (it?.Options ?? []).Select(static option => PlainText.Clean(option))], it?.Right ?? 0, PlainText.Clean(it?.Why))),
+                it?.Id ?? "",
+                PlainText.Clean(it?.Text),
+                [.. (it?.Options ?? []).Select(static option => PlainText.Clean(option))],
+                it?.Right ?? 0,
+                PlainText.Clean(it?.Why)
+            )),
         ];
-        return cleaned.Length <= QuestionsMost && cleaned.DistinctBy(static it => it.Id).Count() == cleaned.Length
-            && cleaned.All(static it => RequestId.IsValid(it.Id) && it.Options.Length <= OptionsMost
-                && it.Options.Append(it.Text).Append(it.Why).All(static text => PlainText.CodePoints(text) <= TextCodePoints)) ? cleaned : null;
+        return
+            cleaned.Length <= QuestionsMost
+            && cleaned.DistinctBy(static it => it.Id).Count() == cleaned.Length
+            && cleaned.All(static it =>
+                RequestId.IsValid(it.Id)
+                && it.Options.Length <= OptionsMost
+                && it.Options.Append(it.Text)
+                    .Append(it.Why)
+                    .All(static text => PlainText.CodePoints(text) <= TextCodePoints)
+            )
+            ? cleaned
+            : null;
     }
 
-    /// <summary>Whether these can be asked: each with at least two different options, the right one among them, and why it is right.</summary>
-    public static Refusal? AskReady(IEnumerable<QuizQuestion> questions) => questions.All(static it =>
-        it.Text.Length > 0 && it.Why.Length > 0 && it.Options.Length >= OptionsLeast && it.Right >= 0 && it.Right < it.Options.Length
-        && it.Options.All(static option => option.Length > 0) && it.Options.Distinct().Count() == it.Options.Length) ? null : StudyRefusals.Question;
+    /// <summary>
+    /// Whether these can be asked: each with at least two different options, the right one among them, and why it is
+    /// right.
+    /// </summary>
+    public static Refusal? AskReady(IEnumerable<QuizQuestion> questions) =>
+        questions.All(static it =>
+            it.Text.Length > 0
+            && it.Why.Length > 0
+            && it.Options.Length >= OptionsLeast
+            && it.Right >= 0
+            && it.Right < it.Options.Length
+            && it.Options.All(static option => option.Length > 0)
+            && it.Options.Distinct().Count() == it.Options.Length
+        )
+            ? null
+            : StudyRefusals.Question;
 
-    public static string Write(QuizQuestion[] questions) => questions.Length == 0 ? "" : JsonSerializer.Serialize(questions);
+    public static string Write(QuizQuestion[] questions) =>
+        questions.Length == 0 ? "" : JsonSerializer.Serialize(questions);
 
-    public static QuizQuestion[] Read(string questions) => questions.Length == 0 ? [] : JsonSerializer.Deserialize<QuizQuestion[]>(questions)!;
+    public static QuizQuestion[] Read(string questions) =>
+        questions.Length == 0 ? [] : JsonSerializer.Deserialize<QuizQuestion[]>(questions)!;
 }

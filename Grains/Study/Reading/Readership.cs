@@ -11,11 +11,36 @@ namespace Grains.Study;
 /// <param name="Read">The version that the member has opened; 0: none.</param>
 /// <param name="Place">How far down they got, in thousandths.</param>
 public sealed record StudyBrief(
-    string Id, StudyColumn Column, string Title, string Lead, string Node, string NodeName, int Level, DateTimeOffset At, int Minutes, long Version, long Read, int Place)
+    string Id,
+    StudyColumn Column,
+    string Title,
+    string Lead,
+    string Node,
+    string NodeName,
+    int Level,
+    DateTimeOffset At,
+    int Minutes,
+    long Version,
+    long Read,
+    int Place
+)
 {
     /// <summary>As who has not opened it sees it.</summary>
     public static StudyBrief Of(Placed item) =>
-        new(item.Id, item.Column, item.Title, item.Lead, item.Node, item.NodeName, item.Level, item.At, item.Minutes, item.Version, 0, 0);
+        new(
+            item.Id,
+            item.Column,
+            item.Title,
+            item.Lead,
+            item.Node,
+            item.NodeName,
+            item.Level,
+            item.At,
+            item.Minutes,
+            item.Version,
+            0,
+            0
+        );
 }
 
 /// <summary>A week as one member sees it: each item once, the newest day first, within a day the higher level first.</summary>
@@ -29,8 +54,17 @@ public sealed record StudyBrief(
 /// <param name="Interests">The member's topics as words, to find matching activities.</param>
 /// <param name="RemindAt">Today's reading reminder, if the member has set one.</param>
 public sealed record StudyWeek(
-    DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies, string[] OnTopic,
-    string[]? Interests = null, DateTimeOffset? RemindAt = null)
+    DateOnly Monday,
+    int Number,
+    StudyBrief[] Items,
+    StudyBrief[] Urgent,
+    StudyBrief[] Corrected,
+    StudyBrief? Pick,
+    StudyReply[] Replies,
+    string[] OnTopic,
+    string[]? Interests = null,
+    DateTimeOffset? RemindAt = null
+)
 {
     /// <summary>Their titles stand under 动态.</summary>
     public IReadOnlyList<BulletinLine>? Bulletins { get; init; }
@@ -39,7 +73,14 @@ public sealed record StudyWeek(
 /// <summary>A page with one item.</summary>
 /// <param name="Text">Absent where it was withdrawn.</param>
 /// <param name="Studio">The studio that wrote it, where one did.</param>
-public sealed record StudyPage(StudyBrief Item, StudyText? Text, string? Studio, string? StudioName, DateTimeOffset? WithdrawnAt, string? WithdrawnWhy);
+public sealed record StudyPage(
+    StudyBrief Item,
+    StudyText? Text,
+    string? Studio,
+    string? StudioName,
+    DateTimeOffset? WithdrawnAt,
+    string? WithdrawnWhy
+);
 
 /// <summary>The member has opened a text, or leaves it at <paramref name="Place"/> thousandths.</summary>
 public sealed record ReadItem(long Version, int Place);
@@ -55,12 +96,27 @@ public sealed record FollowedNode(string Id, string Name, bool Follows);
 public sealed record StudyChoices(StudyTopic[] Topics, IReadOnlyList<FollowedNode> Nodes);
 
 /// <summary>A member's own article.</summary>
-public sealed record SendArticle(string? RequestId, string? Id, string? Node, StudyColumn? Column, string? Title, string? Body);
+public sealed record SendArticle(
+    string? RequestId,
+    string? Id,
+    string? Node,
+    StudyColumn? Column,
+    string? Title,
+    string? Body
+);
 
 /// <param name="DueAt">Until when there is to be an answer.</param>
 /// <param name="Answer">Why it is not published.</param>
 [method: ExplicitConstructor]
-public sealed record OwnArticle(string Id, string Title, string NodeName, StudyStage Stage, DateTimeOffset DueAt, string Answer, long Version);
+public sealed record OwnArticle(
+    string Id,
+    string Title,
+    string NodeName,
+    StudyStage Stage,
+    DateTimeOffset DueAt,
+    string Answer,
+    long Version
+);
 
 /// <summary>A studio's page.</summary>
 public sealed record StudioPage(StudioRow Studio, StudyBrief[] Items);
@@ -78,13 +134,22 @@ internal sealed record Reading(IReadOnlyList<string> Nodes, IReadOnlySet<string>
 
 /// <summary>What members read, and what they have chosen, opened and sent in.</summary>
 public sealed class Readership(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Shelves shelves, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock, IBulletins published) : IFeature, IInterests, IStudyMaterial
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    Shelves shelves,
+    HubCalendar calendar,
+    WorkingDays workingDays,
+    TimeProvider clock,
+    IBulletins published
+) : IFeature, IInterests, IStudyMaterial
 {
     private const int NodesMost = 100;
     private const int RecentWeeks = 4;
     private const int PlaceMost = 1_000;
     private const int RepliesMost = 3;
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
+
     /// <summary>How long what somebody wrote is looked at for answers, and how long an answer is new.</summary>
     private static readonly TimeSpan Answerable = TimeSpan.FromDays(30);
     private static readonly TimeSpan Fresh = TimeSpan.FromDays(3);
@@ -99,44 +164,80 @@ public sealed class Readership(
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
         // One that is published on a Sunday is still news on Monday.
         var bulletins = await published.Between(
-            by, calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue), calendar.At(first.AddDays(7), TimeOnly.MinValue), cancellation);
+            by,
+            calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue),
+            calendar.At(first.AddDays(7), TimeOnly.MinValue),
+            cancellation
+        );
         if (monday is not null)
         {
-            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], []) { Bulletins = bulletins };
+            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], [])
+            {
+                Bulletins = bulletins,
+            };
         }
 
-        var urgent = Merge((await shelves.Today()).Urgent, reading, now).Where(it => it.UrgentAt > now - Shelves.UrgentFor && !own.Opened.ContainsKey(it.Id));
-        var corrected = await Task.WhenAll(own.Opened.Values.Where(static it => it.Now > it.Version).Select(it => Find(by, reading, it.Item, now)));
+        var urgent = Merge((await shelves.Today()).Urgent, reading, now)
+            .Where(it => it.UrgentAt > now - Shelves.UrgentFor && !own.Opened.ContainsKey(it.Id));
+        var corrected = await Task.WhenAll(
+            own.Opened.Values.Where(static it => it.Now > it.Version).Select(it => Find(by, reading, it.Item, now))
+        );
         var pick = await Pick(by, reading, own, first, now);
         return new StudyWeek(
-            first, StudyRules.NumberOf(first), [.. items.Select(brief)], [.. urgent.Select(brief)],
-            [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))], pick is null ? null : brief(pick),
-            await Replies(by, reading, now, cancellation), [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
-            own.Interests, own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null)
-        { Bulletins = bulletins };
+            first,
+            StudyRules.NumberOf(first),
+            [.. items.Select(brief)],
+            [.. urgent.Select(brief)],
+            [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))],
+            pick is null ? null : brief(pick),
+            await Replies(by, reading, now, cancellation),
+            [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
+            own.Interests,
+            own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null
+        )
+        {
+            Bulletins = bulletins,
+        };
     }
 
     /// <summary>The item; null where it is not there for this member.</summary>
     public async Task<StudyPage?> Item(Actor by, string id, CancellationToken cancellation = default)
     {
         var own = await Own(by, cancellation);
-        return await Find(by, await Of(by, own), id, clock.Now()) is not { } found ? null
+        return await Find(by, await Of(by, own), id, clock.Now()) is not { } found
+            ? null
             : new StudyPage(
-                Brief(own)(found.Place), found.Item.WithdrawnAt is null ? found.Item.Text : null, found.Item.Studio, found.Item.StudioName,
-                found.Item.WithdrawnAt, found.Item.WithdrawnAt is null ? null : found.Item.WithdrawnWhy);
+                Brief(own)(found.Place),
+                found.Item.WithdrawnAt is null ? found.Item.Text : null,
+                found.Item.Studio,
+                found.Item.StudioName,
+                found.Item.WithdrawnAt,
+                found.Item.WithdrawnAt is null ? null : found.Item.WithdrawnWhy
+            );
     }
 
     public async Task<Refusal?> Read(Actor by, string id, ReadItem asked)
     {
         var page = await Item(by, id);
         return page?.Text is null ? Rulebook.NotFound
-            : asked.Place is < 0 or > PlaceMost || asked.Version < 1 || asked.Version > page.Text.Version ? Rulebook.Invalid
-            : await commands.Run(new Changes().Must($"""
-                insert into study_opened (member, item, version, place, at) values ({by.Member}, {id}, {asked.Version}, {asked.Place}, {clock.Now()})
-                on conflict (member, item) do update set place = excluded.place,
-                    at = case when study_opened.version < excluded.version then excluded.at else study_opened.at end,
-                    version = case when study_opened.version < excluded.version then excluded.version else study_opened.version end
-                """).May(Word.Seen(by.Member, id, clock.Now())), by.Member);
+            : asked.Place is < 0 or > PlaceMost || asked.Version < 1 || asked.Version > page.Text.Version
+                ? Rulebook.Invalid
+            : await commands.Run(
+                new Changes()
+                    .Must(
+                        $"""
+                        insert into study_opened (member, item, version, place, at)
+                            values ({by.Member}, {id}, {asked.Version}, {asked.Place}, {clock.Now()})
+                        on conflict (member, item) do update set place = excluded.place,
+                            at = case when study_opened.version < excluded.version then excluded.at
+                                else study_opened.at end,
+                            version = case when study_opened.version < excluded.version then excluded.version
+                                else study_opened.version end
+                        """
+                    )
+                    .May(Word.Seen(by.Member, id, clock.Now())),
+                by.Member
+            );
     }
 
     public async Task<StudyChoices> Choices(Actor by, CancellationToken cancellation = default)
@@ -144,17 +245,22 @@ public sealed class Readership(
         var own = await Own(by, cancellation);
         var mine = await Of(by, own with { Follows = [] });
         string[] offered = [.. (await Formal(by)).Except(mine.Nodes).Concat(own.Follows)];
-        var nodes = await database.Query<FollowedNode>($"""
+        var nodes = await database.Query<FollowedNode>(
+            $"""
             select n.id, n.name, case when n.id in {own.Follows} then 1 else 0 end as follows from node n
             where n.dissolved_at is null and not (n.id in {mine.Nodes.ToArray()}) and (n.id in {offered} or n.id in (
-                select i.node from study_item i join study_text t on t.item = i.id and t.version = i.version where t.open = 1 and i.withdrawn_at is null))
+                select i.node from study_item i join study_text t on t.item = i.id and t.version = i.version
+                    where t.open = 1 and i.withdrawn_at is null))
             order by length(n.path), n.name, n.id limit {NodesMost}
-            """, cancellation);
+            """,
+            cancellation
+        );
         return new StudyChoices(own.Topics, nodes);
     }
 
     /// <summary>The member's topics as words that names of groups hold.</summary>
-    public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) => (await Own(by, cancellation)).Interests;
+    public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) =>
+        (await Own(by, cancellation)).Interests;
 
     public async Task<Refusal?> Choose(Actor by, ChooseStudy asked)
     {
@@ -170,8 +276,14 @@ public sealed class Readership(
             return Rulebook.Invalid;
         }
 
-        var changes = new Changes().May($"delete from study_choice where member = {by.Member} and kind <> {OwnReading.Goal}");
-        foreach (var (kind, value) in topics.Select(static topic => ("Topic", topic.ToString())).Concat(follows.Select(static node => ("Node", node))))
+        var changes = new Changes().May(
+            $"delete from study_choice where member = {by.Member} and kind <> {OwnReading.Goal}"
+        );
+        foreach (
+            var (kind, value) in topics
+                .Select(static topic => ("Topic", topic.ToString()))
+                .Concat(follows.Select(static node => ("Node", node)))
+        )
         {
             changes.Must($"insert into study_choice (member, kind, value) values ({by.Member}, {kind}, {value})");
         }
@@ -179,30 +291,52 @@ public sealed class Readership(
         return await commands.Run(changes, by.Member);
     }
 
-    /// <summary>Offers an article to an organisation that the member reads. Its officers release it, or say why not.</summary>
-    public Task<Refusal?> Send(Actor by, SendArticle asked) => commands.Run(by.Member, asked.RequestId, $"article {asked.Id}", async now =>
-    {
-        var (title, body) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true));
-        var text = new WorkingText(asked.Column ?? StudyColumn.Society, title, body, "", "", "", Reprint: false);
-        var reading = await Of(by, new OwnStudy([], [], []));
-        return !StudyService.IsId(asked.Id) || text.Column is StudyColumn.News or StudyColumn.Links || !Enum.IsDefined(text.Column) ? Rulebook.Invalid
-            : !reading.Nodes.Contains(asked.Node ?? "") || await organisation.Node(asked.Node!, default) is not { } node ? Rulebook.NotFound
-            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
-            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
-            : StudyRules.AskReady(text, null) is { } lacks ? lacks
-            : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused }) >= StudyRules.ArticlesMost ? StudyRefusals.Articles
-            : new Changes().Audit(StudyActions.Article, asked.Id!, node.Id).TellPage(node.Id, StudyService.Notice, asked.Id!).Must($"""
-                insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
-                values ({asked.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body}, {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},
-                    {workingDays.EndOf(now, StudyRules.AnswerDays)})
-                """);
-    });
+    /// <summary>
+    /// Offers an article to an organisation that the member reads. Its officers release it, or say why not.
+    /// </summary>
+    public Task<Refusal?> Send(Actor by, SendArticle asked) =>
+        commands.Run(by.Member, asked.RequestId, $"article {asked.Id}", async now =>
+        {
+            var (title, body) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true));
+            var text = new WorkingText(asked.Column ?? StudyColumn.Society, title, body, "", "", "", Reprint: false);
+            var reading = await Of(by, new OwnStudy([], [], []));
+            return !StudyService.IsId(asked.Id)
+                || text.Column is StudyColumn.News or StudyColumn.Links
+                || !Enum.IsDefined(text.Column)
+                    ? Rulebook.Invalid
+                : !reading.Nodes.Contains(asked.Node ?? "")
+                || await organisation.Node(asked.Node!, default) is not { } node
+                    ? Rulebook.NotFound
+                : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
+                : StudyRules.AskReady(text, null) is { } lacks ? lacks
+                : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
+                >= StudyRules.ArticlesMost
+                    ? StudyRefusals.Articles
+                : new Changes()
+                    .Audit(StudyActions.Article, asked.Id!, node.Id)
+                    .TellPage(node.Id, StudyService.Notice, asked.Id!)
+                    .Must(
+                        $"""
+                        insert into study_item (id, node, col, stage, revision, title, body, author, source, link,
+                            reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
+                        values ({asked.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body},
+                            {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},
+                            {workingDays.EndOf(now, StudyRules.AnswerDays)})
+                        """
+                    );
+        });
 
     /// <summary>What the member has sent in, the latest first.</summary>
-    public Task<IReadOnlyList<OwnArticle>> Articles(string member, CancellationToken cancellation = default) => database.Query<OwnArticle>($"""
-        select i.id, i.title, n.name as node_name, i.stage, i.due_at, i.answer, i.version from study_item i join node n on n.id = i.node
-        where i.member = {member} order by i.edited_at desc, i.id limit {Paging.Default}
-        """, cancellation);
+    public Task<IReadOnlyList<OwnArticle>> Articles(string member, CancellationToken cancellation = default) =>
+        database.Query<OwnArticle>(
+            $"""
+            select i.id, i.title, n.name as node_name, i.stage, i.due_at, i.answer, i.version from study_item i
+                join node n on n.id = i.node
+            where i.member = {member} order by i.edited_at desc, i.id limit {Paging.Default}
+            """,
+            cancellation
+        );
 
     /// <summary>What a studio has published, as far as it is for this member.</summary>
     public async Task<StudioPage?> Studio(Actor by, StudioRow? studio, CancellationToken cancellation = default)
@@ -214,18 +348,35 @@ public sealed class Readership(
             return null;
         }
 
-        var items = Merge(await database.Query<Placed>($"{Shelves.Select} where t.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Most}", cancellation), reading, clock.Now());
-        return reading.Nodes.Contains(studio.Node) || items.Count > 0 ? new StudioPage(studio, [.. items.Select(Brief(own))]) : null;
+        var items = Merge(
+            await database.Query<Placed>(
+                $"{Shelves.Select} where t.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Most}",
+                cancellation
+            ),
+            reading,
+            clock.Now()
+        );
+        return reading.Nodes.Contains(studio.Node) || items.Count > 0
+            ? new StudioPage(studio, [.. items.Select(Brief(own))])
+            : null;
     }
 
     /// <summary>What the member could read in the last weeks, the newest first.</summary>
     internal async Task<string[]> Recent(Actor by, CancellationToken cancellation)
     {
         var now = clock.Now();
-        return [.. (await Recent(await Of(by, await Own(by, cancellation)), StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id)];
+        return
+        [
+            .. (
+                await Recent(await Of(by, await Own(by, cancellation)), StudyRules.MondayOf(calendar.DateOf(now)), now)
+            ).Select(static item => item.Id),
+        ];
     }
 
-    /// <summary>Whether there is something for this member to read under this id, also where they would have to follow a node first.</summary>
+    /// <summary>
+    /// Whether there is something for this member to read under this id, also where they would have to follow a node
+    /// first.
+    /// </summary>
     public async ValueTask<bool> MayRead(Actor actor, string id)
     {
         var may = await Door(actor);
@@ -233,24 +384,43 @@ public sealed class Readership(
     }
 
     /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
-    public async ValueTask<bool> IsCounted(Actor actor, string id) => await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
+    public async ValueTask<bool> IsCounted(Actor actor, string id) =>
+        await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
 
-    /// <summary>Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.</summary>
-    internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(Actor actor, string[] ids, CancellationToken cancellation)
+    /// <summary>
+    /// Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.
+    /// </summary>
+    internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(
+        Actor actor,
+        string[] ids,
+        CancellationToken cancellation
+    )
     {
         // Following decides what opens only for card holders, whose home line is not their own by default.
-        var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card) ? await Own(actor, cancellation) : new OwnStudy([], [], []);
+        var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
+            ? await Own(actor, cancellation)
+            : new OwnStudy([], [], []);
         var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
-        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(static item => item is { WithdrawnAt: null } ? item.Places : []);
-        return places.GroupBy(static place => place.Id)
-            .Where(item => item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null)
+        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
+            static item => item is { WithdrawnAt: null } ? item.Places : []
+        );
+        return places
+            .GroupBy(static place => place.Id)
+            .Where(item =>
+                item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null
+            )
             .ToDictionary(static item => item.Key, static item => item.ToArray());
     }
 
-    /// <summary>How somebody comes to an item and what stands below it: as a reader or as an officer. Null: there is nothing for them.</summary>
+    /// <summary>
+    /// How somebody comes to an item and what stands below it: as a reader or as an officer. Null: there is nothing for
+    /// them.
+    /// </summary>
     internal async ValueTask<ItemDoor?> Enter(Actor by, string id)
     {
-        var officer = await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] } && StudyRules.AskOversee(by, place.Path) is null;
+        var officer =
+            await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
+            && StudyRules.AskOversee(by, place.Path) is null;
         return officer || await MayRead(by, id) ? new ItemDoor((await shelves.Open(id))!.Text, officer) : null;
     }
 
@@ -261,15 +431,22 @@ public sealed class Readership(
         return news.Places.Any(place => nodes.Contains(place.Place));
     }
 
-    /// <summary>Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.</summary>
-    public async ValueTask<bool> Follows(Actor actor, StudyNews news) => news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
+    /// <summary>
+    /// Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.
+    /// </summary>
+    public async ValueTask<bool> Follows(Actor actor, StudyNews news) =>
+        news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
 
     internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
     {
         var nodes = new List<string>();
         var cards = actor.Memberships.Where(static m => m.Kind == MembershipKind.Card).ToList();
         // Whoever holds a card takes part where they are a guest, not at home.
-        foreach (var (node, path) in cards.Count > 0 ? cards.Select(static card => (card.Node, card.Path)) : [(actor.Node, actor.Path)])
+        foreach (
+            var (node, path) in cards.Count > 0
+                ? cards.Select(static card => (card.Node, card.Path))
+                : [(actor.Node, actor.Path)]
+        )
         {
             await Add(node, path);
         }
@@ -279,7 +456,9 @@ public sealed class Readership(
             await Add(seat.Node, seat.Path);
         }
 
-        nodes.AddRange(actor.Memberships.Where(static m => m.Kind == MembershipKind.Virtual).Select(static m => m.Node));
+        nodes.AddRange(
+            actor.Memberships.Where(static m => m.Kind == MembershipKind.Virtual).Select(static m => m.Node)
+        );
         IReadOnlySet<string> formal = own.Follows.Length == 0 ? new HashSet<string>() : await Formal(actor);
         nodes.AddRange(own.Follows.Where(formal.Contains));
         return new Reading([.. nodes.Distinct()], own.Follows.Except(nodes).ToHashSet());
@@ -294,25 +473,44 @@ public sealed class Readership(
     /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
     private async ValueTask<Func<Placed, bool>> Door(Actor actor)
     {
-        var (reading, formal, now) = (await Of(actor, new OwnStudy([], [], [])), await Formal(actor), clock.GetUtcNow());
+        var (reading, formal, now) = (
+            await Of(actor, new OwnStudy([], [], [])),
+            await Formal(actor),
+            clock.GetUtcNow()
+        );
         return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
     }
 
     private async ValueTask<IReadOnlySet<string>> Formal(Actor actor) =>
-        (await shelves.Sector(actor.Node)).Concat(actor.Path.Split('/', StringSplitOptions.RemoveEmptyEntries)).ToHashSet();
+        (await shelves.Sector(actor.Node))
+            .Concat(actor.Path.Split('/', StringSplitOptions.RemoveEmptyEntries))
+            .ToHashSet();
 
-    private async Task<StudyReply[]> Replies(Actor by, Reading reading, DateTimeOffset now, CancellationToken cancellation)
+    private async Task<StudyReply[]> Replies(
+        Actor by,
+        Reading reading,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
-        var rows = await database.Query<(string Item, long Seq, DateTimeOffset At, string Body)>($"""
+        var rows = await database.Query<(string Item, long Seq, DateTimeOffset At, string Body)>(
+            $"""
             select r.item, r.seq, r.at, m.body
-            from reflection p join reflection r on r.item = p.item and r.parent = p.seq join message m on m.gathering = r.item and m.seq = r.seq
-            where p.member = {by.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now - Answerable} and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
+            from reflection p join reflection r on r.item = p.item and r.parent = p.seq
+                join message m on m.gathering = r.item and m.seq = r.seq
+            where p.member = {by.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now
+                - Answerable} and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
             order by r.at desc, r.item, r.seq limit {RepliesMost}
-            """, cancellation);
+            """,
+            cancellation
+        );
         var replies = new List<StudyReply>();
         foreach (var (item, seq, at, body) in rows)
         {
-            if (await Find(by, reading, item, now) is { Item.WithdrawnAt: null } found && EntryBody.Read(body) is var said)
+            if (
+                await Find(by, reading, item, now) is { Item.WithdrawnAt: null } found
+                && EntryBody.Read(body) is var said
+            )
             {
                 replies.Add(new StudyReply(item, found.Place.Title, seq, said.AuthorName ?? "", said.Text ?? "", at));
             }
@@ -322,22 +520,41 @@ public sealed class Readership(
     }
 
     private List<Placed> Merge(IEnumerable<Placed> items, Reading reading, DateTimeOffset now) =>
-    [
-        .. items.Where(it => it.At <= now && reading.Covers(it))
-            .GroupBy(static it => it.Id).Select(static same => same.MinBy(static it => it.Place == it.Node ? 0 : 1)!)
-            .OrderByDescending(it => calendar.DateOf(it.At)).ThenBy(static it => it.Level).ThenByDescending(static it => it.At).ThenBy(static it => it.Id, StringComparer.Ordinal),
-    ];
+        [
+            .. items
+                .Where(it => it.At <= now && reading.Covers(it))
+                .GroupBy(static it => it.Id)
+                .Select(static same => same.MinBy(static it => it.Place == it.Node ? 0 : 1)!)
+                .OrderByDescending(it => calendar.DateOf(it.At))
+                .ThenBy(static it => it.Level)
+                .ThenByDescending(static it => it.At)
+                .ThenBy(static it => it.Id, StringComparer.Ordinal),
+        ];
 
     private async Task<(Placed Place, Opened Item)?> Find(Actor by, Reading reading, string id, DateTimeOffset now) =>
         await shelves.Open(id) is { } item
-            && item.Places.Where(place => reading.Opens(place, now) || StudyRules.AskOversee(by, place.Path) is null)
-                .MinBy(static place => place.Place == place.Node ? 0 : 1) is { } found
-            ? (found, item) : null;
+        && item
+            .Places.Where(place => reading.Opens(place, now) || StudyRules.AskOversee(by, place.Path) is null)
+            .MinBy(static place => place.Place == place.Node ? 0 : 1)
+            is { } found
+            ? (found, item)
+            : null;
 
-    private async Task<List<Placed>> Recent(Reading reading, DateOnly monday, DateTimeOffset now) => Merge(
-        (await Task.WhenAll(Enumerable.Range(0, RecentWeeks).Select(ago => shelves.Week(reading.All, monday.AddDays(-7 * ago))))).SelectMany(static week => week), reading, now);
+    private async Task<List<Placed>> Recent(Reading reading, DateOnly monday, DateTimeOffset now) =>
+        Merge(
+            (
+                await Task.WhenAll(
+                    Enumerable.Range(0, RecentWeeks).Select(ago => shelves.Week(reading.All, monday.AddDays(-7 * ago)))
+                )
+            ).SelectMany(static week => week),
+            reading,
+            now
+        );
 
-    /// <summary>What the nearest level has picked for today, else the newest unread on a topic of the member's, else a story of the archive.</summary>
+    /// <summary>
+    /// What the nearest level has picked for today, else the newest unread on a topic of the member's, else a story of
+    /// the archive.
+    /// </summary>
     private async Task<Placed?> Pick(Actor by, Reading reading, OwnStudy own, DateOnly monday, DateTimeOffset now)
     {
         var (picks, today) = ((await shelves.Today()).Picks, calendar.DateOf(now));
@@ -352,9 +569,14 @@ public sealed class Readership(
         if (own.Topics.Length > 0)
         {
             // What was opened today stays today's: nobody is led from one to the next.
-            if ((await Recent(reading, monday, now)).Find(it =>
-                it.Column != StudyColumn.News && own.IsOnTopic(it)
-                && (!own.Opened.TryGetValue(it.Id, out var opened) || calendar.DateOf(opened.At) == today)) is { } unread)
+            if (
+                (await Recent(reading, monday, now)).Find(it =>
+                    it.Column != StudyColumn.News
+                    && own.IsOnTopic(it)
+                    && (!own.Opened.TryGetValue(it.Id, out var opened) || calendar.DateOf(opened.At) == today)
+                ) is
+                { } unread
+            )
             {
                 return unread;
             }
@@ -364,24 +586,42 @@ public sealed class Readership(
         return stories.Count == 0 ? null : stories[today.DayNumber % stories.Count];
     }
 
-    private static Func<Placed, StudyBrief> Brief(OwnStudy own) => it => own.Opened.GetValueOrDefault(it.Id) is { } opened
-        ? StudyBrief.Of(it) with { Read = opened.Version, Place = opened.Place } : StudyBrief.Of(it);
+    private static Func<Placed, StudyBrief> Brief(OwnStudy own) =>
+        it =>
+            own.Opened.GetValueOrDefault(it.Id) is { } opened
+                ? StudyBrief.Of(it) with
+                {
+                    Read = opened.Version,
+                    Place = opened.Place,
+                }
+                : StudyBrief.Of(it);
 
     private async Task<OwnStudy> Own(Actor by, CancellationToken cancellation)
     {
-        var rows = await database.Query<OwnRow>($"""
-            select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice where member = {by.Member}
+        var rows = await database.Query<OwnRow>(
+            $"""
+            select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice
+                where member = {by.Member}
             union all
             select 'Reminder', '', 0, 0, minute, 0 from reading_reminder where member = {by.Member}
             union all
-            select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o join study_item i on i.id = o.item
-            where o.member = {by.Member} and i.withdrawn_at is null and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
-            """, cancellation);
+            select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o
+                join study_item i on i.id = o.item
+            where o.member = {by.Member} and i.withdrawn_at is null and (o.at > {clock.GetUtcNow()
+                - Remembered} or i.version > o.version)
+            """,
+            cancellation
+        );
         return new OwnStudy(
-            [.. rows.Where(static row => row.Kind == "Topic").Select(static row => Enum.Parse<StudyTopic>(row.Item)).Order()],
+            [
+                .. rows.Where(static row => row.Kind == "Topic")
+                    .Select(static row => Enum.Parse<StudyTopic>(row.Item))
+                    .Order(),
+            ],
             [.. rows.Where(static row => row.Kind == "Node").Select(static row => row.Item)],
             rows.Where(static row => row.Kind == "Opened").ToDictionary(static row => row.Item),
-            rows.FirstOrDefault(static row => row.Kind == "Reminder")?.Place);
+            rows.FirstOrDefault(static row => row.Kind == "Reminder")?.Place
+        );
     }
 }
 
@@ -390,7 +630,12 @@ public sealed class Readership(
 internal sealed record ItemDoor(StudyText Text, bool Officer);
 
 /// <summary>What a member has chosen and opened.</summary>
-internal sealed record OwnStudy(StudyTopic[] Topics, string[] Follows, Dictionary<string, OwnRow> Opened, int? Reminder = null)
+internal sealed record OwnStudy(
+    StudyTopic[] Topics,
+    string[] Follows,
+    Dictionary<string, OwnRow> Opened,
+    int? Reminder = null
+)
 {
     public string[] Interests => [.. Topics.Select(StudyRules.WordOf)];
 

@@ -10,6 +10,7 @@ public sealed class ReadingBeats
     /// <summary>Two beats that are further apart have nothing between them.</summary>
     public static readonly TimeSpan GapMost = TimeSpan.FromSeconds(45);
     public static readonly TimeSpan ReportEvery = TimeSpan.FromMinutes(1);
+
     /// <summary>Pages that one reader can have open at a time, as far as time is counted.</summary>
     private const int PagesMost = 20;
 
@@ -22,8 +23,14 @@ public sealed class ReadingBeats
     {
         lock (_gate)
         {
-            if (!_readers.TryGetValue(member, out var reader)
-                || reader.Pages.FindIndex(page => page.Device == device && page.Item == item && now - page.Last <= GapMost) is var at && at < 0)
+            if (
+                !_readers.TryGetValue(member, out var reader)
+                || reader.Pages.FindIndex(page =>
+                    page.Device == device && page.Item == item && now - page.Last <= GapMost
+                )
+                    is var at
+                    && at < 0
+            )
             {
                 return false;
             }
@@ -64,7 +71,11 @@ public sealed class ReadingBeats
         lock (_gate)
         {
             var taken = new List<(string, ReadingStretch[])>();
-            foreach (var (member, reader) in _readers.Where(it => all || now - it.Value.Since >= ReportEvery || now < it.Value.Since))
+            foreach (
+                var (member, reader) in _readers.Where(it =>
+                    all || now - it.Value.Since >= ReportEvery || now < it.Value.Since
+                )
+            )
             {
                 if (reader.Done.Count > 0)
                 {

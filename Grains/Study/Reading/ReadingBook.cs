@@ -5,8 +5,12 @@ namespace Grains.Study;
 /// <param name="IsHeard">Its sound or video was playing; else it was read.</param>
 [GenerateSerializer, Immutable, Alias("reading-stretch")]
 public readonly record struct ReadingStretch(
-    [property: Id(0)] string Item, [property: Id(1)] DateTimeOffset OpenedAt, [property: Id(2)] DateTimeOffset From, [property: Id(3)] DateTimeOffset To,
-    [property: Id(4)] bool IsHeard);
+    [property: Id(0)] string Item,
+    [property: Id(1)] DateTimeOffset OpenedAt,
+    [property: Id(2)] DateTimeOffset From,
+    [property: Id(3)] DateTimeOffset To,
+    [property: Id(4)] bool IsHeard
+);
 
 /// <summary>What of a day went into an item.</summary>
 public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
@@ -20,16 +24,23 @@ public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
 /// </summary>
 public sealed class ReadingBook(HubCalendar calendar, params ReadingStretch[] counted)
 {
-    /// <summary>Nodes report once a minute: what is older than this is not taken from one item for another any more.</summary>
+    /// <summary>
+    /// Nodes report once a minute: what is older than this is not taken from one item for another any more.
+    /// </summary>
     public static readonly TimeSpan Open = TimeSpan.FromMinutes(5);
+
     /// <summary>An item counts in its reader's month from here on.</summary>
     public static readonly TimeSpan OpenLeast = TimeSpan.FromSeconds(5);
+
     /// <summary>An item counts as read from here on.</summary>
     public static readonly TimeSpan ReadLeast = TimeSpan.FromMinutes(1);
+
     /// <summary>Minutes of a day that earn a point.</summary>
-    public const int ReadingMinutes = 4, ListeningMinutes = 5;
+    public const int ReadingMinutes = 4,
+        ListeningMinutes = 5;
 
     private readonly Dictionary<(DateOnly Day, string Item), ReadingTime> _times = [];
+
     // Those of late, one after the other: no two cover the same moment.
     private List<ReadingStretch> _latest = [.. counted];
 
@@ -94,13 +105,21 @@ public sealed class ReadingBook(HubCalendar calendar, params ReadingStretch[] co
 
     private void Count(ReadingStretch part, int sign)
     {
-        for (var (from, to) = (part.From, part.To); from < to;)
+        for (var (from, to) = (part.From, part.To); from < to; )
         {
             var day = calendar.DateOf(from);
             var end = Earlier(to, calendar.At(day.AddDays(1), TimeOnly.MinValue));
             var time = _times.GetValueOrDefault((day, part.Item));
             var more = (end - from) * sign;
-            _times[(day, part.Item)] = part.IsHeard ? time with { Heard = time.Heard + more } : time with { Read = time.Read + more };
+            _times[(day, part.Item)] = part.IsHeard
+                ? time with
+                {
+                    Heard = time.Heard + more,
+                }
+                : time with
+                {
+                    Read = time.Read + more,
+                };
             from = end;
         }
     }

@@ -17,7 +17,9 @@ public sealed class ReadingExpiry(HubDatabase database) : IFeature, IExpiring
             Expiry.Rows(database, DataKind.Reading, Read, "reading", "day", $"day < {firstDay}"),
             Expiry.Rows(database, DataKind.Reading, Read, "quiz_answer", "day", $"day < {firstDay}"),
             Expiry.Rows(database, DataKind.Reading, Read, "study_opened", "at", $"at < {Read.Before(now)}"),
-            new Expiry(DataKind.Reading, Read, $"null", clearedDue, () => database.Execute($"update reading set cleared_item = null where {cleared}")),
+            new Expiry(DataKind.Reading, Read, $"null", clearedDue, () =>
+                database.Execute($"update reading set cleared_item = null where {cleared}")
+            ),
         ];
         return Task.FromResult(all);
     }

@@ -11,11 +11,17 @@ namespace Grains.Study;
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class ReadingGrain(
     [PersistentState("progress", ReadingStorage.Name)] IPersistentState<ReadingProgress> progress,
-    CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : Grain, IReadingGrain
+    CommandRunner commands,
+    HubDatabase database,
+    HubCalendar calendar,
+    TimeProvider clock
+) : Grain, IReadingGrain
 {
     private ReadingBook _book = new(calendar);
+
     // Under which number of its day an item is stored.
     private Dictionary<(DateOnly Day, string Item), int> _rows = [];
+
     // The totals that are facts already.
     private Dictionary<(DateOnly Day, string Item), ReadingTime> _stored = [];
     private Dictionary<(string Rule, DateOnly Day), int> _given = [];
@@ -28,14 +34,24 @@ internal sealed class ReadingGrain(
         var yesterday = calendar.DateOf(clock.GetUtcNow()).AddDays(-1);
         // After a long outage, the progress is older than that.
         var since = progress.State.Totals.Select(static it => it.Day).Append(yesterday).Min();
-        foreach (var row in await database.Query<ReadingRow>($"""
-            select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading where member = {Id} and day >= {since}
-            """, cancellationToken))
+        foreach (
+            var row in await database.Query<ReadingRow>(
+                $"""
+                select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading
+                    where member = {Id} and day >= {since}
+                """,
+                cancellationToken
+            )
+        )
         {
             // What was cleared still counts, under no name that an item can have.
             var item = row.Item.Length > 0 ? row.Item : $"#{row.Nth}";
             _rows[(row.Day, item)] = row.Nth;
-            _book.Restore(row.Day, item, new ReadingTime(TimeSpan.FromMilliseconds(row.ReadMs), TimeSpan.FromMilliseconds(row.HeardMs)));
+            _book.Restore(
+                row.Day,
+                item,
+                new ReadingTime(TimeSpan.FromMilliseconds(row.ReadMs), TimeSpan.FromMilliseconds(row.HeardMs))
+            );
         }
 
         _stored = _book.Times.ToDictionary();
@@ -65,7 +81,13 @@ internal sealed class ReadingGrain(
             await StoreTotals();
         }
 
-        progress.State = new ReadingProgress([.. Pending().Select(static it => new ReadingTotal(it.Key.Day, it.Key.Item, it.Value.Read, it.Value.Heard))], [.. _book.Latest]);
+        progress.State = new ReadingProgress(
+            [
+                .. Pending()
+                    .Select(static it => new ReadingTotal(it.Key.Day, it.Key.Item, it.Value.Read, it.Value.Heard)),
+            ],
+            [.. _book.Latest]
+        );
         if (await Try(progress.WriteStateAsync) is null)
         {
             await GivePoints();
@@ -87,13 +109,18 @@ internal sealed class ReadingGrain(
                 _rows.Add(key, nth = _rows.Keys.Count(it => it.Day == key.Day) + 1);
             }
 
-            changes.Must($"""
+            changes.Must(
+                $"""
                 insert into reading (member, day, nth, item, read_ms, heard_ms, col, counted)
-                values ({Id}, {key.Day}, {nth}, {key.Item}, {(long)time.Read.TotalMilliseconds}, {(long)time.Heard.TotalMilliseconds},
-                    (select col from study_item where id = {key.Item} and col <> {StudyColumn.News}), {time.All >= ReadingBook.OpenLeast})
-                on conflict (member, day, nth) do update set item = excluded.item, read_ms = excluded.read_ms, heard_ms = excluded.heard_ms,
+                values ({Id}, {key.Day}, {nth}, {key.Item}, {(long)time.Read.TotalMilliseconds}, {(long)
+                    time.Heard.TotalMilliseconds},
+                    (select col from study_item where id = {key.Item} and col <> {StudyColumn.News}), {time.All
+                    >= ReadingBook.OpenLeast})
+                on conflict (member, day, nth) do update set item = excluded.item, read_ms = excluded.read_ms,
+                    heard_ms = excluded.heard_ms,
                     counted = case when reading.counted = 1 then 1 else excluded.counted end
-                """);
+                """
+            );
         }
 
         var refusal = await commands.Run(changes, Id);
@@ -120,13 +147,21 @@ internal sealed class ReadingGrain(
     {
         // An item counts once a day, so rows that can still grow have to recognise theirs until the day is over.
         var open = calendar.DateOf(clock.GetUtcNow() - ReadingBook.Open);
-        var changes = new Changes().May($"""
-            update reading set cleared_item = case when day >= {open} then coalesce(item, cleared_item) end, item = null where member = {Id}
-            """).May(LessonShares.ForgetPlayed(Id));
+        var changes = new Changes()
+            .May(
+                $"""
+                update reading set cleared_item = case when day >= {open} then coalesce(item, cleared_item) end,
+                    item = null where member = {Id}
+                """
+            )
+            .May(LessonShares.ForgetPlayed(Id));
         // A current emergency stays opened, or it would return to the top.
-        changes.May($"""
-            delete from study_opened where member = {Id} and item not in (select id from study_item where urgent_at > {clock.Now() - Shelves.UrgentFor})
-            """);
+        changes.May(
+            $"""
+            delete from study_opened where member = {Id} and item not in (select id from study_item where urgent_at > {clock.Now()
+                - Shelves.UrgentFor})
+            """
+        );
         var refusal = await Finish() ?? await commands.Run(changes, Id);
         if (refusal is null)
         {
@@ -155,8 +190,16 @@ internal sealed class ReadingGrain(
 
     private async Task GivePoints()
     {
-        Award[] awards = [.. Earned().SelectMany(it => Enumerable.Range(1, it.Count).Skip(_given.GetValueOrDefault((it.Rule, it.Day)))
-            .Select(nth => new Award(Id, it.Rule, $"{it.Day.Text()}/{nth}", clock.Now())))];
+        Award[] awards =
+        [
+            .. Earned()
+                .SelectMany(it =>
+                    Enumerable
+                        .Range(1, it.Count)
+                        .Skip(_given.GetValueOrDefault((it.Rule, it.Day)))
+                        .Select(nth => new Award(Id, it.Rule, $"{it.Day.Text()}/{nth}", clock.Now()))
+                ),
+        ];
         if (awards.Length > 0)
         {
             await GrainFactory.Known<IMemberGrain>(Id).Award(awards);
@@ -168,16 +211,22 @@ internal sealed class ReadingGrain(
     }
 
     /// <summary>How often each rule has been met on each day.</summary>
-    private IEnumerable<(string Rule, DateOnly Day, int Count)> Earned() => _book.Times.GroupBy(static it => it.Key.Day, static it => it.Value).SelectMany(static day =>
-    {
-        var (read, heard) = (day.Sum(static it => it.Read.TotalMinutes), day.Sum(static it => it.Heard.TotalMinutes));
-        return new[]
-        {
-            (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingBook.ReadLeast)),
-            (PointRules.Reading, day.Key, (int)(read / ReadingBook.ReadingMinutes)),
-            (PointRules.Listening, day.Key, (int)(heard / ReadingBook.ListeningMinutes)),
-        };
-    });
+    private IEnumerable<(string Rule, DateOnly Day, int Count)> Earned() =>
+        _book
+            .Times.GroupBy(static it => it.Key.Day, static it => it.Value)
+            .SelectMany(static day =>
+            {
+                var (read, heard) = (
+                    day.Sum(static it => it.Read.TotalMinutes),
+                    day.Sum(static it => it.Heard.TotalMinutes)
+                );
+                return new[]
+                {
+                    (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingBook.ReadLeast)),
+                    (PointRules.Reading, day.Key, (int)(read / ReadingBook.ReadingMinutes)),
+                    (PointRules.Listening, day.Key, (int)(heard / ReadingBook.ListeningMinutes)),
+                };
+            });
 }
 
 [method: ExplicitConstructor]

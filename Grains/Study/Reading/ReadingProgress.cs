@@ -5,13 +5,16 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>What a member has read since their last pause.</summary>
-/// <param name="Totals">The totals that are not facts yet. They are absolute, so storing them twice changes nothing.</param>
-/// <param name="Latest">The last minutes, so that another web node's report of the same time is not counted again.</param>
+/// <param name="Totals">
+/// The totals that are not facts yet. They are absolute, so storing them twice changes nothing.
+/// </param>
+/// <param name="Latest">
+/// The last minutes, so that another web node's report of the same time is not counted again.
+/// </param>
 internal sealed record ReadingProgress(ReadingTotal[] Totals, ReadingStretch[] Latest)
 {
-    public ReadingProgress() : this([], [])
-    {
-    }
+    public ReadingProgress()
+        : this([], []) { }
 }
 
 internal sealed record ReadingTotal(DateOnly Day, string Item, TimeSpan Read, TimeSpan Heard);
@@ -26,16 +29,26 @@ internal sealed class ReadingStorage(CommandRunner commands, HubDatabase databas
 
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        var json = await database.First<string>($"select state from reading_progress where member = {grainId.Key.ToString()}");
-        (grainState.State, grainState.RecordExists) = json is null ? (Activator.CreateInstance<T>(), false) : (JsonSerializer.Deserialize<T>(json)!, true);
+        var json = await database.First<string>(
+            $"select state from reading_progress where member = {grainId.Key.ToString()}"
+        );
+        (grainState.State, grainState.RecordExists) = json is null
+            ? (Activator.CreateInstance<T>(), false)
+            : (JsonSerializer.Deserialize<T>(json)!, true);
     }
 
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        await Commit(new Changes().May($"""
-            insert into reading_progress (member, at, state) values ({grainId.Key.ToString()}, {clock.Now()}, {JsonSerializer.Serialize(grainState.State)})
-            on conflict (member) do update set at = excluded.at, state = excluded.state
-            """));
+        await Commit(
+            new Changes().May(
+                $"""
+                insert into reading_progress (member, at, state) values ({grainId.Key.ToString()}, {clock.Now()}, {JsonSerializer.Serialize(
+                    grainState.State
+                )})
+                on conflict (member) do update set at = excluded.at, state = excluded.state
+                """
+            )
+        );
         grainState.RecordExists = true;
     }
 
@@ -54,7 +67,10 @@ internal sealed class ReadingStorage(CommandRunner commands, HubDatabase databas
     }
 }
 
-/// <summary>Turns the progress of members who have stopped reading into facts. It works from stored state, so it survives a restart.</summary>
+/// <summary>
+/// Turns the progress of members who have stopped reading into facts. It works from stored state, so it survives a
+/// restart.
+/// </summary>
 public sealed class ReadingPauses(HubDatabase database) : IFeature, IDueSource
 {
     /// <summary>After this long without a report, every web node has sent what it had.</summary>
@@ -63,7 +79,10 @@ public sealed class ReadingPauses(HubDatabase database) : IFeature, IDueSource
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        var paused = await database.Query<string>($"select member from reading_progress where at <= {now - Pause} order by at limit {ReadersPerRound}", cancellation);
+        var paused = await database.Query<string>(
+            $"select member from reading_progress where at <= {now - Pause} order by at limit {ReadersPerRound}",
+            cancellation
+        );
         await Task.WhenAll(paused.Select(member => grains.Known<IReadingGrain>(member).Finish()));
     }
 }

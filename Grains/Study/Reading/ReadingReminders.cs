@@ -6,7 +6,12 @@ namespace Grains.Study;
 public sealed record SetReminder([Optional] int? Minute);
 
 /// <summary>Reminds a member to read, once a day at the time they chose. Nobody else can set it.</summary>
-public sealed class ReadingReminders(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+public sealed class ReadingReminders(
+    CommandRunner commands,
+    HubDatabase database,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     internal const string Place = "reading";
 
@@ -20,23 +25,33 @@ public sealed class ReadingReminders(CommandRunner commands, HubDatabase databas
             {
                 null => changes,
                 < 0 or >= (int)TimeSpan.MinutesPerDay => Rulebook.Invalid,
-                { } minute => changes.Must($"insert into reading_reminder (member, minute, next_at) values ({member}, {minute}, {Next(minute, clock.Now())})"),
+                { } minute => changes.Must(
+                    $"insert into reading_reminder (member, minute, next_at) values ({member}, {minute}, {Next(minute, clock.Now())})"
+                ),
             },
-            member);
+            member
+        );
     }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var minute in await database.Query<int>($"select distinct minute from reading_reminder where next_at <= {now}", cancellation))
+        foreach (
+            var minute in await database.Query<int>(
+                $"select distinct minute from reading_reminder where next_at <= {now}",
+                cancellation
+            )
+        )
         {
             // The line is dated at the chosen time, so after an outage it lapses instead of ringing late.
             var next = Next(minute, now);
             var at = next.AddDays(-1);
             var line = $"{Place}/{at.ToUnixTimeMilliseconds()}";
             Sql members = $"select member from reading_reminder where minute = {minute} and next_at <= {now}";
-            await commands.Run(new Changes()
-                .May(InboxLines.Add(members, line, Urgency.Chosen, Place, at))
-                .May($"update reading_reminder set next_at = {next} where minute = {minute} and next_at <= {now}"));
+            await commands.Run(
+                new Changes()
+                    .May(InboxLines.Add(members, line, Urgency.Chosen, Place, at))
+                    .May($"update reading_reminder set next_at = {next} where minute = {minute} and next_at <= {now}")
+            );
         }
     }
 

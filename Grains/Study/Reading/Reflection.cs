@@ -6,7 +6,11 @@ using Storage.Journal;
 namespace Grains.Study;
 
 /// <summary>Why nobody is shown a 心得. The names are stored; never rename one.</summary>
-public enum Gone { Hidden, TakenBack }
+public enum Gone
+{
+    Hidden,
+    TakenBack,
+}
 
 /// <summary>What a 心得 has to be to earn its point.</summary>
 public static class ReflectionRules
@@ -15,13 +19,16 @@ public static class ReflectionRules
     public const double CopiedMost = 0.7;
     public const double AlikeMost = 0.7;
     public const int SpeechLeast = 15;
+
     /// <summary>How long a member's own earlier ones are compared.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
 
     /// <param name="others">Earlier ones, in this thread and of the same author.</param>
     public static Worth Judge(Actor by, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
         Rights.Ask(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
-        : clip is not null ? clip.Seconds >= SpeechLeast ? Worth.Point : Worth.Silent
+        : clip is not null
+            ? clip.Seconds >= SpeechLeast ? Worth.Point
+                : Worth.Silent
         : text.Letters < LettersLeast ? Worth.Short
         : text.From(article) >= CopiedMost ? Worth.Copied
         : others.Any(other => other.IsLike(text, AlikeMost)) ? Worth.Alike
@@ -35,7 +42,18 @@ public static class ReflectionRules
 /// <param name="Why">Why an officer hid it.</param>
 /// <param name="Answers">Of one at the top: how many there are below it.</param>
 public sealed record ReflectionView(
-    long Seq, long? To, long Root, string By, string Name, DateTimeOffset At, string? Text, ClipRef? Clip, Gone? Gone, string? Why, int? Answers);
+    long Seq,
+    long? To,
+    long Root,
+    string By,
+    string Name,
+    DateTimeOffset At,
+    string? Text,
+    ClipRef? Clip,
+    Gone? Gone,
+    string? Why,
+    int? Answers
+);
 
 /// <summary>What only the author of a 心得 can see.</summary>
 /// <param name="Appealed">Whether they have asked for another look at its hiding.</param>
@@ -52,17 +70,32 @@ public sealed record ReflectionPage(bool Officer, ReflectionView[] Items, IReadO
 public sealed record StudyReply(string Item, string Title, long Seq, string Name, string Text, DateTimeOffset At);
 
 /// <summary>A 心得 as it is looked for; its words are in the log.</summary>
-internal sealed record ReflectionFact(long Seq, string Member, long Nth, long? Parent, long Root, Worth Worth, DateTimeOffset At) : IRoomFact
+internal sealed record ReflectionFact(
+    long Seq,
+    string Member,
+    long Nth,
+    long? Parent,
+    long Root,
+    Worth Worth,
+    DateTimeOffset At
+) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
-        insert into reflection (item, seq, member, nth, parent, root, worth, at) values ({gathering}, {Seq}, {Member}, {Nth}, {Parent}, {Root}, {Worth}, {At})
-        """);
+    RowWrite IRoomFact.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            insert into reflection (item, seq, member, nth, parent, root, worth, at)
+                values ({gathering}, {Seq}, {Member}, {Nth}, {Parent}, {Root}, {Worth}, {At})
+            """
+        );
 }
 
 /// <summary>A 心得 is shown to nobody any more, or again where <paramref name="Gone"/> is null.</summary>
 internal sealed record ReflectionGone(long Seq, Gone? Gone, long Entry) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Gone is null
-        ? Sql.Must($"update reflection set gone = null where item = {gathering} and seq = {Seq}")
-        : Sql.Must($"update reflection set gone = {Gone}, hidden = {Entry} where item = {gathering} and seq = {Seq}");
+    RowWrite IRoomFact.Row(string gathering) =>
+        Gone is null
+            ? Sql.Must($"update reflection set gone = null where item = {gathering} and seq = {Seq}")
+            : Sql.Must(
+                $"update reflection set gone = {Gone}, hidden = {Entry} where item = {gathering} and seq = {Seq}"
+            );
 }

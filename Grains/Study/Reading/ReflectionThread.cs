@@ -21,6 +21,7 @@ internal sealed class ReflectionThread : ITalk
     private readonly Dictionary<long, PairSet> _texts = [];
     private readonly Dictionary<long, long> _roots = [];
     private readonly Dictionary<long, Worth> _worths;
+
     // What was restored has its point under the decision.
     private readonly Dictionary<long, long> _restored = [];
 
@@ -39,7 +40,9 @@ internal sealed class ReflectionThread : ITalk
     public Draft Begin(DateTimeOffset now) => new(Id, _fence, Head, now);
 
     public (string Rule, string Source)? EarnedBy(long seq) =>
-        _worths.GetValueOrDefault(seq, Worth.Nothing) == Worth.Point ? (PointRules.Reflection, $"{Id}/{_restored.GetValueOrDefault(seq, seq)}") : null;
+        _worths.GetValueOrDefault(seq, Worth.Nothing) == Worth.Point
+            ? (PointRules.Reflection, $"{Id}/{_restored.GetValueOrDefault(seq, seq)}")
+            : null;
 
     public RoomAnswer Say(Post post, PairSet article, OwnTexts own, bool officer, Draft draft)
     {
@@ -50,14 +53,21 @@ internal sealed class ReflectionThread : ITalk
 
         if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
         {
-            return new RoomAnswer(null, taken, draft.At, post.ClientId, Worth: _worths.GetValueOrDefault(taken, Worth.Nothing));
+            return new RoomAnswer(
+                null,
+                taken,
+                draft.At,
+                post.ClientId,
+                Worth: _worths.GetValueOrDefault(taken, Worth.Nothing)
+            );
         }
 
         // In a topic everything is a reply, in writing, and earns nothing.
         var isTopic = Threads.IsTopic(Id);
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
-        var refusal = post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
+        var refusal =
+            post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
             : post.Clip is { Kind: not ClipKind.Voice } ? PostRefusals.Clip
             : text.Length == 0 && post.Clip is null ? PostRefusals.Empty
             : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? CaseRefusals.Text
@@ -69,11 +79,25 @@ internal sealed class ReflectionThread : ITalk
         }
 
         var pairs = PairSet.Of(text);
-        var worth = isTopic ? Worth.Nothing : ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
-        var entry = new Entry(draft.NextSeq, EntryKind.Message, draft.At, post.By.Member, post.By.Name, post.ClientId, post.ReplyTo, Text: text, Clip: post.Clip);
+        var worth = isTopic
+            ? Worth.Nothing
+            : ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
+        var entry = new Entry(
+            draft.NextSeq,
+            EntryKind.Message,
+            draft.At,
+            post.By.Member,
+            post.By.Name,
+            post.ClientId,
+            post.ReplyTo,
+            Text: text,
+            Clip: post.Clip
+        );
         _worths[entry.Seq] = worth;
         Write(draft, entry);
-        draft.Add(new ReflectionFact(entry.Seq, post.By.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At));
+        draft.Add(
+            new ReflectionFact(entry.Seq, post.By.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
+        );
         if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.By.Member)
         {
             draft.Add(new PersonalCall(entry.Seq, post.By.Member, draft.At, answered));
@@ -99,7 +123,10 @@ internal sealed class ReflectionThread : ITalk
         Apply(entry);
         if (entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target })
         {
-            Gone? gone = entry.Kind == EntryKind.Restored ? null : IsOwn(entry) ? Gone.TakenBack : Gone.Hidden;
+            Gone? gone =
+                entry.Kind == EntryKind.Restored ? null
+                : IsOwn(entry) ? Gone.TakenBack
+                : Gone.Hidden;
             draft.Add(new ReflectionGone(target, gone, entry.Seq));
         }
     }

@@ -13,8 +13,14 @@ namespace Grains.Study;
 /// is not known to be done the activation drops itself, and the next call loads what the database holds.
 /// </summary>
 internal sealed partial class ReflectionsGrain(
-    IGatheringStore store, HubDatabase database, ThreadDoors threads, IJournal journal, TimeProvider clock, IOptions<RoomOptions> options, ILogger<ReflectionsGrain> log)
-    : Grain, IReflectionsGrain
+    IGatheringStore store,
+    HubDatabase database,
+    ThreadDoors threads,
+    IJournal journal,
+    TimeProvider clock,
+    IOptions<RoomOptions> options,
+    ILogger<ReflectionsGrain> log
+) : Grain, IReflectionsGrain
 {
     private const int ReplayPage = 1_000;
     private ReflectionThread? _thread;
@@ -50,44 +56,66 @@ internal sealed partial class ReflectionsGrain(
         var own = await Own([.. commands.OfType<Post>().Select(static post => post.By.Member).Distinct()]);
         await ReadWithheld(thread, commands);
         var draft = thread.Begin(clock.Now());
-        var answers = Array.ConvertAll(commands, command => doors[command.By.Member] is { } door ? Decide(command, door) : new RoomAnswer(Rulebook.NotFound));
+        var answers = Array.ConvertAll(commands, command =>
+            doors[command.By.Member] is { } door ? Decide(command, door) : new RoomAnswer(Rulebook.NotFound)
+        );
         if (await Commit(thread, draft) is { } refusal)
         {
-            return Array.ConvertAll(answers, answer => answer.Refusal is null ? new RoomAnswer(refusal, ClientId: answer.ClientId) : answer);
+            return Array.ConvertAll(answers, answer =>
+                answer.Refusal is null ? new RoomAnswer(refusal, ClientId: answer.ClientId) : answer
+            );
         }
 
         // Nobody is to notice a flag.
-        if (Threads.IsTopic(Id) && commands.Zip(answers).Any(static it => it is { First: Post or TakeBack or Hide or DecideAppeal, Second.Refusal: null }))
+        if (
+            Threads.IsTopic(Id)
+            && commands
+                .Zip(answers)
+                .Any(static it => it is { First: Post or TakeBack or Hide or DecideAppeal, Second.Refusal: null })
+        )
         {
             GrainFactory.Tell(MemberTelling.OpenPages, new Notice(Topic.Notice, ""));
         }
 
         return answers;
 
-        RoomAnswer Decide(RoomCommand command, ThreadDoor door) => command switch
-        {
-            IOrder when !door.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
-            Post post => thread.Say(post, _article.Pairs, own[post.By.Member], door.Officer, draft),
-            TakeBack back => thread.Moderation.TakeBack(back, draft),
-            Flag flag => thread.Moderation.Flag(flag, draft),
-            Hide hide => thread.Moderation.Hide(hide, draft),
-            DismissFlags dismiss => thread.Moderation.Dismiss(dismiss, draft),
-            Appeal appeal => thread.Moderation.Appeal(appeal, draft),
-            EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
-            DecideAppeal decide when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, door.Path) is not null =>
-                new RoomAnswer(ModerationRefusals.AppealAbove),
-            DecideAppeal decide => thread.Moderation.Decide(decide, draft),
-            _ => new RoomAnswer(Rulebook.Invalid),
-        };
+        RoomAnswer Decide(RoomCommand command, ThreadDoor door) =>
+            command switch
+            {
+                IOrder when !door.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
+                Post post => thread.Say(post, _article.Pairs, own[post.By.Member], door.Officer, draft),
+                TakeBack back => thread.Moderation.TakeBack(back, draft),
+                Flag flag => thread.Moderation.Flag(flag, draft),
+                Hide hide => thread.Moderation.Hide(hide, draft),
+                DismissFlags dismiss => thread.Moderation.Dismiss(dismiss, draft),
+                Appeal appeal => thread.Moderation.Appeal(appeal, draft),
+                EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
+                DecideAppeal decide
+                    when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
+                        && Rights.AskSuperior(decide.By, door.Path) is not null => new RoomAnswer(
+                    ModerationRefusals.AppealAbove
+                ),
+                DecideAppeal decide => thread.Moderation.Decide(decide, draft),
+                _ => new RoomAnswer(Rulebook.Invalid),
+            };
     }
 
     private async Task<ReflectionThread> Load()
     {
         var (head, fence) = await database.WriteAsync(
-            async (_, transaction) => (await transaction.Query<(long Head, long Fence)>(ThreadRows.Take(Id, clock.Now())))[0],
-            CancellationToken.None);
-        var worths = await database.Query<(long Seq, Worth Worth)>($"select seq, worth from reflection where item = {Id}");
-        var thread = new ReflectionThread(Id, fence, worths.ToDictionary(static it => it.Seq, static it => it.Worth), options.Value);
+            async (_, transaction) =>
+                (await transaction.Query<(long Head, long Fence)>(ThreadRows.Take(Id, clock.Now())))[0],
+            CancellationToken.None
+        );
+        var worths = await database.Query<(long Seq, Worth Worth)>(
+            $"select seq, worth from reflection where item = {Id}"
+        );
+        var thread = new ReflectionThread(
+            Id,
+            fence,
+            worths.ToDictionary(static it => it.Seq, static it => it.Worth),
+            options.Value
+        );
         while (thread.Head < head)
         {
             foreach (var entry in await store.Entries(Id, thread.Head, ReplayPage, CancellationToken.None))
@@ -109,20 +137,37 @@ internal sealed partial class ReflectionsGrain(
         }
 
         var since = clock.Now() - ReflectionRules.Remembered;
-        var texts = (Threads.IsTopic(Id) ? [] : await database.Query<(string Member, string Body)>($"""
-            select r.member, m.body from reflection r join message m on m.gathering = r.item and m.seq = r.seq
-            where r.member in {members} and r.at >= {since} and r.item <> {Id} and substr(r.item, 1, 2) = 's-' and (r.gone is null or r.gone = {Gone.Hidden})
-            """)).ToLookup(static row => row.Member, static row => PairSet.Of(EntryBody.Read(row.Body).Text ?? ""));
-        var counts = (await database.Query<(string Member, long Count)>($"select member, max(nth) as count from reflection where member in {members} group by member"))
-            .ToDictionary(static row => row.Member, static row => row.Count);
-        return members.ToDictionary(static member => member, member => new OwnTexts(counts.GetValueOrDefault(member), texts[member]));
+        var texts = (
+            Threads.IsTopic(Id)
+                ? []
+                : await database.Query<(string Member, string Body)>(
+                    $"""
+                    select r.member, m.body from reflection r join message m on m.gathering = r.item and m.seq = r.seq
+                    where r.member in {members} and r.at >= {since} and r.item <> {Id} and substr(r.item, 1, 2) = 's-'
+                        and (r.gone is null or r.gone = {Gone.Hidden})
+                    """
+                )
+        ).ToLookup(static row => row.Member, static row => PairSet.Of(EntryBody.Read(row.Body).Text ?? ""));
+        var counts = (
+            await database.Query<(string Member, long Count)>(
+                $"select member, max(nth) as count from reflection where member in {members} group by member"
+            )
+        ).ToDictionary(static row => row.Member, static row => row.Count);
+        return members.ToDictionary(
+            static member => member,
+            member => new OwnTexts(counts.GetValueOrDefault(member), texts[member])
+        );
     }
 
     // Before the first command is decided: where the database is away, nothing has changed yet.
     private async Task ReadWithheld(ReflectionThread thread, RoomCommand[] commands)
     {
         thread.Moderation.Withheld.Clear();
-        foreach (var decide in commands.OfType<DecideAppeal>().Where(decide => decide.Restore && decide.Seq > 0 && decide.Seq <= thread.Head))
+        foreach (
+            var decide in commands
+                .OfType<DecideAppeal>()
+                .Where(decide => decide.Restore && decide.Seq > 0 && decide.Seq <= thread.Head)
+        )
         {
             foreach (var message in await store.Entries(Id, decide.Seq - 1, 1, CancellationToken.None))
             {
@@ -176,10 +221,14 @@ public sealed class ReflectionDues(HubDatabase database) : IFeature, IDueSource
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // '.' follows '-': everything that begins with s-.
-        var due = await database.Query<Award>($"""
+        var due = await database.Query<Award>(
+            $"""
             select member, rule, source, at, reverses from award_due
-            where gathering >= {"s-"} and gathering < {"s."} and at < {now - Grace} order by at, member, rule, source, reverses limit {Some}
-            """, cancellation);
+            where gathering >= {"s-"} and gathering < {"s."} and at < {now
+                - Grace} order by at, member, rule, source, reverses limit {Some}
+            """,
+            cancellation
+        );
         foreach (var mine in due.GroupBy(static award => award.Member))
         {
             grains.GetGrain<IMemberGrain>(mine.Key).Award([.. mine]).Ignore();

@@ -10,8 +10,14 @@ namespace Grains.Study;
 /// <summary>What a node has published, in one week or of one kind.</summary>
 internal sealed record Shelf(IReadOnlyList<Placed> Items);
 
-/// <summary>What there is today for all nodes: emergencies that may still stand on top, and what nodes have picked.</summary>
-internal sealed record TodaysShelf(DateOnly Day, IReadOnlyList<Placed> Urgent, IReadOnlyDictionary<string, string> Picks);
+/// <summary>
+/// What there is today for all nodes: emergencies that may still stand on top, and what nodes have picked.
+/// </summary>
+internal sealed record TodaysShelf(
+    DateOnly Day,
+    IReadOnlyList<Placed> Urgent,
+    IReadOnlyDictionary<string, string> Picks
+);
 
 /// <summary>
 /// What many members read is read from the database once and held until it changes. One small question a second, for all
@@ -21,15 +27,19 @@ internal sealed record TodaysShelf(DateOnly Day, IReadOnlyList<Placed> Urgent, I
 public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     public static readonly TimeSpan Trust = TimeSpan.FromSeconds(1);
+
     /// <summary>How long an emergency may stand on top.</summary>
     public static readonly TimeSpan UrgentFor = TimeSpan.FromHours(48);
+
     /// <summary>Weeks further from today are rarely asked for, and not held.</summary>
     private const int WeeksHeld = 5;
     private const int StoriesMost = 50;
     private const string Stories = "stories";
 
     private readonly Lock _gate = new();
-    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, Task<Shelf?>>> _held = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, Task<Shelf?>>> _held = new(
+        StringComparer.Ordinal
+    );
     private readonly ConcurrentDictionary<string, Task<Opened?>> _texts = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Task<string[]>> _sectors = new(StringComparer.Ordinal);
     private readonly GatheredReads<Shelf> _reads = new(keys => Read(database, calendar, keys));
@@ -39,11 +49,17 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private DateTimeOffset _lookedAt;
     private (long Tree, long Study) _seen = (-1, -1);
 
-    /// <summary>What these nodes have published in the week that begins on this Monday, also what is still to appear.</summary>
+    /// <summary>
+    /// What these nodes have published in the week that begins on this Monday, also what is still to appear.
+    /// </summary>
     internal async Task<IEnumerable<Placed>> Week(IEnumerable<string> nodes, DateOnly monday)
     {
         var isHeld = Math.Abs(calendar.DateOf(clock.GetUtcNow()).DayNumber - monday.DayNumber) < 7 * WeeksHeld;
-        return isHeld ? await Of(nodes, monday.Text()) : (await Task.WhenAll(nodes.Select(node => _reads.OfAsync($"{monday.Text()}|{node}")))).SelectMany(static shelf => shelf?.Items ?? []);
+        return isHeld
+            ? await Of(nodes, monday.Text())
+            : (await Task.WhenAll(nodes.Select(node => _reads.OfAsync($"{monday.Text()}|{node}")))).SelectMany(
+                static shelf => shelf?.Items ?? []
+            );
     }
 
     /// <summary>The latest stories of these nodes.</summary>
@@ -93,8 +109,13 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private async Task<IEnumerable<Placed>> Of(IEnumerable<string> nodes, string which)
     {
         await Fresh();
-        var shelves = await Task.WhenAll(nodes.Select(node =>
-            Held(_held.GetOrAdd(node, static _ => new(StringComparer.Ordinal)), which, () => _reads.OfAsync($"{which}|{node}"))));
+        var shelves = await Task.WhenAll(
+            nodes.Select(node =>
+                Held(_held.GetOrAdd(node, static _ => new(StringComparer.Ordinal)), which, () =>
+                    _reads.OfAsync($"{which}|{node}")
+                )
+            )
+        );
         return shelves.SelectMany(static shelf => shelf?.Items ?? []);
     }
 
@@ -132,9 +153,12 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     {
         try
         {
-            var now = await database.First<(long Tree, long Study)>($"""
-                select (select version from organisation_tree where id = 1) as tree, (select version from study_state where id = 1) as study
-                """);
+            var now = await database.First<(long Tree, long Study)>(
+                $"""
+                select (select version from organisation_tree where id = 1) as tree, (select version from study_state
+                    where id = 1) as study
+                """
+            );
             var before = _seen;
             if (now.Tree != before.Tree)
             {
@@ -145,10 +169,15 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
             }
             else if (now.Study != before.Study)
             {
-                foreach (var (node, item) in await database.Query<(string Node, string Item)>($"""
-                    select coalesce(p.node, i.node) as node, i.id as item from study_item i left join study_place p on p.item = i.id
-                    where i.changed > {before.Study}
-                    """))
+                foreach (
+                    var (node, item) in await database.Query<(string Node, string Item)>(
+                        $"""
+                        select coalesce(p.node, i.node) as node, i.id as item from study_item i
+                            left join study_place p on p.item = i.id
+                        where i.changed > {before.Study}
+                        """
+                    )
+                )
                 {
                     _held.TryRemove(node, out _);
                     _texts.TryRemove(item, out _);
@@ -168,23 +197,44 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private async Task<TodaysShelf> Read(DateOnly day)
     {
         var since = clock.GetUtcNow() - UrgentFor;
-        var urgent = await database.Query<Placed>($"{Select} where i.urgent_at > {since} and p.node = i.node and i.withdrawn_at is null order by i.urgent_at desc, i.id");
-        var picks = await database.Query<(string Node, string Item)>($"select node, item from study_pick where day = {day}");
+        var urgent = await database.Query<Placed>(
+            $"{Select} where i.urgent_at > {since} and p.node = i.node and i.withdrawn_at is null order by i.urgent_at desc, i.id"
+        );
+        var picks = await database.Query<(string Node, string Item)>(
+            $"select node, item from study_pick where day = {day}"
+        );
         return new TodaysShelf(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
     }
 
-    private static async Task<IReadOnlyDictionary<string, Shelf>> Read(HubDatabase database, HubCalendar calendar, IReadOnlyCollection<string> keys)
+    private static async Task<IReadOnlyDictionary<string, Shelf>> Read(
+        HubDatabase database,
+        HubCalendar calendar,
+        IReadOnlyCollection<string> keys
+    )
     {
         var found = new Dictionary<string, Shelf>();
-        foreach (var which in keys.GroupBy(static key => key[..key.IndexOf('|', StringComparison.Ordinal)], static key => key[(key.IndexOf('|', StringComparison.Ordinal) + 1)..]))
+        foreach (
+            var which in keys.GroupBy(
+                static key => key[..key.IndexOf('|', StringComparison.Ordinal)],
+                static key => key[(key.IndexOf('|', StringComparison.Ordinal) + 1)..]
+            )
+        )
         {
             string[] nodes = [.. which];
-            var items = which.Key == Stories ? await database.Query<Placed>($"""
-                select * from (
-                    select s.*, row_number() over (partition by s.place order by s.at desc, s.id) as nth from (
-                        {Select} where p.node in {nodes} and p.col = {StudyColumn.History} and i.withdrawn_at is null) s) latest
-                where nth <= {StoriesMost} order by at desc, id
-                """) : await Week(DateOnly.ParseExact(which.Key, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+            var items =
+                which.Key == Stories
+                    ? await database.Query<Placed>(
+                        $"""
+                        select * from (
+                            select s.*, row_number() over (partition by s.place order by s.at desc, s.id) as nth from (
+                                {Select} where p.node in {nodes} and p.col = {StudyColumn.History}
+                                    and i.withdrawn_at is null) s) latest
+                        where nth <= {StoriesMost} order by at desc, id
+                        """
+                    )
+                    : await Week(
+                        DateOnly.ParseExact(which.Key, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)
+                    );
             foreach (var shelf in items.GroupBy(static item => item.Place))
             {
                 found[$"{which.Key}|{shelf.Key}"] = new Shelf([.. shelf]);
@@ -192,41 +242,77 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
 
             Task<IReadOnlyList<Placed>> Week(DateOnly monday)
             {
-                var (from, to) = (calendar.At(monday, TimeOnly.MinValue), calendar.At(monday.AddDays(7), TimeOnly.MinValue));
-                return database.Query<Placed>($"{Select} where p.node in {nodes} and p.at >= {from} and p.at < {to} and i.withdrawn_at is null");
+                var (from, to) = (
+                    calendar.At(monday, TimeOnly.MinValue),
+                    calendar.At(monday.AddDays(7), TimeOnly.MinValue)
+                );
+                return database.Query<Placed>(
+                    $"{Select} where p.node in {nodes} and p.at >= {from} and p.at < {to} and i.withdrawn_at is null"
+                );
             }
         }
 
         return found;
     }
 
-    private static async Task<IReadOnlyDictionary<string, Opened>> Read(HubDatabase database, IReadOnlyCollection<string> ids)
+    private static async Task<IReadOnlyDictionary<string, Opened>> Read(
+        HubDatabase database,
+        IReadOnlyCollection<string> ids
+    )
     {
         string[] some = [.. ids];
-        var places = (await database.Query<Placed>($"{Select} where i.id in {some}")).ToLookup(static place => place.Id);
-        var texts = (await database.Query<StudyText>($"""
-            select t.item, t.version, t.title, t.body, t.minutes, t.author, t.source, t.link, t.reprint, t.editor, t.reason, t.at
-            from study_text t join study_item i on i.id = t.item and i.version = t.version where i.id in {some}
-            """)).ToDictionary(static text => text.Item);
-        var fates = await database.Query<Fate>($"""
+        var places = (await database.Query<Placed>($"{Select} where i.id in {some}")).ToLookup(static place =>
+            place.Id
+        );
+        var texts = (
+            await database.Query<StudyText>(
+                $"""
+                select t.item, t.version, t.title, t.body, t.minutes, t.author, t.source, t.link, t.reprint, t.editor,
+                    t.reason, t.at
+                from study_text t join study_item i on i.id = t.item and i.version = t.version where i.id in {some}
+                """
+            )
+        ).ToDictionary(static text => text.Item);
+        var fates = await database.Query<Fate>(
+            $"""
             select i.id, t.studio, s.name as studio_name, i.withdrawn_at as at, i.withdrawn_why as why
-            from study_item i join study_text t on t.item = i.id and t.version = i.version left join study_studio s on s.id = t.studio where i.id in {some}
-            """);
+            from study_item i join study_text t on t.item = i.id and t.version = i.version
+                left join study_studio s on s.id = t.studio where i.id in {some}
+            """
+        );
         return fates.ToDictionary(
             static fate => fate.Id,
-            fate => new Opened([.. places[fate.Id]], texts[fate.Id], fate.Studio, fate.StudioName, fate.At, fate.Why ?? ""));
+            fate => new Opened(
+                [.. places[fate.Id]],
+                texts[fate.Id],
+                fate.Studio,
+                fate.StudioName,
+                fate.At,
+                fate.Why ?? ""
+            )
+        );
     }
 
     [method: ExplicitConstructor]
     private sealed record Fate(string Id, string? Studio, string? StudioName, DateTimeOffset? At, string? Why);
 
     /// <summary>Rows of <see cref="Placed"/>: <c>p</c> the place, <c>i</c> the item.</summary>
-    internal static Sql Select => $"""
-        select p.node as place, i.id, i.node, n.name as node_name, n.path, p.col as column, p.at, t.title, t.lead, t.minutes, t.topics, t.open, i.version, i.urgent_at
-        from study_place p join study_item i on i.id = p.item join study_text t on t.item = i.id and t.version = i.version join node n on n.id = i.node
-        """;
+    internal static Sql Select =>
+        $"""
+            select p.node as place, i.id, i.node, n.name as node_name, n.path, p.col as column, p.at, t.title, t.lead,
+                t.minutes, t.topics, t.open, i.version, i.urgent_at
+            from study_place p join study_item i on i.id = p.item join study_text t on t.item = i.id
+                and t.version = i.version join node n on n.id = i.node
+            """;
 }
 
 /// <summary>An item with its text of now and everywhere it stands.</summary>
 /// <param name="WithdrawnAt">Null: it can be read.</param>
-internal sealed record Opened(Placed[] Places, StudyText Text, string? Studio, string? StudioName, DateTimeOffset? WithdrawnAt, string WithdrawnWhy);
+internal sealed record Opened(
+    Placed[] Places,
+    StudyText Text,
+    string? Studio,
+    string? StudioName,
+    DateTimeOffset? WithdrawnAt,
+    string WithdrawnWhy
+);

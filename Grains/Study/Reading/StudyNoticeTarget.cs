@@ -9,7 +9,10 @@ public sealed class StudyNoticeTarget : IFeature, INoticeTarget
 
     public IEnumerable<NoticeCondition> Conditions => [new(Unsigned, static _ => ItemIsUnsigned)];
 
-    public string? Link(string place, string line, Urgency urgency) => place == ReadingReminders.Place ? "/" : Threads.IsStudyItem(place) ? $"/study/{(urgency == Urgency.Soon ? line : place)}" : null;
+    public string? Link(string place, string line, Urgency urgency) =>
+        place == ReadingReminders.Place ? "/"
+        : Threads.IsStudyItem(place) ? $"/study/{(urgency == Urgency.Soon ? line : place)}"
+        : null;
 
     private static Sql ItemIsUnsigned =>
         $"{NoticeCondition.HoldsPost} and exists (select 1 from study_item s where s.id = substr(i.event, 6) and s.signed_at is null)";

@@ -15,46 +15,60 @@ public static class StudyRules
     public const int NewsCodePoints = 300;
     public const int ReasonCodePoints = 200;
     public const int UrgentReasonLeast = 10;
+
     /// <summary>Working days within which who sent in an article has an answer.</summary>
     public const int AnswerDays = 10;
     public static readonly TimeSpan SignWithin = TimeSpan.FromHours(24);
     public static readonly Role[] Publishers = [Role.Secretary, Role.Deputy, Role.Publicity, Role.Publicist];
 
     /// <summary>A topic as people name their groups after it.</summary>
-    public static string WordOf(StudyTopic topic) => topic switch
-    {
-        StudyTopic.Theory => "理论",
-        StudyTopic.History => "党史",
-        StudyTopic.Branch => "支部工作",
-        StudyTopic.Dues => "党费",
-        StudyTopic.Joining => "入党",
-        StudyTopic.Couriers => "骑手",
-        StudyTopic.Logistics => "物流",
-        StudyTopic.Parks => "园区",
-        StudyTopic.Safety => "安全",
-        StudyTopic.Rights => "权益",
-        StudyTopic.Law => "法律",
-        StudyTopic.Health => "健康",
-        StudyTopic.Youth => "青年",
-        StudyTopic.Reading => "读书",
-        StudyTopic.Volunteering => "志愿",
-        _ => "技能",
-    };
+    public static string WordOf(StudyTopic topic) =>
+        topic switch
+        {
+            StudyTopic.Theory => "理论",
+            StudyTopic.History => "党史",
+            StudyTopic.Branch => "支部工作",
+            StudyTopic.Dues => "党费",
+            StudyTopic.Joining => "入党",
+            StudyTopic.Couriers => "骑手",
+            StudyTopic.Logistics => "物流",
+            StudyTopic.Parks => "园区",
+            StudyTopic.Safety => "安全",
+            StudyTopic.Rights => "权益",
+            StudyTopic.Law => "法律",
+            StudyTopic.Health => "健康",
+            StudyTopic.Youth => "青年",
+            StudyTopic.Reading => "读书",
+            StudyTopic.Volunteering => "志愿",
+            _ => "技能",
+        };
 
-    /// <summary>Whether somebody writes and publishes for a node: its own officers, and who leads a virtual branch.</summary>
+    /// <summary>
+    /// Whether somebody writes and publishes for a node: its own officers, and who leads a virtual branch.
+    /// </summary>
     public static Refusal? AskPublish(Actor actor, string node) =>
-        actor.Memberships.Any(m => m.Node == node && m.Terms.HasFlag(MembershipTerms.Suspended)) ? RightRefusals.VirtualSuspended
-        : !node.StartsWith("l-", StringComparison.Ordinal) && actor.Offices.Any(o => o.Node == node && Publishers.Contains(o.Role)) ? null
+        actor.Memberships.Any(m => m.Node == node && m.Terms.HasFlag(MembershipTerms.Suspended))
+            ? RightRefusals.VirtualSuspended
+        : !node.StartsWith("l-", StringComparison.Ordinal)
+        && actor.Offices.Any(o => o.Node == node && Publishers.Contains(o.Role))
+            ? null
         : StudyRefusals.Publisher;
 
-    /// <summary>Whether somebody reviews, signs and withdraws what a node publishes: its own officers and those above.</summary>
+    /// <summary>
+    /// Whether somebody reviews, signs and withdraws what a node publishes: its own officers and those above.
+    /// </summary>
     public static Refusal? AskOversee(Actor actor, string path) =>
-        actor.Offices.Any(o => Publishers.Contains(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : StudyRefusals.Publisher;
+        actor.Offices.Any(o => Publishers.Contains(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal))
+            ? null
+            : StudyRefusals.Publisher;
 
-    /// <summary>How many have to approve where nothing else was decided. Who leads a virtual branch has nobody beside them.</summary>
+    /// <summary>
+    /// How many have to approve where nothing else was decided. Who leads a virtual branch has nobody beside them.
+    /// </summary>
     public static int UsualReviewers(NodeKind kind) => kind == NodeKind.Virtual ? 0 : 1;
 
-    public static bool MayGoWithout(NodeKind kind) => kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Virtual;
+    public static bool MayGoWithout(NodeKind kind) =>
+        kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Virtual;
 
     /// <summary>The Monday of a day's week. A week runs from Monday 00:00 to Sunday 24:00.</summary>
     public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
@@ -66,7 +80,11 @@ public static class StudyRules
     public static int NumberOf(DateOnly monday) => ((monday.DayOfYear - 1) / 7) + 1;
 
     /// <summary>From when to when a limit counts: a week of a column, a day of news.</summary>
-    public static (DateTimeOffset From, DateTimeOffset To) Span(StudyColumn column, DateTimeOffset at, HubCalendar calendar)
+    public static (DateTimeOffset From, DateTimeOffset To) Span(
+        StudyColumn column,
+        DateTimeOffset at,
+        HubCalendar calendar
+    )
     {
         var day = calendar.DateOf(at);
         var (first, days) = column == StudyColumn.News ? (day, 1) : (MondayOf(day), 7);
@@ -81,11 +99,23 @@ public static class StudyRules
         return text.Column == StudyColumn.News && length > NewsCodePoints ? StudyRefusals.News
             : text.Column != StudyColumn.News && text.Title.Length == 0 ? StudyRefusals.Title
             : length == 0 ? StudyRefusals.Text
-            : !Prose.LinksAreSafe(text.Body) || (text.Link.Length == 0 ? text.Column == StudyColumn.Links : !Prose.IsSafe(text.Link)) ? StudyRefusals.Link
-            : text.Reprint && (text.Source.Length == 0 || text.Author.Length == 0 || (titleBefore ?? text.Title) != text.Title) ? StudyRefusals.Source
+            : !Prose.LinksAreSafe(text.Body)
+            || (text.Link.Length == 0 ? text.Column == StudyColumn.Links : !Prose.IsSafe(text.Link))
+                ? StudyRefusals.Link
+            : text.Reprint
+            && (text.Source.Length == 0 || text.Author.Length == 0 || (titleBefore ?? text.Title) != text.Title)
+                ? StudyRefusals.Source
             : null;
     }
 }
 
 /// <summary>What writers type, cleaned.</summary>
-public sealed record WorkingText(StudyColumn Column, string Title, string Body, string Author, string Source, string Link, bool Reprint);
+public sealed record WorkingText(
+    StudyColumn Column,
+    string Title,
+    string Body,
+    string Author,
+    string Source,
+    string Link,
+    bool Reprint
+);

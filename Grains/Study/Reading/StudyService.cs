@@ -11,9 +11,22 @@ namespace Grains.Study;
 /// <param name="PlanAt">When it is to appear, to the minute; absent: as soon as it is released.</param>
 /// <param name="Reason">Of a text that readers know already: what was wrong with it.</param>
 public sealed record SaveItem(
-    long Revision, [Optional] string? Node, StudyColumn? Column, [Optional] string? Title, [Optional] string? Body, [Optional] string? Author, [Optional] string? Source,
-    [Optional] string? Link, [Optional] bool Reprint, [Optional] bool Open, [Optional] StudyTopic[]? Topics, [Optional] string? Studio, [Optional] long? PlanAt, [Optional] string? Reason,
-    QuizQuestion[]? Questions = null);
+    long Revision,
+    [Optional] string? Node,
+    StudyColumn? Column,
+    [Optional] string? Title,
+    [Optional] string? Body,
+    [Optional] string? Author,
+    [Optional] string? Source,
+    [Optional] string? Link,
+    [Optional] bool Reprint,
+    [Optional] bool Open,
+    [Optional] StudyTopic[]? Topics,
+    [Optional] string? Studio,
+    [Optional] long? PlanAt,
+    [Optional] string? Reason,
+    QuizQuestion[]? Questions = null
+);
 
 /// <summary>A step of an item, as it stood on the screen.</summary>
 public sealed record StepItem(string? RequestId, long Revision);
@@ -39,12 +52,44 @@ public sealed record FoundStudio(string? RequestId, string? Id, string? Name, st
 /// <param name="Answer">Why it was sent back.</param>
 [method: ExplicitConstructor]
 public sealed record WorkingItem(
-    string Id, string Node, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] NodeKind Kind, StudyColumn Column, StudyStage Stage, long Revision,
-    string Title, string Body, string Author, string Source, string Link, bool Reprint, bool Open, [property: JsonIgnore] string Tags, string? Studio, DateTimeOffset? PlanAt, string Reason,
-    string EditedName, DateTimeOffset EditedAt, [property: JsonIgnore] string? Member, string? MemberName, DateTimeOffset? DueAt, string Answer, long Version, DateTimeOffset? At,
-    DateTimeOffset? WithdrawnAt, string? WithdrawnWhy, DateTimeOffset? UrgentAt, [property: JsonIgnore] string? UrgentBy, string? UrgentWhy, DateTimeOffset? SignedAt, [property: JsonIgnore] string Quiz)
+    string Id,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    [property: JsonIgnore] NodeKind Kind,
+    StudyColumn Column,
+    StudyStage Stage,
+    long Revision,
+    string Title,
+    string Body,
+    string Author,
+    string Source,
+    string Link,
+    bool Reprint,
+    bool Open,
+    [property: JsonIgnore] string Tags,
+    string? Studio,
+    DateTimeOffset? PlanAt,
+    string Reason,
+    string EditedName,
+    DateTimeOffset EditedAt,
+    [property: JsonIgnore] string? Member,
+    string? MemberName,
+    DateTimeOffset? DueAt,
+    string Answer,
+    long Version,
+    DateTimeOffset? At,
+    DateTimeOffset? WithdrawnAt,
+    string? WithdrawnWhy,
+    DateTimeOffset? UrgentAt,
+    [property: JsonIgnore] string? UrgentBy,
+    string? UrgentWhy,
+    DateTimeOffset? SignedAt,
+    [property: JsonIgnore] string Quiz
+)
 {
-    public StudyTopic[] Topics => [.. Tags.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(Enum.Parse<StudyTopic>)];
+    public StudyTopic[] Topics =>
+        [.. Tags.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(Enum.Parse<StudyTopic>)];
 
     /// <summary>Asked in the daily quiz once it is released.</summary>
     public QuizQuestion[] Questions => QuizRules.Read(Quiz);
@@ -57,7 +102,13 @@ public sealed record WorkingItem(
 }
 
 /// <summary>Writing, reviewing, releasing, correcting and withdrawing what a node publishes.</summary>
-public sealed class StudyService(CommandRunner commands, HubDatabase database, Shelves shelves, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+public sealed class StudyService(
+    CommandRunner commands,
+    HubDatabase database,
+    Shelves shelves,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     internal const string Notice = "study";
     private const int StudiosMost = 50;
@@ -66,7 +117,11 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     /// <summary>The revision that is stored now. Sent again after a lost answer it is the same.</summary>
     public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem asked)
     {
-        var (title, body, reason) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true), PlainText.Clean(asked.Reason));
+        var (title, body, reason) = (
+            PlainText.Clean(asked.Title),
+            PlainText.Clean(asked.Body, lines: true),
+            PlainText.Clean(asked.Reason)
+        );
         var item = await Find(id);
         var node = item?.Node ?? asked.Node ?? "";
         if (item is not null && StudyRules.AskOversee(by, item.Path) is not null)
@@ -75,20 +130,38 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         }
 
         var text = new WorkingText(
-            asked.Column ?? StudyColumn.Affairs, title, body, PlainText.Clean(asked.Author), PlainText.Clean(asked.Source), PlainText.Clean(asked.Link), asked.Reprint);
+            asked.Column ?? StudyColumn.Affairs,
+            title,
+            body,
+            PlainText.Clean(asked.Author),
+            PlainText.Clean(asked.Source),
+            PlainText.Clean(asked.Link),
+            asked.Reprint
+        );
         var questions = QuizRules.Clean(asked.Questions);
         var quiz = QuizRules.Write(questions ?? []);
         var tags = string.Join(',', (asked.Topics ?? []).Distinct().Order());
-        var refusal = StudyRules.AskPublish(by, node) is { } wrong ? (item is null ? Rulebook.NotFound : wrong)
-            : (!IsId(id) || asked.Column is not { } column || !Enum.IsDefined(column) || asked.Topics?.All(Enum.IsDefined) == false
-                || asked.PlanAt is { } plan && !Moments.Is(plan) ? Rulebook.Invalid
-            : questions is null ? StudyRefusals.Question
-            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
-            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
-            : new[] { text.Author, text.Source, reason }.Any(static it => PlainText.CodePoints(it) > StudyRules.ReasonCodePoints) || text.Link.Length > 1_000 ? Rulebook.Invalid
-            : item is { IsClosed: true } ? StudyRefusals.Stage
-            : asked.Studio is not null && (await Studio(asked.Studio))?.Node != node ? Rulebook.NotFound
-            : null);
+        var refusal = StudyRules.AskPublish(by, node) is { } wrong
+            ? (item is null ? Rulebook.NotFound : wrong)
+            : (
+                !IsId(id)
+                || asked.Column is not { } column
+                || !Enum.IsDefined(column)
+                || asked.Topics?.All(Enum.IsDefined) == false
+                || asked.PlanAt is { } plan && !Moments.Is(plan)
+                    ? Rulebook.Invalid
+                : questions is null ? StudyRefusals.Question
+                : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
+                : new[] { text.Author, text.Source, reason }.Any(static it =>
+                    PlainText.CodePoints(it) > StudyRules.ReasonCodePoints
+                )
+                || text.Link.Length > 1_000
+                    ? Rulebook.Invalid
+                : item is { IsClosed: true } ? StudyRefusals.Stage
+                : asked.Studio is not null && (await Studio(asked.Studio))?.Node != node ? Rulebook.NotFound
+                : null
+            );
         if (refusal is not null)
         {
             return (refusal, 0);
@@ -97,23 +170,36 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         DateTimeOffset? planAt = asked.PlanAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : null;
         if ((item?.Revision ?? 0) != asked.Revision)
         {
-            return item is not null && item.Text == text && item.PlanAt == planAt && item.Tags == tags && item.Quiz == quiz ? (null, item.Revision) : (StudyRefusals.Overtaken, 0);
+            return
+                item is not null && item.Text == text && item.PlanAt == planAt && item.Tags == tags && item.Quiz == quiz
+                ? (null, item.Revision)
+                : (StudyRefusals.Overtaken, 0);
         }
 
         var now = clock.Now();
         var changes = item is null
-            ? new Changes().Must($"""
-                insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, studio, plan_at, reason, edited_name, edited_at, quiz)
-                values ({id}, {node}, {text.Column}, {StudyStage.Writing}, 1, {title}, {body}, {text.Author}, {text.Source}, {text.Link}, {text.Reprint}, {asked.Open}, {tags},
+            ? new Changes().Must(
+                $"""
+                insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint,
+                    open, topics, studio, plan_at, reason, edited_name, edited_at, quiz)
+                values ({id}, {node}, {text.Column}, {StudyStage.Writing}, 1, {title}, {body}, {text.Author},
+                    {text.Source}, {text.Link}, {text.Reprint}, {asked.Open}, {tags},
                     {asked.Studio}, {planAt}, {reason}, {by.Name}, {now}, {quiz})
-                """)
-            : new Changes().Must($"""
-                update study_item set col = {text.Column}, stage = {StudyStage.Writing}, revision = revision + 1, title = {title}, body = {body}, author = {text.Author},
-                    source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {asked.Open}, topics = {tags}, studio = {asked.Studio}, plan_at = {planAt},
+                """
+            )
+            : new Changes().Must(
+                $"""
+                update study_item set col = {text.Column}, stage = {StudyStage.Writing}, revision = revision + 1,
+                    title = {title}, body = {body}, author = {text.Author},
+                    source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {asked.Open},
+                        topics = {tags}, studio = {asked.Studio}, plan_at = {planAt},
                     reason = {reason}, edited_name = {by.Name}, edited_at = {now}, quiz = {quiz}
                 where id = {id} and revision = {asked.Revision} and version = {item.Version} and withdrawn_at is null
-                """);
-        changes.May($"insert into study_writer (item, member) values ({id}, {by.Member}) on conflict do nothing").TellPage(node, Notice, id);
+                """
+            );
+        changes
+            .May($"insert into study_writer (item, member) values ({id}, {by.Member}) on conflict do nothing")
+            .TellPage(node, Notice, id);
         var recalls = item?.At > now;
         refusal = await commands.Run(recalls ? Recall(changes, id) : changes, by.Member);
         if (recalls)
@@ -125,119 +211,197 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     }
 
     /// <summary>Asks somebody else to release it.</summary>
-    public Task<Refusal?> Submit(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
-        StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
-        : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
-        : await AskReady(item) is { } lacks ? lacks
-        : item.HasAppeared(now) && item.Reason.Length == 0 ? StudyRefusals.Reason
-        : await Told(Change(item, StudyActions.Submit).Must($"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"), item));
+    public Task<Refusal?> Submit(Actor by, string id, StepItem asked) =>
+        Step(by, id, asked.RequestId, asked.Revision, async (item, now) => StudyRules.AskPublish(by, item.Node)
+                is { } refusal
+                ? refusal
+            : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
+            : await AskReady(item) is { } lacks ? lacks
+            : item.HasAppeared(now) && item.Reason.Length == 0 ? StudyRefusals.Reason
+            : await Told(
+                Change(item, StudyActions.Submit)
+                    .Must(
+                        $"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"
+                    ),
+                item
+            ));
 
     /// <summary>Approves it; with the last approval that it needs it is released.</summary>
-    public Task<Refusal?> Release(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
-    {
-        var (refusal, isLast) = await AskRelease(by, item);
-        var needed = await Reviewers(item.Node, item.Kind);
-        return refusal is not null ? refusal
-            : isLast ? await Publish(item, by, now, urgent: null)
-            // If another approval arrives first and makes this one the last, it is decided again and releases the item.
-            : Change(item, StudyActions.Approve).Must($"""
-                insert into study_review (item, revision, member, at) select {id}, {item.Revision}, {by.Member}, {now}
-                where (select count(*) from study_review where item = {id} and revision = {item.Revision}) + 1 < {needed}
-                """);
-    });
+    public Task<Refusal?> Release(Actor by, string id, StepItem asked) =>
+        Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
+        {
+            var (refusal, isLast) = await AskRelease(by, item);
+            var needed = await Reviewers(item.Node, item.Kind);
+            return refusal is not null ? refusal
+                : isLast ? await Publish(item, by, now, urgent: null)
+                // If another approval arrives first and makes this one the last, it is decided again and releases the item.
+                : Change(item, StudyActions.Approve)
+                    .Must(
+                        $"""
+                        insert into study_review (item, revision, member, at) select {id}, {item.Revision}, {by.Member},
+                            {now}
+                        where (select count(*) from study_review
+                            where item = {id} and revision = {item.Revision}) + 1 < {needed}
+                        """
+                    );
+        });
 
     /// <summary>Whether the next step towards the readers is this officer's.</summary>
     public async Task<bool> MayRelease(Actor by, WorkingItem item) => (await AskRelease(by, item)).Refusal is null;
 
-    /// <summary>Sends it back to who wrote it, with the reason. An article that a member sent in is answered by it.</summary>
-    public Task<Refusal?> Return(Actor by, string id, StepWhy asked) => Step(by, id, asked.RequestId, asked.Revision, (item, now) =>
-    {
-        var why = PlainText.Clean(asked.Why);
-        var ends = item is { Member: not null, Version: 0 };
-        return Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
-            : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
-            : !IsReason(why) ? StudyRefusals.Reason
-            : TellAuthor(Change(item, StudyActions.Return), item).Must($"""
-                update study_item set stage = {(ends ? StudyStage.Refused : StudyStage.Writing)}, answer = {why}, edited_at = {now} where id = {id} and revision = {item.Revision} and stage = {item.Stage}
-                """));
-    });
+    /// <summary>
+    /// Sends it back to who wrote it, with the reason. An article that a member sent in is answered by it.
+    /// </summary>
+    public Task<Refusal?> Return(Actor by, string id, StepWhy asked) =>
+        Step(by, id, asked.RequestId, asked.Revision, (item, now) =>
+        {
+            var why = PlainText.Clean(asked.Why);
+            var ends = item is { Member: not null, Version: 0 };
+            return Task.FromResult(
+                StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+                : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
+                : !IsReason(why) ? StudyRefusals.Reason
+                : TellAuthor(Change(item, StudyActions.Return), item)
+                    .Must(
+                        $"""
+                        update study_item set stage = {(
+                            ends ? StudyStage.Refused : StudyStage.Writing
+                        )}, answer = {why}, edited_at = {now} where id = {id} and revision = {item.Revision} and stage = {item.Stage}
+                        """
+                    )
+            );
+        });
 
     /// <summary>Takes it away from all readers. Its writers keep the text.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, StepWhy asked) => Step(by, id, asked.RequestId, null, (item, now) =>
-    {
-        var why = PlainText.Clean(asked.Why);
-        return Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
-            : item.WithdrawnAt is not null ? new Changes()
-            : item.Version == 0 ? StudyRefusals.Stage
-            : !IsReason(why) ? StudyRefusals.Reason
-            : Seen(TellAuthor(Change(item, StudyActions.Withdraw), item)
-                .Must($"update study_item set withdrawn_at = {now}, withdrawn_why = {why}, version = version + 1 where id = {id} and withdrawn_at is null")
-                .Must(EmptyText(id, now))
-                .May(PlatformPosts.Follow(id, now))
-                .May($"delete from quiz_question where item = {id}")
-                .May(InboxLines.Silence($"place = {id}")), id));
-    });
+    public Task<Refusal?> Withdraw(Actor by, string id, StepWhy asked) =>
+        Step(by, id, asked.RequestId, null, (item, now) =>
+        {
+            var why = PlainText.Clean(asked.Why);
+            return Task.FromResult(
+                StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+                : item.WithdrawnAt is not null ? new Changes()
+                : item.Version == 0 ? StudyRefusals.Stage
+                : !IsReason(why) ? StudyRefusals.Reason
+                : Seen(
+                    TellAuthor(Change(item, StudyActions.Withdraw), item)
+                        .Must(
+                            $"update study_item set withdrawn_at = {now}, withdrawn_why = {why}, version = version + 1 where id = {id} and withdrawn_at is null"
+                        )
+                        .Must(EmptyText(id, now))
+                        .May(PlatformPosts.Follow(id, now))
+                        .May($"delete from quiz_question where item = {id}")
+                        .May(InboxLines.Silence($"place = {id}")),
+                    id
+                )
+            );
+        });
 
     /// <summary>One officer alone publishes it at once, and everybody whom it concerns is told.</summary>
-    public Task<Refusal?> Urgent(Actor by, string id, StepWhy asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
-    {
-        var why = PlainText.Clean(asked.Why);
-        return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
-            : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
-            : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? StudyRefusals.UrgentReason
-            : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
-            : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost ? StudyRefusals.UrgentFull
-            : await Told(await Publish(item, by, now, why), item);
-    });
+    public Task<Refusal?> Urgent(Actor by, string id, StepWhy asked) =>
+        Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
+        {
+            var why = PlainText.Clean(asked.Why);
+            return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
+                : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
+                : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? StudyRefusals.UrgentReason
+                : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
+                : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost
+                    ? StudyRefusals.UrgentFull
+                : await Told(await Publish(item, by, now, why), item);
+        });
 
     /// <summary>A second officer stands for an emergency.</summary>
-    public Task<Refusal?> Sign(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, null, (item, now) =>
-        Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
-            : item.UrgentAt is null ? StudyRefusals.Stage
-            : item.SignedAt is not null ? new Changes()
-            : item.UrgentBy == by.Member ? StudyRefusals.Own
-            : Change(item, StudyActions.Sign).Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")));
+    public Task<Refusal?> Sign(Actor by, string id, StepItem asked) =>
+        Step(by, id, asked.RequestId, null, (item, now) => Task.FromResult(
+                StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
+                : item.UrgentAt is null ? StudyRefusals.Stage
+                : item.SignedAt is not null ? new Changes()
+                : item.UrgentBy == by.Member ? StudyRefusals.Own
+                : Change(item, StudyActions.Sign)
+                    .Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")
+            ));
 
-    public Task<Refusal?> Take(Actor by, string node, TakeItem asked) => Do(by, asked.RequestId, $"take {asked.Item} {node}", async now =>
-    {
-        // What may be taken over is what anybody may read; the door to everything else is asked before.
-        var item = await Find(asked.Item ?? "");
-        // A correction that is not released yet may name another column.
-        var column = (await shelves.Open(asked.Item ?? ""))?.Places.FirstOrDefault(static it => it.Place == it.Node)?.Column ?? default;
-        return StudyRules.AskPublish(by, node) is { } refusal ? refusal
-            : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
-            : await database.First<long>($"select count(*) from study_place where node = {node} and item = {item.Id}") > 0 ? new Changes()
-            : await Full(node, item.Id, column, now) is { } full ? full
-            : Seen(Change(item, StudyActions.Take).Must($"""
-                insert into study_place (node, item, col, at) select {node}, id, {column}, {now} from study_item
-                where id = {item.Id} and withdrawn_at is null and {Room(node, item.Id, column, now)}
-                """), item.Id);
-    });
+    public Task<Refusal?> Take(Actor by, string node, TakeItem asked) =>
+        Do(by, asked.RequestId, $"take {asked.Item} {node}", async now =>
+        {
+            // What may be taken over is what anybody may read; the door to everything else is asked before.
+            var item = await Find(asked.Item ?? "");
+            // A correction that is not released yet may name another column.
+            var column = (await shelves.Open(asked.Item ?? ""))
+                ?.Places.FirstOrDefault(static it => it.Place == it.Node)
+                ?.Column
+                ?? default;
+            return StudyRules.AskPublish(by, node) is { } refusal ? refusal
+                : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
+                : await database.First<long>(
+                    $"select count(*) from study_place where node = {node} and item = {item.Id}"
+                ) > 0
+                    ? new Changes()
+                : await Full(node, item.Id, column, now) is { } full ? full
+                : Seen(
+                    Change(item, StudyActions.Take)
+                        .Must(
+                            $"""
+                            insert into study_place (node, item, col, at) select {node}, id, {column}, {now}
+                                from study_item
+                            where id = {item.Id} and withdrawn_at is null and {Room(node, item.Id, column, now)}
+                            """
+                        ),
+                    item.Id
+                );
+        });
 
-    public Task<Refusal?> Pick(Actor by, string node, PickItem asked) => Do(by, asked.RequestId, $"pick {asked.Item} {node} {asked.Day}", async now =>
-        StudyRules.AskPublish(by, node) is { } refusal ? refusal
-        : asked.Day is not { } day ? Rulebook.Invalid
-        : await Find(asked.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? Rulebook.NotFound
-        : Seen(Change(item, StudyActions.Pick).Must($"""
-            insert into study_pick (day, node, item) values ({day}, {node}, {item.Id}) on conflict (day, node) do update set item = excluded.item
-            """), item.Id));
+    public Task<Refusal?> Pick(Actor by, string node, PickItem asked) =>
+        Do(by, asked.RequestId, $"pick {asked.Item} {node} {asked.Day}", async now => StudyRules.AskPublish(by, node)
+                is { } refusal
+                ? refusal
+            : asked.Day is not { } day ? Rulebook.Invalid
+            : await Find(asked.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? Rulebook.NotFound
+            : Seen(
+                Change(item, StudyActions.Pick)
+                    .Must(
+                        $"""
+                        insert into study_pick (day, node, item) values ({day}, {node}, {item.Id})
+                            on conflict (day, node) do update set item = excluded.item
+                        """
+                    ),
+                item.Id
+            ));
 
-    public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers asked) => Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", _ => Task.FromResult(
-        !by.Offices.Any(o => o.Role is Role.Secretary or Role.Deputy && node.Path.StartsWith(o.Path, StringComparison.Ordinal)) ? StudyRefusals.Publisher
-        : asked.Reviewers is < 0 or > StudyRules.ReviewersMost || (asked.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind)) ? StudyRefusals.Policy
-        : new Changes().Audit(StudyActions.Policy, node.Id, $"{asked.Reviewers}").TellPage(node.Id, Notice, node.Id).Must($"""
-            insert into study_policy (node, reviewers) values ({node.Id}, {asked.Reviewers}) on conflict (node) do update set reviewers = excluded.reviewers
-            """)));
+    public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers asked) =>
+        Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", _ => Task.FromResult(
+                !by.Offices.Any(o =>
+                    o.Role is Role.Secretary or Role.Deputy && node.Path.StartsWith(o.Path, StringComparison.Ordinal)
+                )
+                    ? StudyRefusals.Publisher
+                : asked.Reviewers is < 0 or > StudyRules.ReviewersMost
+                || (asked.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
+                    ? StudyRefusals.Policy
+                : new Changes()
+                    .Audit(StudyActions.Policy, node.Id, $"{asked.Reviewers}")
+                    .TellPage(node.Id, Notice, node.Id)
+                    .Must(
+                        $"""
+                        insert into study_policy (node, reviewers) values ({node.Id}, {asked.Reviewers})
+                            on conflict (node) do update set reviewers = excluded.reviewers
+                        """
+                    )
+            ));
 
-    public Task<Refusal?> Found(Actor by, string node, FoundStudio asked) => Do(by, asked.RequestId, $"studio {asked.Id} {node}", async now =>
-    {
-        var (name, about) = (PlainText.Clean(asked.Name), PlainText.Clean(asked.About, lines: true));
-        return StudyRules.AskPublish(by, node) is { } refusal ? refusal
-            : !IsId(asked.Id) || PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
-            : PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
-            : await Studio(asked.Id!) is not null ? Rulebook.Conflict
-            : new Changes().Audit(StudyActions.Studio, node).Must($"insert into study_studio (id, node, name, about, at) values ({asked.Id}, {node}, {name}, {about}, {now})");
-    });
+    public Task<Refusal?> Found(Actor by, string node, FoundStudio asked) =>
+        Do(by, asked.RequestId, $"studio {asked.Id} {node}", async now =>
+        {
+            var (name, about) = (PlainText.Clean(asked.Name), PlainText.Clean(asked.About, lines: true));
+            return StudyRules.AskPublish(by, node) is { } refusal ? refusal
+                : !IsId(asked.Id) || PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
+                : PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
+                : await Studio(asked.Id!) is not null ? Rulebook.Conflict
+                : new Changes()
+                    .Audit(StudyActions.Studio, node)
+                    .Must(
+                        $"insert into study_studio (id, node, name, about, at) values ({asked.Id}, {node}, {name}, {about}, {now})"
+                    );
+        });
 
     /// <summary>The item for who may write or review it; null for everybody else.</summary>
     public async Task<WorkingItem?> Open(Actor by, string id, CancellationToken cancellation = default) =>
@@ -245,43 +409,64 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     /// <summary>Null if the officer may change the item's working text.</summary>
     public async Task<Refusal?> AskEdit(Actor by, string id, CancellationToken cancellation = default) =>
-        await Open(by, id, cancellation) is not { } item ? Rulebook.NotFound : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
+        await Open(by, id, cancellation) is not { } item
+            ? Rulebook.NotFound
+            : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
 
-    /// <summary>Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.</summary>
+    /// <summary>
+    /// Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.
+    /// </summary>
     public Task<IReadOnlyList<WorkingItem>> Week(string node, DateOnly monday, CancellationToken cancellation = default)
     {
         var (from, to) = (calendar.At(monday, TimeOnly.MinValue), calendar.At(monday.AddDays(7), TimeOnly.MinValue));
-        return Items($"""
+        return Items(
+            $"""
             i.node = {node} and ((p.at >= {from} and p.at < {to}) or (p.at is null and i.plan_at >= {from} and i.plan_at < {to})
                 or (p.at is null and i.plan_at is null and i.stage <> 'Refused'))
             order by coalesce(p.at, i.plan_at, i.edited_at), i.id limit {Paging.Most}
-            """, cancellation);
+            """,
+            cancellation
+        );
     }
 
     /// <summary>What the node took over from others in that week.</summary>
-    public async Task<Placed[]> Taken(string node, DateOnly monday) => [.. (await shelves.Week([node], monday)).Where(it => it.Node != node).OrderBy(static it => it.At)];
+    public async Task<Placed[]> Taken(string node, DateOnly monday) =>
+        [.. (await shelves.Week([node], monday)).Where(it => it.Node != node).OrderBy(static it => it.At)];
 
     public Task<int> Reviewers(string node, NodeKind kind) => Reviewers(node, kind, default);
 
     public Task<IReadOnlyList<StudioRow>> Studios(string node, CancellationToken cancellation = default) =>
-        database.Query<StudioRow>($"{StudioSelect} where s.node = {node} order by s.name, s.id limit {StudiosMost}", cancellation);
+        database.Query<StudioRow>(
+            $"{StudioSelect} where s.node = {node} order by s.name, s.id limit {StudiosMost}",
+            cancellation
+        );
 
-    public Task<StudioRow?> Studio(string id, CancellationToken cancellation = default) => database.First<StudioRow>($"{StudioSelect} where s.id = {id}", cancellation);
+    public Task<StudioRow?> Studio(string id, CancellationToken cancellation = default) =>
+        database.First<StudioRow>($"{StudioSelect} where s.id = {id}", cancellation);
 
     /// <summary>How many an emergency of this node would tell.</summary>
     public Task<long> Audience(string node, string path, CancellationToken cancellation = default) =>
         database.First<long>($"select count(*) from ({StudyAudience.Of(node, path)}) whom", cancellation);
 
     // What a node has published goes along with its members.
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"delete from study_place where node = {node} and item in (select item from study_place where node = {into})")
-        .May($"update study_place set node = {into} where node = {node}")
-        .May($"update study_item set node = {into} where node = {node}")
-        .May($"update study_studio set node = {into} where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May(
+                $"delete from study_place where node = {node} and item in (select item from study_place where node = {into})"
+            )
+            .May($"update study_place set node = {into} where node = {node}")
+            .May($"update study_item set node = {into} where node = {node}")
+            .May($"update study_studio set node = {into} where node = {node}");
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        string[] own = [.. officer.Offices.Where(static o => StudyRules.Publishers.Contains(o.Role)).Select(static o => o.Node).Distinct()];
+        string[] own =
+        [
+            .. officer
+                .Offices.Where(static o => StudyRules.Publishers.Contains(o.Role))
+                .Select(static o => o.Node)
+                .Distinct(),
+        ];
         if (own.Length == 0)
         {
             return [];
@@ -290,55 +475,99 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         // It goes one level up if no officer is left to approve it, or if an emergency was not signed in time.
         Sql which = $"""
-            ((i.stage = 'Review' and i.withdrawn_at is null and not exists (select 1 from study_writer w where w.item = i.id and w.member = {officer.Member})
-                    and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = {officer.Member})
+            ((i.stage = 'Review' and i.withdrawn_at is null and not exists (select 1 from study_writer w
+                where w.item = i.id and w.member = {officer.Member})
+                    and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
+                        and r.member = {officer.Member})
                     and (i.node in {own} or (n.parent in {own} and not exists (
                         select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
-                            and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = o.member)
-                            and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member)))))
+                            and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision
+                                and r.member = o.member)
+                            and not exists (select 1 from study_writer w where w.item = i.id
+                                and w.member = o.member)))))
                 or (i.urgent_at is not null and i.signed_at is null and i.urgent_by <> {officer.Member}
                     and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))))
                 and coalesce(i.member, '') <> {officer.Member}
             order by i.edited_at limit {Paging.Most}
             """;
         return (await Items(which, cancellation)).Select(static item => new Matter(
-            MatterKind.Study, item.Id, item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body), item.UrgentAt ?? item.EditedAt, item.UrgentAt + StudyRules.SignWithin ?? item.DueAt));
+            MatterKind.Study,
+            item.Id,
+            item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
+            item.UrgentAt ?? item.EditedAt,
+            item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
+        ));
     }
 
     /// <summary>An item that was released as it stands, as a demo tenant has it.</summary>
     public static RelationWrite[] Published(
-        string id, string node, StudyColumn column, string title, string body, string topics, string link, string editor, DateTimeOffset at, QuizQuestion[] questions, bool open = false) =>
-    [
-        .. Seen(Quiz.Release(new Changes(), id, questions).Must($"""
-            insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, plan_at, reason, edited_name, edited_at, version, quiz)
-            values ({id}, {node}, {column}, {StudyStage.Released}, 1, {title}, {body}, {""}, {""}, {link}, 0, {open}, {topics}, {at}, {""}, {editor}, {at}, 1, {QuizRules.Write(questions)})
-            """)
-            .Must(TextOf(id, column, body, "", editor, at))
-            .Must($"insert into study_place (node, item, col, at) values ({node}, {id}, {column}, {at})"), id).Writes,
-    ];
+        string id,
+        string node,
+        StudyColumn column,
+        string title,
+        string body,
+        string topics,
+        string link,
+        string editor,
+        DateTimeOffset at,
+        QuizQuestion[] questions,
+        bool open = false
+    ) =>
+        [
+            .. Seen(
+                Quiz.Release(new Changes(), id, questions)
+                    .Must(
+                        $"""
+                        insert into study_item (id, node, col, stage, revision, title, body, author, source, link,
+                            reprint, open, topics, plan_at, reason, edited_name, edited_at, version, quiz)
+                        values ({id}, {node}, {column}, {StudyStage.Released}, 1, {title}, {body}, {""}, {""}, {link}, 0, {open}, {topics}, {at}, {""}, {editor}, {at}, 1, {QuizRules.Write(
+                            questions
+                        )})
+                        """
+                    )
+                    .Must(TextOf(id, column, body, "", editor, at))
+                    .Must($"insert into study_place (node, item, col, at) values ({node}, {id}, {column}, {at})"),
+                id
+            ).Writes,
+        ];
 
-    internal Task<WorkingItem?> Find(string id, CancellationToken cancellation = default) => First($"i.id = {id}", cancellation);
+    internal Task<WorkingItem?> Find(string id, CancellationToken cancellation = default) =>
+        First($"i.id = {id}", cancellation);
 
-    internal Task<IReadOnlyList<WorkingItem>> Items(Sql which, CancellationToken cancellation) => database.Query<WorkingItem>(Select(which), cancellation);
-
+    internal Task<IReadOnlyList<WorkingItem>> Items(Sql which, CancellationToken cancellation) =>
+        database.Query<WorkingItem>(Select(which), cancellation);
 
     // Only until the first edit is it known when an article was sent in.
     Task IDeskDeadlines.Recount(WorkingDays calendar) =>
-        new StoredDeadline($"study_item", $"due_at", $"edited_at", $"stage = 'Review' and revision = 1").Recount(database, calendar, StudyRules.AnswerDays);
+        new StoredDeadline($"study_item", $"due_at", $"edited_at", $"stage = 'Review' and revision = 1").Recount(
+            database,
+            calendar,
+            StudyRules.AnswerDays
+        );
 
-    private Task<WorkingItem?> First(Sql which, CancellationToken cancellation) => database.First<WorkingItem>(Select(which), cancellation);
+    private Task<WorkingItem?> First(Sql which, CancellationToken cancellation) =>
+        database.First<WorkingItem>(Select(which), cancellation);
 
-    private static Sql Select(Sql which) => $"""
-        select i.id, i.node, n.name as node_name, n.path, n.kind, i.col as column, i.stage, i.revision, i.title, i.body, i.author, i.source, i.link, i.reprint, i.open,
-            i.topics as tags, i.studio, i.plan_at, i.reason, i.edited_name, i.edited_at, i.member, i.member_name, i.due_at, i.answer, i.version, p.at,
-            i.withdrawn_at, i.withdrawn_why, i.urgent_at, i.urgent_by, i.urgent_why, i.signed_at, i.quiz
-        from study_item i join node n on n.id = i.node left join study_place p on p.item = i.id and p.node = i.node
-        where {which}
-        """;
+    private static Sql Select(Sql which) =>
+        $"""
+            select i.id, i.node, n.name as node_name, n.path, n.kind, i.col as column, i.stage, i.revision, i.title,
+                i.body, i.author, i.source, i.link, i.reprint, i.open,
+                i.topics as tags, i.studio, i.plan_at, i.reason, i.edited_name, i.edited_at, i.member, i.member_name,
+                    i.due_at, i.answer, i.version, p.at,
+                i.withdrawn_at, i.withdrawn_why, i.urgent_at, i.urgent_by, i.urgent_why, i.signed_at, i.quiz
+            from study_item i join node n on n.id = i.node left join study_place p on p.item = i.id and p.node = i.node
+            where {which}
+            """;
 
-    private static Sql StudioSelect => $"select s.id, s.node, n.name as node_name, s.name, s.about from study_studio s join node n on n.id = s.node";
+    private static Sql StudioSelect =>
+        $"select s.id, s.node, n.name as node_name, s.name, s.about from study_studio s join node n on n.id = s.node";
 
-    private async Task<Refusal?> Do(Actor by, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide)
+    private async Task<Refusal?> Do(
+        Actor by,
+        string? request,
+        string subject,
+        Func<DateTimeOffset, Task<Changes>> decide
+    )
     {
         var refusal = await commands.Run(by.Member, request, subject, decide);
         shelves.Forget();
@@ -347,47 +576,75 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     /// <param name="revision">The one that was on the screen; null where the working text does not matter.</param>
     private Task<Refusal?> Step(
-        Actor by, string id, string? request, long? revision, Func<WorkingItem, DateTimeOffset, Task<Changes>> decide, [System.Runtime.CompilerServices.CallerMemberName] string step = "") =>
-        Do(by, request, $"{id}/{step}", async now =>
-            await Open(by, id) is not { } item ? Rulebook.NotFound
+        Actor by,
+        string id,
+        string? request,
+        long? revision,
+        Func<WorkingItem, DateTimeOffset, Task<Changes>> decide,
+        [System.Runtime.CompilerServices.CallerMemberName] string step = ""
+    ) => Do(by, request, $"{id}/{step}", async now => await Open(by, id) is not { } item ? Rulebook.NotFound
             : revision is { } seen && seen != item.Revision ? StudyRefusals.Overtaken
             : await decide(item, now));
 
     private async Task<int> Reviewers(string node, NodeKind kind, CancellationToken cancellation) =>
-        (int)(await database.First<long?>($"select reviewers from study_policy where node = {node}", cancellation) ?? StudyRules.UsualReviewers(kind));
+        (int)(
+            await database.First<long?>($"select reviewers from study_policy where node = {node}", cancellation)
+            ?? StudyRules.UsualReviewers(kind)
+        );
 
     private async Task<(Refusal? Refusal, bool IsLast)> AskRelease(Actor by, WorkingItem item)
     {
         var needed = await Reviewers(item.Node, item.Kind);
-        var (wrote, approved, did) = await database.First<(long Wrote, long Approved, long Did)>($"""
+        var (wrote, approved, did) = await database.First<(long Wrote, long Approved, long Did)>(
+            $"""
             select (select count(*) from study_writer where item = {item.Id} and member = {by.Member}) as wrote,
                 (select count(*) from study_review where item = {item.Id} and revision = {item.Revision}) as approved,
-                (select count(*) from study_review where item = {item.Id} and revision = {item.Revision} and member = {by.Member}) as did
-            """);
-        return (StudyRules.AskOversee(by, item.Path)
-            ?? (item.IsClosed || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing)) ? StudyRefusals.Stage
-            : needed > 0 && (wrote > 0 || item.Member == by.Member) ? StudyRefusals.Own
-            : did > 0 && approved < needed ? StudyRefusals.Stage
-            : null), approved + 1 >= needed);
+                (select count(*) from study_review where item = {item.Id} and revision = {item.Revision}
+                    and member = {by.Member}) as did
+            """
+        );
+        return (
+            StudyRules.AskOversee(by, item.Path)
+                ?? (
+                    item.IsClosed
+                    || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing))
+                        ? StudyRefusals.Stage
+                    : needed > 0 && (wrote > 0 || item.Member == by.Member) ? StudyRefusals.Own
+                    : did > 0 && approved < needed ? StudyRefusals.Stage
+                    : null
+                ),
+            approved + 1 >= needed
+        );
     }
 
     private async Task<Refusal?> AskReady(WorkingItem item) =>
-        StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions) ?? (await OwnsPictures(item) ? null : StudyRefusals.Picture);
+        StudyRules.AskReady(item.Text, await TitleOf(item))
+        ?? QuizRules.AskReady(item.Questions)
+        ?? (await OwnsPictures(item) ? null : StudyRefusals.Picture);
 
     private async Task<bool> OwnsPictures(WorkingItem item)
     {
-        var stored = await database.Query<(string Id, int Width, int Height)>($"select id, width, height from media where gathering = {item.Id} and purpose = {MediaPurpose.Illustration}");
+        var stored = await database.Query<(string Id, int Width, int Height)>(
+            $"select id, width, height from media where gathering = {item.Id} and purpose = {MediaPurpose.Illustration}"
+        );
         return Prose.Pictures(item.Body).All(it => stored.Contains((it.Id, it.Width, it.Height)));
     }
 
     private async Task<string?> TitleOf(WorkingItem item) =>
-        item is { Reprint: true, Version: > 0 } ? await database.First<string>($"select title from study_text where item = {item.Id} and version = {item.Version} and reprint = 1") : null;
+        item is { Reprint: true, Version: > 0 }
+            ? await database.First<string>(
+                $"select title from study_text where item = {item.Id} and version = {item.Version} and reprint = 1"
+            )
+            : null;
 
     /// <param name="urgent">Why one officer publishes it alone; null: it goes the usual way.</param>
     private async Task<Changes> Publish(WorkingItem item, Actor by, DateTimeOffset now, string? urgent)
     {
         // What readers have seen stays where it is.
-        var at = item.At is { } shown && shown <= now ? shown : urgent is null && item.PlanAt > now ? item.PlanAt.Value : now;
+        var at =
+            item.At is { } shown && shown <= now ? shown
+            : urgent is null && item.PlanAt > now ? item.PlanAt.Value
+            : now;
         var author = item.Author.Length > 0 ? item.Author : item.MemberName ?? "";
         if (await AskReady(item) is { } lacks)
         {
@@ -404,21 +661,33 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             return full;
         }
 
-        var room = urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.UrgentMost}"
-            : item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at) : (Sql)$"1 = 1";
+        var room =
+            urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.UrgentMost}"
+            : item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at)
+            : (Sql)$"1 = 1";
         // Until a scheduled item appears there is nothing to correct, so its text is replaced.
         var version = item.Version == 0 || item.HasAppeared(now) ? item.Version + 1 : item.Version;
-        var changes = Change(item, urgent is null ? StudyActions.Release : StudyActions.Urgent).Must($"""
-            update study_item set stage = {StudyStage.Released}, version = {version}, answer = '', urgent_at = coalesce(urgent_at, {(urgent is null ? null : (DateTimeOffset?)now)}),
-                urgent_by = coalesce(urgent_by, {(urgent is null ? null : by.Member)}), urgent_why = coalesce(urgent_why, {urgent})
-            where id = {item.Id} and revision = {item.Revision} and stage = {item.Stage} and withdrawn_at is null and {room}
-            """)
+        var changes = Change(item, urgent is null ? StudyActions.Release : StudyActions.Urgent)
+            .Must(
+                $"""
+                update study_item set stage = {StudyStage.Released}, version = {version}, answer = '', urgent_at = coalesce(urgent_at, {(
+                    urgent is null ? null : (DateTimeOffset?)now
+                )}),
+                    urgent_by = coalesce(urgent_by, {(
+                    urgent is null ? null : by.Member
+                )}), urgent_why = coalesce(urgent_why, {urgent})
+                where id = {item.Id} and revision = {item.Revision} and stage = {item.Stage} and withdrawn_at is null
+                    and {room}
+                """
+            )
             .May($"delete from study_text where item = {item.Id} and version = {version}")
             .Must(TextOf(item.Id, item.Column, item.Body, author, by.Name, now))
-            .Must($"""
-            insert into study_place (node, item, col, at) values ({item.Node}, {item.Id}, {item.Column}, {at})
-            on conflict (node, item) do update set col = excluded.col, at = excluded.at
-            """)
+            .Must(
+                $"""
+                insert into study_place (node, item, col, at) values ({item.Node}, {item.Id}, {item.Column}, {at})
+                on conflict (node, item) do update set col = excluded.col, at = excluded.at
+                """
+            )
             .May(PlatformPosts.Follow(item.Id, now))
             .May($"delete from study_writer where item = {item.Id}")
             .May($"update study_item set reason = '', plan_at = {at} where id = {item.Id}");
@@ -431,63 +700,91 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     }
 
     /// <summary>Takes back a release that has not appeared yet. The edited text needs a release of its own.</summary>
-    private static Changes Recall(Changes changes, string item) => Seen(changes, item)
-        .May($"delete from study_place where item = {item}")
-        .May($"delete from study_text where item = {item}")
-        .May($"delete from quiz_question where item = {item}")
-        .Must($"update study_item set version = 0 where id = {item}");
+    private static Changes Recall(Changes changes, string item) =>
+        Seen(changes, item)
+            .May($"delete from study_place where item = {item}")
+            .May($"delete from study_text where item = {item}")
+            .May($"delete from quiz_question where item = {item}")
+            .Must($"update study_item set version = 0 where id = {item}");
 
     /// <summary>What readers see from now on: the working text as it is stored.</summary>
-    private static Sql TextOf(string item, StudyColumn column, string body, string author, string editor, DateTimeOffset at) => $"""
-        insert into study_text (item, version, title, body, lead, minutes, author, source, link, reprint, open, topics, studio, editor, reason, at)
-        select id, version, title, body, {(column == StudyColumn.News ? Prose.Plain(body) : Prose.Lead(body))}, {Prose.Minutes(body)}, {author}, source, link, reprint,
-            open, topics, studio, {editor}, case when version > 1 then reason else '' end, {at}
-        from study_item where id = {item}
-        """;
+    private static Sql TextOf(
+        string item,
+        StudyColumn column,
+        string body,
+        string author,
+        string editor,
+        DateTimeOffset at
+    ) =>
+        $"""
+            insert into study_text (item, version, title, body, lead, minutes, author, source, link, reprint, open,
+                topics, studio, editor, reason, at)
+            select id, version, title, body, {(
+                column == StudyColumn.News ? Prose.Plain(body) : Prose.Lead(body)
+            )}, {Prose.Minutes(body)}, {author}, source, link, reprint,
+                open, topics, studio, {editor}, case when version > 1 then reason else '' end, {at}
+            from study_item where id = {item}
+            """;
 
-    /// <summary>A withdrawn item's last version. Lists all over the hub show the current version's title, so this clears them all.</summary>
-    private static Sql EmptyText(string item, DateTimeOffset at) => $"""
-        insert into study_text (item, version, title, body, lead, minutes, author, source, link, reprint, open, topics, editor, reason, at)
-        select i.id, i.version, {WithdrawnTitle}, '', '', 0, '', '', '', 0, t.open, '', '', '', {at}
-        from study_item i join study_text t on t.item = i.id and t.version = i.version - 1 where i.id = {item}
-        """;
+    /// <summary>
+    /// A withdrawn item's last version. Lists all over the hub show the current version's title, so this clears them
+    /// all.
+    /// </summary>
+    private static Sql EmptyText(string item, DateTimeOffset at) =>
+        $"""
+            insert into study_text (item, version, title, body, lead, minutes, author, source, link, reprint, open,
+                topics, editor, reason, at)
+            select i.id, i.version, {WithdrawnTitle}, '', '', 0, '', '', '', 0, t.open, '', '', '', {at}
+            from study_item i join study_text t on t.item = i.id and t.version = i.version - 1 where i.id = {item}
+            """;
 
     private Sql UrgentToday(string node, DateTimeOffset now) =>
         $"select count(*) from study_item u where u.node = {node} and u.urgent_at >= {calendar.At(calendar.DateOf(now), TimeOnly.MinValue)}";
 
     private async Task<Refusal?> Full(string node, string item, StudyColumn column, DateTimeOffset at) =>
         await database.First<long>($"select case when {Room(node, item, column, at)} then 1 else 0 end") > 0 ? null
-        : column == StudyColumn.News ? StudyRefusals.NewsFull : StudyRefusals.Full;
+        : column == StudyColumn.News ? StudyRefusals.NewsFull
+        : StudyRefusals.Full;
 
-    /// <summary>Whether the column has room for the item. The node's own emergencies do not count, nor does what was withdrawn.</summary>
+    /// <summary>
+    /// Whether the column has room for the item. The node's own emergencies do not count, nor does what was withdrawn.
+    /// </summary>
     private Sql Room(string node, string item, StudyColumn column, DateTimeOffset at)
     {
         var (from, to) = StudyRules.Span(column, at, calendar);
         Sql room = $"""
             (select count(*) from study_place q join study_item o on o.id = q.item
-                where q.node = {node} and q.col = {column} and q.at >= {from} and q.at < {to} and o.id <> {item} and o.withdrawn_at is null and (o.urgent_at is null or o.node <> q.node))
+                where q.node = {node} and q.col = {column} and q.at >= {from} and q.at < {to} and o.id <> {item}
+                    and o.withdrawn_at is null and (o.urgent_at is null or o.node <> q.node))
                 < {(column == StudyColumn.News ? StudyRules.NewsMost : StudyRules.ColumnMost)}
             """;
         return room;
     }
 
-    private static Changes Change(WorkingItem item, string action) => new Changes().Audit(action, item.Id, item.Node).TellPage(item.Node, Notice, item.Id);
+    private static Changes Change(WorkingItem item, string action) =>
+        new Changes().Audit(action, item.Id, item.Node).TellPage(item.Node, Notice, item.Id);
 
     /// <summary>Readers see a difference: every web node looks again.</summary>
-    private static Changes Seen(Changes changes, string item) => changes
-        .Must($"update study_state set version = version + 1 where id = 1")
-        .Must($"update study_item set changed = (select version from study_state where id = 1) where id = {item}");
+    private static Changes Seen(Changes changes, string item) =>
+        changes
+            .Must($"update study_state set version = version + 1 where id = 1")
+            .Must($"update study_item set changed = (select version from study_state where id = 1) where id = {item}");
 
-    private static Changes TellAuthor(Changes changes, WorkingItem item) => item.Member is { } member ? changes.Tell(member, Notice, item.Id) : changes;
+    private static Changes TellAuthor(Changes changes, WorkingItem item) =>
+        item.Member is { } member ? changes.Tell(member, Notice, item.Id) : changes;
 
     /// <summary>Who may take the next step finds it on their desk.</summary>
     internal async Task<Changes> Told(Changes changes, WorkingItem item)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
-        foreach (var member in await database.Query<string>($"""
-            select distinct o.member from office o join node n on n.id = {item.Node}
-            where (o.node = n.id or o.node = n.parent) and o.role in {roles} and o.ended_at is null
-            """))
+        foreach (
+            var member in await database.Query<string>(
+                $"""
+                select distinct o.member from office o join node n on n.id = {item.Node}
+                where (o.node = n.id or o.node = n.parent) and o.role in {roles} and o.ended_at is null
+                """
+            )
+        )
         {
             changes.Tell(member, Notice, item.Id);
         }
@@ -497,7 +794,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     private static bool IsReason(string why) => PlainText.CodePoints(why) is > 0 and <= StudyRules.ReasonCodePoints;
 
-    internal static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("s-", StringComparison.Ordinal) && RequestId.IsValid(id);
+    internal static bool IsId(string? id) =>
+        id is { Length: 24 } && id.StartsWith("s-", StringComparison.Ordinal) && RequestId.IsValid(id);
 }
 
 /// <summary>A studio and the node that it belongs to.</summary>

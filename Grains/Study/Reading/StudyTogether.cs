@@ -22,28 +22,53 @@ public sealed record StudiedItem(bool Linked, StudyPage? Page);
 
 /// <summary>一起学: an ordinary gathering with an item on top.</summary>
 public sealed class StudyTogether(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Readership readers, IGrainFactory grains, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    Readership readers,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IFeature
 {
-    /// <summary>Not the item's title: a topic outlives a withdrawal, and reaches members who may not read the item.</summary>
+    /// <summary>
+    /// Not the item's title: a topic outlives a withdrawal, and reaches members who may not read the item.
+    /// </summary>
     private const string Topic = "一起学";
 
     public Task<IReadOnlyList<StudyGroup>> Groups(Actor by, CancellationToken cancellation = default)
     {
-        string[] nodes = [.. OwnGroups(by).Where(group => Rights.AskSummon(by, group.Path) is null).Select(static group => group.Node)];
-        return database.Query<StudyGroup>($"select id, name from node where id in {nodes} and dissolved_at is null order by length(path), name, id", cancellation);
+        string[] nodes =
+        [
+            .. OwnGroups(by)
+                .Where(group => Rights.AskSummon(by, group.Path) is null)
+                .Select(static group => group.Node),
+        ];
+        return database.Query<StudyGroup>(
+            $"select id, name from node where id in {nodes} and dissolved_at is null order by length(path), name, id",
+            cancellation
+        );
     }
 
     public async Task<CommandOutcome> Start(Actor by, string item, StartTogether asked)
     {
-        if (await readers.Enter(by, item) is null || OwnGroups(by).All(group => group.Node != asked.Node) || await organisation.Node(asked.Node!, default) is not { } node)
+        if (
+            await readers.Enter(by, item) is null
+            || OwnGroups(by).All(group => group.Node != asked.Node)
+            || await organisation.Node(asked.Node!, default) is not { } node
+        )
         {
             return new CommandOutcome(Rulebook.NotFound, "");
         }
 
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.
         var id = Ids.New("g-");
-        var linked = await commands.RunFor(by.Member, asked.RequestId, $"together {item} {node.Id}", _ => Task.FromResult(
-            Rights.AskSummon(by, node.Path) is { } refusal ? refusal : new Changes().Must(ThreadRows.Link(id, item)).Answer(id)));
+        var linked = await commands.RunFor(by.Member, asked.RequestId, $"together {item} {node.Id}", _ =>
+            Task.FromResult(
+                Rights.AskSummon(by, node.Path) is { } refusal
+                    ? refusal
+                    : new Changes().Must(ThreadRows.Link(id, item)).Answer(id)
+            )
+        );
         if (linked.Refusal is not null)
         {
             return linked;
@@ -51,15 +76,37 @@ public sealed class StudyTogether(
 
         // A branch includes its 党小组. A committee's officer calls the committee's own members, not everyone below it.
         var (now, isBranch) = (clock.Now(), node.Kind is NodeKind.Branch or NodeKind.JointBranch);
-        var charter = new GatheringCharter(linked.Result, node.Id, node.Path, node.Name, Subtree: isBranch, GatheringType.Flash, Topic, Activists: true, by.Member, by.Name, now, now);
-        return linked with { Refusal = (await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, RoomLimits.DefaultLength)).Refusal };
+        var charter = new GatheringCharter(
+            linked.Result,
+            node.Id,
+            node.Path,
+            node.Name,
+            Subtree: isBranch,
+            GatheringType.Flash,
+            Topic,
+            Activists: true,
+            by.Member,
+            by.Name,
+            now,
+            now
+        );
+        return linked with
+        {
+            Refusal = (
+                await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, RoomLimits.DefaultLength)
+            ).Refusal,
+        };
     }
 
     public async Task<StudiedItem> ItemOf(Actor by, string gathering, CancellationToken cancellation = default) =>
-        await database.First<string>($"select item from study_gathering where gathering = {gathering}", cancellation) is { } item
+        await database.First<string>($"select item from study_gathering where gathering = {gathering}", cancellation)
+            is { } item
             ? new StudiedItem(true, await readers.Item(by, item, cancellation) is { Text: not null } page ? page : null)
             : new StudiedItem(false, null);
 
     private static IEnumerable<(string Node, string Path)> OwnGroups(Actor by) =>
-        by.Memberships.Select(static it => (it.Node, it.Path)).Concat(by.Offices.Select(static it => (it.Node, it.Path))).Append((by.Node, by.Path));
+        by
+            .Memberships.Select(static it => (it.Node, it.Path))
+            .Concat(by.Offices.Select(static it => (it.Node, it.Path)))
+            .Append((by.Node, by.Path));
 }

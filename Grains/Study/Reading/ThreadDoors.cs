@@ -17,6 +17,8 @@ public sealed class ThreadDoors(Readership readers, Topics topics) : IFeature
     public static bool IsThread(string? id) => Threads.IsStudyItem(id) || Threads.IsTopic(id);
 
     /// <summary>Null: there is nothing for them.</summary>
-    internal async ValueTask<ThreadDoor?> Enter(Actor by, string id) => Threads.IsTopic(id) ? await topics.Enter(by, id)
-        : await readers.Enter(by, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text } : null;
+    internal async ValueTask<ThreadDoor?> Enter(Actor by, string id) =>
+        Threads.IsTopic(id) ? await topics.Enter(by, id)
+        : await readers.Enter(by, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text }
+        : null;
 }

@@ -9,24 +9,74 @@ namespace Grains.Study;
 /// <param name="To">The one that it answers, counted from 1.</param>
 public sealed record Told(string Member, string Name, long Nth, string Text, long? To, DateTimeOffset At);
 
-/// <summary>Writes the thread below an item as a hub that is shown has it behind it. No activation may hold it meanwhile.</summary>
+/// <summary>
+/// Writes the thread below an item as a hub that is shown has it behind it. No activation may hold it meanwhile.
+/// </summary>
 public static class ToldThread
 {
     public static async Task WriteAsync(IJournal journal, string item, IReadOnlyList<Told> said)
     {
         var roots = new long[said.Count + 1];
-        Worth[] worths = [.. said.Select(static it => PairSet.Of(it.Text).Letters < ReflectionRules.LettersLeast ? Worth.Short : Worth.Point)];
+        Worth[] worths =
+        [
+            .. said.Select(static it =>
+                PairSet.Of(it.Text).Letters < ReflectionRules.LettersLeast ? Worth.Short : Worth.Point
+            ),
+        ];
         var facts = new GatheringFacts(item, 1, 0, said[^1].At)
         {
             BelowItem = true,
-            Entries = [.. said.Select((it, i) => new Entry(i + 1, EntryKind.Message, it.At, it.Member, it.Name, $"d-{i + 1}", it.To, Text: it.Text))],
-            Facts = [.. said.Select((it, i) => new ReflectionFact(
-                i + 1, it.Member, it.Nth, it.To, roots[i + 1] = it.To is { } to ? roots[to] : i + 1, worths[i], it.At))],
-            Awards = [.. said.Index().Where(it => worths[it.Index] == Worth.Point)
-                .Select(it => new Award(it.Item.Member, PointRules.Reflection, $"{item}/{it.Index + 1}", it.Item.At))],
+            Entries =
+            [
+                .. said.Select(
+                    (it, i) =>
+                        new Entry(
+                            i + 1,
+                            EntryKind.Message,
+                            it.At,
+                            it.Member,
+                            it.Name,
+                            $"d-{i + 1}",
+                            it.To,
+                            Text: it.Text
+                        )
+                ),
+            ],
+            Facts =
+            [
+                .. said.Select(
+                    (it, i) =>
+                        new ReflectionFact(
+                            i + 1,
+                            it.Member,
+                            it.Nth,
+                            it.To,
+                            roots[i + 1] = it.To is { } to ? roots[to] : i + 1,
+                            worths[i],
+                            it.At
+                        )
+                ),
+            ],
+            Awards =
+            [
+                .. said.Index()
+                    .Where(it => worths[it.Index] == Worth.Point)
+                    .Select(it => new Award(
+                        it.Item.Member,
+                        PointRules.Reflection,
+                        $"{item}/{it.Index + 1}",
+                        it.Item.At
+                    )),
+            ],
         };
-        var thread = new RelationFacts { Writes = new Changes().Must(ThreadRows.Create(item, 0, 1, said[0].At)).Writes };
-        if (await journal.AppendAsync(thread) is not Commit.Done and var refused || await journal.AppendAsync(facts) is not Commit.Done and var refusedToo)
+        var thread = new RelationFacts
+        {
+            Writes = new Changes().Must(ThreadRows.Create(item, 0, 1, said[0].At)).Writes,
+        };
+        if (
+            await journal.AppendAsync(thread) is not Commit.Done and var refused
+            || await journal.AppendAsync(facts) is not Commit.Done and var refusedToo
+        )
         {
             throw new InvalidOperationException($"What was said below {item} could not be written.");
         }

@@ -7,15 +7,34 @@ namespace Grains.Study;
 public sealed record CheckInByCode(string? RequestId, string? Code);
 
 /// <summary>The organiser ticks or unticks a name. <paramref name="HalfDay"/> counts from 0.</summary>
-public sealed record CheckInByName(string? RequestId, string? Member, [property: JsonRequired] int HalfDay, [property: JsonRequired] bool Present);
+public sealed record CheckInByName(
+    string? RequestId,
+    string? Member,
+    [property: JsonRequired] int HalfDay,
+    [property: JsonRequired] bool Present
+);
 
 /// <summary>The hall's screen. It names nobody.</summary>
 /// <param name="Code">Absent outside check-in times.</param>
 /// <param name="ChangesIn">Milliseconds until the next code.</param>
-public sealed record HallCode(string Title, string NodeName, HalfDay? HalfDay, string? Code, long ChangesIn, long CheckedIn);
+public sealed record HallCode(
+    string Title,
+    string NodeName,
+    HalfDay? HalfDay,
+    string? Code,
+    long ChangesIn,
+    long CheckedIn
+);
 
 /// <summary>Checking in to each half-day of a class.</summary>
-public sealed class CheckIns(CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TrainingNotices notices, TimeProvider clock) : IFeature
+public sealed class CheckIns(
+    CommandRunner commands,
+    HubDatabase database,
+    ClassStore store,
+    Certificates certificates,
+    TrainingNotices notices,
+    TimeProvider clock
+) : IFeature
 {
     private const int MaxTries = 10;
     private const long CodeMs = RollingCode.CodeSeconds * 1_000;
@@ -29,61 +48,93 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
 
         var now = clock.Now();
         var idle = new HallCode(row.Title, row.NodeName, null, null, CodeMs - (now.Ms() % CodeMs), 0);
-        return !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? idle : idle with
-        {
-            HalfDay = row.HalfDays[nth],
-            Code = RollingCode.Code(row.Secret, now),
-            CheckedIn = await database.First<long>($"select count(*) from training_check_in where class = {id} and nth = {nth}"),
-        };
+        return !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth
+            ? idle
+            : idle with
+            {
+                HalfDay = row.HalfDays[nth],
+                Code = RollingCode.Code(row.Secret, now),
+                CheckedIn = await database.First<long>(
+                    $"select count(*) from training_check_in where class = {id} and nth = {nth}"
+                ),
+            };
     }
 
-    public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode asked) => commands.Run(by.Member, asked.RequestId, $"check in {id}", async now =>
-        await store.Visible(by, id) is not { } row ? Rulebook.NotFound
-        : await store.IsPlaced(id, by.Member) != true ? TrainingRefusals.NoPlace
-        : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? TrainingRefusals.CheckInTime
-        : await CountTry(id, by.Member, nth) is { } refusal ? refusal
-        : !RollingCode.IsCode(row.Secret, asked.Code, now) ? TrainingRefusals.Code
-        : await Add(row, by.Member, nth, null, now));
+    public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode asked) =>
+        commands.Run(by.Member, asked.RequestId, $"check in {id}", async now => await store.Visible(by, id)
+                is not { } row
+                ? Rulebook.NotFound
+            : await store.IsPlaced(id, by.Member) != true ? TrainingRefusals.NoPlace
+            : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth
+                ? TrainingRefusals.CheckInTime
+            : await CountTry(id, by.Member, nth) is { } refusal ? refusal
+            : !RollingCode.IsCode(row.Secret, asked.Code, now) ? TrainingRefusals.Code
+            : await Add(row, by.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>
     public Task<Refusal?> ByName(Actor by, string id, CheckInByName asked) =>
-        commands.Run(by.Member, asked.RequestId, $"check in {id} {asked.Member} {asked.HalfDay} {asked.Present}", async now =>
-            await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-            : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
-            : member == by.Member ? TrainingRefusals.Own
-            : row.State != ClassState.Open || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay || !ClassRules.CheckInHasOpened(halfDay, now) ? TrainingRefusals.CheckInTime
-            : asked.Present ? (await Add(row, member, asked.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
-            : await Undo(id, member, asked.HalfDay));
+        commands.Run(
+            by.Member,
+            asked.RequestId,
+            $"check in {id} {asked.Member} {asked.HalfDay} {asked.Present}",
+            async now =>
+                await store.Organised(by, id) is not { } row ? Rulebook.NotFound
+                : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
+                : member == by.Member ? TrainingRefusals.Own
+                : row.State != ClassState.Open
+                || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay
+                || !ClassRules.CheckInHasOpened(halfDay, now)
+                    ? TrainingRefusals.CheckInTime
+                : asked.Present
+                    ? (await Add(row, member, asked.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
+                : await Undo(id, member, asked.HalfDay)
+        );
 
     // Committed before the code is compared, so guesses sent in parallel cannot exceed the limit.
     private async Task<Refusal?> CountTry(string id, string member, int nth)
     {
-        if (await database.First<long>($"select tries from training_code_try where member = {member} and class = {id} and nth = {nth}") >= MaxTries)
+        if (
+            await database.First<long>(
+                $"select tries from training_code_try where member = {member} and class = {id} and nth = {nth}"
+            ) >= MaxTries
+        )
         {
             return TrainingRefusals.CodeTries;
         }
 
-        return await commands.Run(new Changes().Must($"""
-            insert into training_code_try (member, class, nth, tries) values ({member}, {id}, {nth}, 1)
-            on conflict (member, class, nth) do update set tries = training_code_try.tries + 1 where training_code_try.tries < {MaxTries}
-            """), member);
+        return await commands.Run(
+            new Changes().Must(
+                $"""
+                insert into training_code_try (member, class, nth, tries) values ({member}, {id}, {nth}, 1)
+                on conflict (member, class, nth) do update set tries = training_code_try.tries + 1
+                    where training_code_try.tries < {MaxTries}
+                """
+            ),
+            member
+        );
     }
 
-    private async Task<Changes> Add(ClassRow row, string member, int nth, string? officer, DateTimeOffset now) => row.Lock()
-        .Must(Enrolments.KeepsPlace(row.Id, member))
-        .May($"insert into training_check_in (class, member, nth, at, entered_by) values ({row.Id}, {member}, {nth}, {now}, {officer}) on conflict do nothing")
-        .May(await certificates.IssueIfEarned(row.Id, member, now))
-        .Tell(member, TrainingNotices.Changed, row.Id)
-        .Then(await notices.RefreshDesk(row.Id));
+    private async Task<Changes> Add(ClassRow row, string member, int nth, string? officer, DateTimeOffset now) =>
+        row.Lock()
+            .Must(Enrolments.KeepsPlace(row.Id, member))
+            .May(
+                $"insert into training_check_in (class, member, nth, at, entered_by) values ({row.Id}, {member}, {nth}, {now}, {officer}) on conflict do nothing"
+            )
+            .May(await certificates.IssueIfEarned(row.Id, member, now))
+            .Tell(member, TrainingNotices.Changed, row.Id)
+            .Then(await notices.RefreshDesk(row.Id));
 
     private async Task<Changes> Undo(string id, string member, int nth)
     {
-        Sql certificate = $"select id from training_certificate where class = {id} and member = {member} and revoked_at is null";
-        return await database.First<string>(certificate) is not null ? TrainingRefusals.Certified : new Changes()
-            .Must($"{Enrolments.KeepsPlace(id, member)} and not exists ({certificate})")
-            .May($"delete from training_check_in where class = {id} and member = {member} and nth = {nth}")
-            .Audit(TrainingActions.UndoCheckIn, member, id)
-            .Tell(member, TrainingNotices.Changed, id)
-            .Then(await notices.RefreshDesk(id));
+        Sql certificate =
+            $"select id from training_certificate where class = {id} and member = {member} and revoked_at is null";
+        return await database.First<string>(certificate) is not null
+            ? TrainingRefusals.Certified
+            : new Changes()
+                .Must($"{Enrolments.KeepsPlace(id, member)} and not exists ({certificate})")
+                .May($"delete from training_check_in where class = {id} and member = {member} and nth = {nth}")
+                .Audit(TrainingActions.UndoCheckIn, member, id)
+                .Tell(member, TrainingNotices.Changed, id)
+                .Then(await notices.RefreshDesk(id));
     }
 }

@@ -6,21 +6,48 @@ using Storage.Queries;
 namespace Grains.Study;
 
 /// <summary>Where the reader stands with a class or course.</summary>
-public enum ClassStanding { None, Offered, Waiting, Placed, Passed }
+public enum ClassStanding
+{
+    None,
+    Offered,
+    Waiting,
+    Placed,
+    Passed,
+}
 
 /// <summary>A class or course in a list.</summary>
 /// <param name="CourseMinutes">The 学时 of an online course, times 60.</param>
 [method: ExplicitConstructor]
 public sealed record ClassBrief(
-    string Id, string Title, string NodeName, bool Online, ClassState State, DateTimeOffset? StartsAt, DateTimeOffset? EndsAt, int CourseMinutes,
-    int Places, int Placed, int Waiting, ClassStanding Standing);
+    string Id,
+    string Title,
+    string NodeName,
+    bool Online,
+    ClassState State,
+    DateTimeOffset? StartsAt,
+    DateTimeOffset? EndsAt,
+    int CourseMinutes,
+    int Places,
+    int Placed,
+    int Waiting,
+    ClassStanding Standing
+);
 
 /// <summary>A class as a participant sees it.</summary>
 /// <param name="Position">On the waiting list, from 1; otherwise 0.</param>
 /// <param name="CheckedIn">Indexes of the half-days attended.</param>
 /// <param name="CurrentHalfDay">The half-day open for check-in.</param>
 public sealed record ClassView(
-    ClassBrief Brief, ClassPlan Plan, string? BaseName, string? CancelReason, long Position, IReadOnlyList<long> CheckedIn, int? CurrentHalfDay, ExamView? Exam, Certificate? Certificate);
+    ClassBrief Brief,
+    ClassPlan Plan,
+    string? BaseName,
+    string? CancelReason,
+    long Position,
+    IReadOnlyList<long> CheckedIn,
+    int? CurrentHalfDay,
+    ExamView? Exam,
+    Certificate? Certificate
+);
 
 /// <summary>A line of the class desk. It has no exam result. The name is absent if the person hides it from this officer.</summary>
 public sealed record Participant(string Member, string? Name, string? Unit, int[] CheckedIn, Certificate? Certificate);
@@ -28,8 +55,17 @@ public sealed record Participant(string Member, string? Name, string? Unit, int[
 /// <summary>A class as its organiser sees it: participants by name, and the waiting list in its order.</summary>
 /// <param name="Questions">Only for officers who wrote them or asked for the key, and only while the plan can be edited.</param>
 public sealed record ClassDesk(
-    ClassBrief Brief, string Node, long Version, ClassPlan Plan, string? BaseName, string? CancelReason, bool Editable, QuizQuestion[]? Questions,
-    Participant[] Participants, Participant[] Waiting);
+    ClassBrief Brief,
+    string Node,
+    long Version,
+    ClassPlan Plan,
+    string? BaseName,
+    string? CancelReason,
+    bool Editable,
+    QuizQuestion[]? Questions,
+    Participant[] Participants,
+    Participant[] Waiting
+);
 
 /// <summary>Classes that have started, and their 人次: each person who checked in counts once per class.</summary>
 [method: ExplicitConstructor]
@@ -41,21 +77,44 @@ public sealed record ClassList(ClassTotals Total, ClassTotals ThisYear, ClassBri
 
 /// <summary>Reads classes for participants and organisers.</summary>
 public sealed class ClassQueries(
-    HubDatabase database, IOrganisationStore organisation, ClassStore store, Exams exams, Certificates certificates, Hours hours, PrivacyService privacy, TimeProvider clock) : IFeature
+    HubDatabase database,
+    IOrganisationStore organisation,
+    ClassStore store,
+    Exams exams,
+    Certificates certificates,
+    Hours hours,
+    PrivacyService privacy,
+    TimeProvider clock
+) : IFeature
 {
     private Sql IsOpen => $"c.state = {ClassState.Open} and (c.online = 1 or c.ends_at > {clock.Now()})";
 
     /// <summary>What the person can join, and what they have joined.</summary>
-    public Task<IReadOnlyList<ClassBrief>> Catalogue(Actor by) => Briefs(by, $"({IsOpen} and {TrainingRights.IsFor(by)}) or c.id in ({ClassStore.Joined(by)})");
+    public Task<IReadOnlyList<ClassBrief>> Catalogue(Actor by) =>
+        Briefs(by, $"({IsOpen} and {TrainingRights.IsFor(by)}) or c.id in ({ClassStore.Joined(by)})");
 
-    public async Task<ClassView?> View(Actor by, string id) => await store.Visible(by, id) is not { } row ? null : new ClassView(
-        (await Briefs(by, $"c.id = {id}"))[0], row.Plan, row.BaseName, row.CancelReason,
-        await database.First<long>($"""
-            select count(*) from training_enrolment where class = {id} and placed = 0
-                and nth <= (select nth from training_enrolment where class = {id} and member = {by.Member} and placed = 0)
-            """),
-        await database.Query<long>($"select nth from training_check_in where class = {id} and member = {by.Member} order by nth"),
-        ClassRules.CurrentHalfDay(row.HalfDays, clock.Now()), await exams.View(row, by.Member), (await certificates.OfMember(by.Member)).FirstOrDefault(it => it.Class == id));
+    public async Task<ClassView?> View(Actor by, string id) =>
+        await store.Visible(by, id) is not { } row
+            ? null
+            : new ClassView(
+                (await Briefs(by, $"c.id = {id}"))[0],
+                row.Plan,
+                row.BaseName,
+                row.CancelReason,
+                await database.First<long>(
+                    $"""
+                    select count(*) from training_enrolment where class = {id} and placed = 0
+                        and nth <= (select nth from training_enrolment where class = {id} and member = {by.Member}
+                            and placed = 0)
+                    """
+                ),
+                await database.Query<long>(
+                    $"select nth from training_check_in where class = {id} and member = {by.Member} order by nth"
+                ),
+                ClassRules.CurrentHalfDay(row.HalfDays, clock.Now()),
+                await exams.View(row, by.Member),
+                (await certificates.OfMember(by.Member)).FirstOrDefault(it => it.Class == id)
+            );
 
     public async Task<ClassDesk?> Desk(Actor by, string id)
     {
@@ -64,22 +123,41 @@ public sealed class ClassQueries(
             return null;
         }
 
-        var people = await database.Query<(string Id, string Name, string Unit, string Path, bool Placed)>($"""
-            select m.id, m.name, n.name as unit, n.path, e.placed from training_enrolment e join member m on m.id = e.member join node n on n.id = m.node
+        var people = await database.Query<(string Id, string Name, string Unit, string Path, bool Placed)>(
+            $"""
+            select m.id, m.name, n.name as unit, n.path, e.placed from training_enrolment e
+                join member m on m.id = e.member join node n on n.id = m.node
             where e.class = {id} order by e.nth
-            """);
-        var checkIns = (await database.Query<(string Member, int Nth)>($"select member, nth from training_check_in where class = {id} order by nth"))
-            .ToLookup(static it => it.Member, static it => it.Nth);
+            """
+        );
+        var checkIns = (
+            await database.Query<(string Member, int Nth)>(
+                $"select member, nth from training_check_in where class = {id} order by nth"
+            )
+        ).ToLookup(static it => it.Member, static it => it.Nth);
         var issued = (await certificates.OfClass(id)).ToDictionary(static it => it.Member);
         var settings = await privacy.OfAsync([.. people.Select(static it => it.Id)]);
-        var lines = people.ToLookup(static it => it.Placed, it => TrainingRights.SeesName(by, row.Node, new Subject(it.Id, it.Path), settings)
-            ? new Participant(it.Id, it.Name, it.Unit, [.. checkIns[it.Id]], issued.GetValueOrDefault(it.Id))
-            : new Participant(it.Id, null, null, [.. checkIns[it.Id]], null));
+        var lines = people.ToLookup(
+            static it => it.Placed,
+            it =>
+                TrainingRights.SeesName(by, row.Node, new Subject(it.Id, it.Path), settings)
+                    ? new Participant(it.Id, it.Name, it.Unit, [.. checkIns[it.Id]], issued.GetValueOrDefault(it.Id))
+                    : new Participant(it.Id, null, null, [.. checkIns[it.Id]], null)
+        );
         var questions = QuizRules.Read(row.Questions);
         var showsKey = row.IsEditable && (questions.Length == 0 || await store.IsExaminer(id, by.Member));
         return new ClassDesk(
-            brief, row.Node, row.Version, row.Plan, row.BaseName, row.CancelReason, row.IsEditable, showsKey ? questions : null,
-            [.. lines[true].OrderBy(static it => it.Name, StringComparer.Ordinal)], [.. lines[false]]);
+            brief,
+            row.Node,
+            row.Version,
+            row.Plan,
+            row.BaseName,
+            row.CancelReason,
+            row.IsEditable,
+            showsKey ? questions : null,
+            [.. lines[true].OrderBy(static it => it.Name, StringComparer.Ordinal)],
+            [.. lines[false]]
+        );
     }
 
     public async Task<ClassList?> List(Actor by, string node, int offset = 0)
@@ -92,32 +170,51 @@ public sealed class ClassQueries(
         Sql below = $"n.path >= {path} and n.path < {Paths.End(path)}";
         var page = await Briefs(by, below, Paging.Default + 1, offset);
         return new ClassList(
-            await Totals(below, DateTimeOffset.UnixEpoch), await Totals(below, hours.Span(hours.ThisYear).From),
-            [.. page.Take(Paging.Default)], page.Count > Paging.Default ? offset + Paging.Default : null);
+            await Totals(below, DateTimeOffset.UnixEpoch),
+            await Totals(below, hours.Span(hours.ThisYear).From),
+            [.. page.Take(Paging.Default)],
+            page.Count > Paging.Default ? offset + Paging.Default : null
+        );
     }
 
     /// <summary>What the members of a branch can join now.</summary>
-    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor by, string node) => Briefs(by, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
+    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor by, string node) =>
+        Briefs(by, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
 
-    private async Task<ClassTotals> Totals(Sql below, DateTimeOffset since) => (await database.First<ClassTotals>($"""
-        with held as (
-            select c.id from training_class c join node n on n.id = c.node
-            where {below} and c.state = {ClassState.Open} and c.starts_at >= {since} and c.starts_at <= {clock.Now()})
-        select (select count(*) from held) as classes,
-            (select count(*) from (select distinct class, member from training_check_in where class in (select id from held)) attended) as person_times,
-            (select count(*) from training_certificate where class in (select id from held) and revoked_at is null) as certificates
-        """))!;
+    private async Task<ClassTotals> Totals(Sql below, DateTimeOffset since) =>
+        (
+            await database.First<ClassTotals>(
+                $"""
+                with held as (
+                    select c.id from training_class c join node n on n.id = c.node
+                    where {below} and c.state = {ClassState.Open} and c.starts_at >= {since}
+                        and c.starts_at <= {clock.Now()})
+                select (select count(*) from held) as classes,
+                    (select count(*) from (select distinct class, member from training_check_in
+                        where class in (select id from held)) attended) as person_times,
+                    (select count(*) from training_certificate where class in (select id from held)
+                        and revoked_at is null) as certificates
+                """
+            )
+        )!;
 
-    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor by, Sql condition, int limit = Paging.Most, int offset = 0) => database.Query<ClassBrief>($"""
-        select c.id, c.title, n.name as node_name, c.online, c.state, c.starts_at, c.ends_at, c.course_minutes, c.places,
-            (select count(*) from training_enrolment where class = c.id and placed = 1) as placed,
-            (select count(*) from training_enrolment where class = c.id and placed = 0) as waiting,
-            coalesce(
-                (select case when placed = 1 then 'Placed' else 'Waiting' end from training_enrolment where class = c.id and member = {by.Member}),
-                (select 'Passed' from training_attempt where class = c.id and c.online = 1 and member = {by.Member} and score >= {ClassRules.PassMark}),
-                (select 'Offered' from training_notice where member = {by.Member} and subject = c.id and kind = {TrainingNoticeKind.Offered}),
-                'None') as standing
-        from training_class c join node n on n.id = c.node
-        where {condition} order by coalesce(c.starts_at, c.created_at) desc, c.id limit {limit} offset {offset}
-        """);
+    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor by, Sql condition, int limit = Paging.Most, int offset = 0) =>
+        database.Query<ClassBrief>(
+            $"""
+            select c.id, c.title, n.name as node_name, c.online, c.state, c.starts_at, c.ends_at, c.course_minutes,
+                c.places,
+                (select count(*) from training_enrolment where class = c.id and placed = 1) as placed,
+                (select count(*) from training_enrolment where class = c.id and placed = 0) as waiting,
+                coalesce(
+                    (select case when placed = 1 then 'Placed' else 'Waiting' end from training_enrolment
+                        where class = c.id and member = {by.Member}),
+                    (select 'Passed' from training_attempt where class = c.id and c.online = 1 and member = {by.Member}
+                        and score >= {ClassRules.PassMark}),
+                    (select 'Offered' from training_notice where member = {by.Member} and subject = c.id
+                        and kind = {TrainingNoticeKind.Offered}),
+                    'None') as standing
+            from training_class c join node n on n.id = c.node
+            where {condition} order by coalesce(c.starts_at, c.created_at) desc, c.id limit {limit} offset {offset}
+            """
+        );
 }

@@ -30,12 +30,17 @@ public static class ClassRules
             Funding = PlainText.Clean(plan.Funding, lines: true),
             Delivery = PlainText.Clean(plan.Delivery, lines: true),
             Certification = PlainText.Clean(plan.Certification, lines: true),
-            HalfDays = [.. (plan.HalfDays ?? []).Select(static it => it ?? new HalfDay(0, 0)).OrderBy(static it => it.StartsAt)],
+            HalfDays =
+            [
+                .. (plan.HalfDays ?? []).Select(static it => it ?? new HalfDay(0, 0)).OrderBy(static it => it.StartsAt),
+            ],
         };
         return plan.Online ? cleaned with { HalfDays = [], Places = 0, Base = null } : cleaned with { Hours = 0 };
     }
 
-    /// <summary>Exam questions follow the daily quiz's rules, but there can be more of them. Null if they can't be stored.</summary>
+    /// <summary>
+    /// Exam questions follow the daily quiz's rules, but there can be more of them. Null if they can't be stored.
+    /// </summary>
     public static QuizQuestion[]? Clean(QuizQuestion[] typed)
     {
         QuizQuestion[] cleaned = [.. typed.Take(MaxQuestions).SelectMany(static it => QuizRules.Clean([it]) ?? [])];
@@ -44,13 +49,22 @@ public static class ClassRules
 
     /// <summary>Whether a cleaned plan can be stored as a draft.</summary>
     public static Refusal? AskDraft(ClassPlan plan, DateTimeOffset now) =>
-        PlainText.Line(plan.Title, MaxTitle) is null || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
-            || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText) ? TrainingRefusals.Text
+        PlainText.Line(plan.Title, MaxTitle) is null
+        || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
+        || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText)
+            ? TrainingRefusals.Text
         : plan.ExamMinutes is < 1 or > MaxExamMinutes ? TrainingRefusals.Questions
-        : plan.Online ? (plan.Hours is > 0 and <= MaxCourseHours && HourRules.IsWholeOrHalf(plan.Hours) ? null : TrainingRefusals.Course)
+        : plan.Online
+            ? (
+                plan.Hours is > 0 and <= MaxCourseHours && HourRules.IsWholeOrHalf(plan.Hours)
+                    ? null
+                    : TrainingRefusals.Course
+            )
         : plan.Places is < 1 or > MaxPlaces ? TrainingRefusals.Places
-        : plan.HalfDays.Length > MaxHalfDays || !plan.HalfDays.All(it => IsHalfDay(it, now))
-            || plan.HalfDays.Zip(plan.HalfDays.Skip(1)).Any(static pair => pair.Second.StartsAt < pair.First.EndsAt) ? TrainingRefusals.HalfDays
+        : plan.HalfDays.Length > MaxHalfDays
+        || !plan.HalfDays.All(it => IsHalfDay(it, now))
+        || plan.HalfDays.Zip(plan.HalfDays.Skip(1)).Any(static pair => pair.Second.StartsAt < pair.First.EndsAt)
+            ? TrainingRefusals.HalfDays
         : null;
 
     /// <summary>Whether a draft is complete enough to open.</summary>
@@ -58,17 +72,24 @@ public static class ClassRules
         QuizRules.AskReady(questions) is not null ? TrainingRefusals.Questions
         : plan.Online ? (plan.Curriculum.Length > 0 && questions.Length > 0 ? null : TrainingRefusals.Course)
         : FiveFields(plan).Contains("") ? TrainingRefusals.FiveFields
-        : plan.HalfDays.Length == 0 || plan.HalfDays[^1].EndsAt <= now.ToUnixTimeMilliseconds() ? TrainingRefusals.HalfDays
+        : plan.HalfDays.Length == 0 || plan.HalfDays[^1].EndsAt <= now.ToUnixTimeMilliseconds()
+            ? TrainingRefusals.HalfDays
         : null;
 
-    public static bool CheckInHasOpened(HalfDay halfDay, DateTimeOffset now) => halfDay.StartsAt <= (now + EarlyCheckIn).ToUnixTimeMilliseconds();
+    public static bool CheckInHasOpened(HalfDay halfDay, DateTimeOffset now) =>
+        halfDay.StartsAt <= (now + EarlyCheckIn).ToUnixTimeMilliseconds();
 
     /// <summary>The index of the half-day that the hall's code is for right now.</summary>
     public static int? CurrentHalfDay(HalfDay[] halfDays, DateTimeOffset now) =>
-        Array.FindIndex(halfDays, it => CheckInHasOpened(it, now) && now.ToUnixTimeMilliseconds() < it.EndsAt) is >= 0 and var nth ? nth : null;
+        Array.FindIndex(halfDays, it => CheckInHasOpened(it, now) && now.ToUnixTimeMilliseconds() < it.EndsAt)
+            is >= 0
+                and var nth
+            ? nth
+            : null;
 
     /// <summary>The result out of 100, rounded down.</summary>
-    public static int Score(QuizQuestion[] questions, string answers) => questions.Zip(answers).Count(static it => it.First.Right == it.Second - '0') * 100 / questions.Length;
+    public static int Score(QuizQuestion[] questions, string answers) =>
+        questions.Zip(answers).Count(static it => it.First.Right == it.Second - '0') * 100 / questions.Length;
 
     /// <summary>王小明 becomes 王*明, and 王芳 becomes 王*.</summary>
     public static string Mask(string name)
@@ -78,15 +99,23 @@ public static class ClassRules
         {
             < 2 => "*",
             2 => text.SubstringByTextElements(0, 1) + "*",
-            var length => text.SubstringByTextElements(0, 1) + new string('*', length - 2) + text.SubstringByTextElements(length - 1),
+            var length => text.SubstringByTextElements(0, 1)
+                + new string('*', length - 2)
+                + text.SubstringByTextElements(length - 1),
         };
     }
 
     /// <summary>Whether a time is close enough to today to be more than a typing mistake.</summary>
-    internal static bool IsPlausible(long at, DateTimeOffset now) => at > now.AddYears(-1).ToUnixTimeMilliseconds() && at < now.AddYears(2).ToUnixTimeMilliseconds();
+    internal static bool IsPlausible(long at, DateTimeOffset now) =>
+        at > now.AddYears(-1).ToUnixTimeMilliseconds() && at < now.AddYears(2).ToUnixTimeMilliseconds();
 
-    private static string[] FiveFields(ClassPlan plan) => [plan.Curriculum, plan.Teachers, plan.Funding, plan.Delivery, plan.Certification];
+    private static string[] FiveFields(ClassPlan plan) =>
+        [plan.Curriculum, plan.Teachers, plan.Funding, plan.Delivery, plan.Certification];
 
-    private static bool IsHalfDay(HalfDay it, DateTimeOffset now) => IsPlausible(it.StartsAt, now) && Moments.Is(it.EndsAt)
-        && TimeSpan.FromMilliseconds(it.EndsAt - it.StartsAt) is var length && length >= ShortestHalfDay && length <= LongestHalfDay;
+    private static bool IsHalfDay(HalfDay it, DateTimeOffset now) =>
+        IsPlausible(it.StartsAt, now)
+        && Moments.Is(it.EndsAt)
+        && TimeSpan.FromMilliseconds(it.EndsAt - it.StartsAt) is var length
+        && length >= ShortestHalfDay
+        && length <= LongestHalfDay;
 }

@@ -5,7 +5,12 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>The names are stored; never rename one. An open class is over when its last half-day ends.</summary>
-public enum ClassState { Draft, Open, Cancelled }
+public enum ClassState
+{
+    Draft,
+    Open,
+    Cancelled,
+}
 
 /// <summary>One session of a class, in Unix milliseconds.</summary>
 [method: ExplicitConstructor]
@@ -20,23 +25,74 @@ public sealed record HalfDay(long StartsAt, long EndsAt);
 /// <param name="OpenToHeads">Enterprise heads can take part.</param>
 /// <param name="Hours">The 学时 that an online course gives.</param>
 public sealed record ClassPlan(
-    bool Online, string Title, string Curriculum, string Teachers, string Funding, string Delivery, string Certification,
-    int Places, bool OpenToHeads, HalfDay[] HalfDays, double Hours, int ExamMinutes, string? Base = null);
+    bool Online,
+    string Title,
+    string Curriculum,
+    string Teachers,
+    string Funding,
+    string Delivery,
+    string Certification,
+    int Places,
+    bool OpenToHeads,
+    HalfDay[] HalfDays,
+    double Hours,
+    int ExamMinutes,
+    string? Base = null
+);
 
 /// <summary>A command that needs nothing but its id.</summary>
 public sealed record TrainingRequest(string? RequestId);
 
-/// <summary>A stored class. It holds the answer key and the secret of the codes, so it never leaves the server.</summary>
+/// <summary>
+/// A stored class. It holds the answer key and the secret of the codes, so it never leaves the server.
+/// </summary>
 /// <param name="HasRecords">Someone has checked in or started the exam.</param>
 [method: ExplicitConstructor]
 internal sealed record ClassRow(
-    string Id, string Node, string Path, string NodeName, bool Online, ClassState State, long Version, string Secret, string Title, string Curriculum,
-    string Teachers, string Funding, string Delivery, string Certification, string? Base, string? BaseName, int Places, bool OpenToHeads, int CourseMinutes,
-    int ExamMinutes, string Questions, DateTimeOffset? EndsAt, string? CancelReason, bool HasRecords)
+    string Id,
+    string Node,
+    string Path,
+    string NodeName,
+    bool Online,
+    ClassState State,
+    long Version,
+    string Secret,
+    string Title,
+    string Curriculum,
+    string Teachers,
+    string Funding,
+    string Delivery,
+    string Certification,
+    string? Base,
+    string? BaseName,
+    int Places,
+    bool OpenToHeads,
+    int CourseMinutes,
+    int ExamMinutes,
+    string Questions,
+    DateTimeOffset? EndsAt,
+    string? CancelReason,
+    bool HasRecords
+)
 {
     public HalfDay[] HalfDays { get; init; } = [];
 
-    public ClassPlan Plan => new(Online, Title, Curriculum, Teachers, Funding, Delivery, Certification, Places, OpenToHeads, HalfDays, CourseMinutes / 60.0, ExamMinutes, Base);
+    public ClassPlan Plan =>
+        new(
+            Online,
+            Title,
+            Curriculum,
+            Teachers,
+            Funding,
+            Delivery,
+            Certification,
+            Places,
+            OpenToHeads,
+            HalfDays,
+            CourseMinutes / 60.0,
+            ExamMinutes,
+            Base
+        );
 
     public bool IsEditable => State != ClassState.Cancelled && !HasRecords;
 
@@ -46,39 +102,67 @@ internal sealed record ClassRow(
     /// Starts a change that relies on this version of the plan. It locks the row but leaves the version alone, so a hundred
     /// people who enrol at once queue up in the database and none of them has to retry.
     /// </summary>
-    public Changes Lock() => new Changes().Must($"update training_class set version = version where id = {Id} and version = {Version}");
+    public Changes Lock() =>
+        new Changes().Must($"update training_class set version = version where id = {Id} and version = {Version}");
 }
 
 /// <summary>Loads a class for the people who may see it. For everyone else it does not exist.</summary>
 public sealed class ClassStore(HubDatabase database) : IFeature, INodeEnds
 {
-    public void Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update training_class set node = {into} where node = {node}")
-        .May($"update training_base set node = {into} where node = {node}");
+    public void Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update training_class set node = {into} where node = {node}")
+            .May($"update training_base set node = {into} where node = {node}");
 
-    internal static Sql HasRecords(string id) => $"(exists (select 1 from training_check_in where class = {id}) or exists (select 1 from training_attempt where class = {id}))";
+    internal static Sql HasRecords(string id) =>
+        $"(exists (select 1 from training_check_in where class = {id}) or exists (select 1 from training_attempt where class = {id}))";
 
-    internal async Task<ClassRow?> Organised(Actor by, string id) => await Find(id, $"1 = 1") is { } row && TrainingRights.Organises(by, row.Path) ? row : null;
+    internal async Task<ClassRow?> Organised(Actor by, string id) =>
+        await Find(id, $"1 = 1") is { } row && TrainingRights.Organises(by, row.Path) ? row : null;
 
     /// <summary>A class that is meant for the person, or that they took part in before they moved.</summary>
-    internal Task<ClassRow?> Visible(Actor by, string id) => Find(id, $"c.state <> {ClassState.Draft} and ({TrainingRights.IsFor(by)} or c.id in ({Joined(by)}))");
+    internal Task<ClassRow?> Visible(Actor by, string id) =>
+        Find(id, $"c.state <> {ClassState.Draft} and ({TrainingRights.IsFor(by)} or c.id in ({Joined(by)}))");
 
-    internal static Sql Joined(Actor by) => $"select class from training_enrolment where member = {by.Member} union select class from training_attempt where member = {by.Member}";
+    internal static Sql Joined(Actor by) =>
+        $"select class from training_enrolment where member = {by.Member} union select class from training_attempt where member = {by.Member}";
 
-    internal static Sql Examiner(string id, string member) => $"select member from training_examiner where class = {id} and member = {member}";
+    internal static Sql Examiner(string id, string member) =>
+        $"select member from training_examiner where class = {id} and member = {member}";
 
-    internal async Task<bool> IsExaminer(string id, string member) => await database.First<string>(Examiner(id, member)) is not null;
+    internal async Task<bool> IsExaminer(string id, string member) =>
+        await database.First<string>(Examiner(id, member)) is not null;
 
     /// <summary>True for a place, false for the waiting list, null if the person has not enrolled.</summary>
     internal async Task<bool?> IsPlaced(string id, string? member) =>
-        await database.First<long?>($"select placed from training_enrolment where class = {id} and member = {member ?? ""}") is { } placed ? placed == 1 : null;
+        await database.First<long?>(
+            $"select placed from training_enrolment where class = {id} and member = {member ?? ""}"
+        )
+            is { } placed
+            ? placed == 1
+            : null;
 
-    private async Task<ClassRow?> Find(string id, Sql condition) => await database.First<ClassRow>($"""
-        select c.id, c.node, n.path, n.name as node_name, c.online, c.state, c.version, c.secret, c.title, c.curriculum, c.teachers, c.funding, c.delivery,
-            c.certification, c.base, b.name as base_name, c.places, c.open_to_heads, c.course_minutes, c.exam_minutes, c.questions, c.ends_at,
-            c.cancel_reason, case when {HasRecords(id)} then 1 else 0 end as has_records
-        from training_class c join node n on n.id = c.node left join training_base b on b.id = c.base where c.id = {id} and {condition}
-        """) is { } row
-        ? row with { HalfDays = [.. await database.Query<HalfDay>($"select starts_at, ends_at from training_half_day where class = {id} order by nth")] }
-        : null;
+    private async Task<ClassRow?> Find(string id, Sql condition) =>
+        await database.First<ClassRow>(
+            $"""
+            select c.id, c.node, n.path, n.name as node_name, c.online, c.state, c.version, c.secret, c.title,
+                c.curriculum, c.teachers, c.funding, c.delivery,
+                c.certification, c.base, b.name as base_name, c.places, c.open_to_heads, c.course_minutes,
+                    c.exam_minutes, c.questions, c.ends_at,
+                c.cancel_reason, case when {HasRecords(id)} then 1 else 0 end as has_records
+            from training_class c join node n on n.id = c.node left join training_base b on b.id = c.base
+                where c.id = {id} and {condition}
+            """
+        )
+            is { } row
+            ? row with
+            {
+                HalfDays =
+                [
+                    .. await database.Query<HalfDay>(
+                        $"select starts_at, ends_at from training_half_day where class = {id} order by nth"
+                    ),
+                ],
+            }
+            : null;
 }

@@ -14,78 +14,144 @@ public sealed record CancelClass(string? RequestId, string? Reason);
 
 /// <summary>Planning, opening and cancelling classes and online courses.</summary>
 public sealed class Classes(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, ClassStore store, Enrolments enrolments, TrainingNotices notices) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    ClassStore store,
+    Enrolments enrolments,
+    TrainingNotices notices
+) : IFeature
 {
     private const int SecretDigits = 64;
 
     /// <summary>Stores a draft and returns its id.</summary>
-    public Task<CommandOutcome> Create(Actor by, string node, SaveClass asked) => commands.RunFor(by.Member, asked.RequestId, $"create class {node}", async now =>
-    {
-        var id = Ids.New("tc-");
-        return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(by, found.Path) ? Rulebook.NotFound
-            : await Validate(node, asked, now, (plan, questions) => Task.FromResult(
-                Insert(id, node, ClassState.Draft, plan, questions, by.Member, now).Audit(TrainingActions.Save, node, id).Answer(id)));
-    });
+    public Task<CommandOutcome> Create(Actor by, string node, SaveClass asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"create class {node}", async now =>
+        {
+            var id = Ids.New("tc-");
+            return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(by, found.Path)
+                ? Rulebook.NotFound
+                : await Validate(node, asked, now, (plan, questions) =>
+                    Task.FromResult(
+                        Insert(id, node, ClassState.Draft, plan, questions, by.Member, now)
+                            .Audit(TrainingActions.Save, node, id)
+                            .Answer(id)
+                    )
+                );
+        });
 
-    /// <summary>A plan can change until someone checks in or starts the exam, because hours and certificates rest on it from then on.</summary>
-    public Task<Refusal?> Save(Actor by, string id, SaveClass asked) => commands.Run(by.Member, asked.RequestId, $"save {id}", async now =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.IsEditable ? TrainingRefusals.Started
-        : asked.Version != row.Version ? TrainingRefusals.Version
-        : asked.Plan?.Online != row.Online ? Rulebook.Invalid
-        : await Validate(row.Node, asked with { Questions = asked.Questions ?? QuizRules.Read(row.Questions) }, now, async (plan, questions) =>
-            row.State == ClassState.Open && ClassRules.AskOpen(plan, questions, now) is { } refusal ? refusal
+    /// <summary>
+    /// A plan can change until someone checks in or starts the exam, because hours and certificates rest on it from
+    /// then on.
+    /// </summary>
+    public Task<Refusal?> Save(Actor by, string id, SaveClass asked) =>
+        commands.Run(by.Member, asked.RequestId, $"save {id}", async now => await store.Organised(by, id) is not { } row
+                ? Rulebook.NotFound
+            : !row.IsEditable ? TrainingRefusals.Started
+            : asked.Version != row.Version ? TrainingRefusals.Version
+            : asked.Plan?.Online != row.Online ? Rulebook.Invalid
+            : await Validate(
+                row.Node,
+                asked with
+                {
+                    Questions = asked.Questions ?? QuizRules.Read(row.Questions),
+                },
+                now,
+                async (plan, questions) =>
+                    row.State == ClassState.Open && ClassRules.AskOpen(plan, questions, now) is { } refusal
+                        ? refusal
+                        : new Changes()
+                            .Must(
+                                $"update training_class set version = version + 1 where id = {id} and version = {row.Version} and not {ClassStore.HasRecords(id)}"
+                            )
+                            .Audit(TrainingActions.Save, row.Node, id)
+                            .Then(Write(id, plan, questions, asked.Questions is null ? null : by.Member))
+                            .Then(
+                                plan.HalfDays.SequenceEqual(row.HalfDays)
+                                    ? new Changes()
+                                    : await notices.SendAll(TrainingNoticeKind.Rescheduled, id, Enrolled(id), now)
+                            )
+                            .Then(await enrolments.Resize(id, plan.Places, now))
+            ));
+
+    /// <summary>
+    /// Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.
+    /// </summary>
+    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"show key {id}", async _ => await store.Organised(by, id)
+                is not { } row
+                ? Rulebook.NotFound
+            : !row.IsEditable ? TrainingRefusals.Started
+            : row.Lock().May(AddExaminer(id, by.Member)));
+
+    public Task<Refusal?> Open(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"open {id}", async now => await store.Organised(by, id) is not { } row
+                ? Rulebook.NotFound
+            : row.State != ClassState.Draft ? TrainingRefusals.Version
+            : ClassRules.AskOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
             : new Changes()
-                .Must($"update training_class set version = version + 1 where id = {id} and version = {row.Version} and not {ClassStore.HasRecords(id)}")
-                .Audit(TrainingActions.Save, row.Node, id)
-                .Then(Write(id, plan, questions, asked.Questions is null ? null : by.Member))
-                .Then(plan.HalfDays.SequenceEqual(row.HalfDays) ? new Changes() : await notices.SendAll(TrainingNoticeKind.Rescheduled, id, Enrolled(id), now))
-                .Then(await enrolments.Resize(id, plan.Places, now))));
-
-    /// <summary>Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.</summary>
-    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"show key {id}", async _ =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.IsEditable ? TrainingRefusals.Started
-        : row.Lock().May(AddExaminer(id, by.Member)));
-
-    public Task<Refusal?> Open(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"open {id}", async now =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : row.State != ClassState.Draft ? TrainingRefusals.Version
-        : ClassRules.AskOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
-        : new Changes()
-            .Must($"update training_class set state = {ClassState.Open}, version = version + 1 where id = {id} and version = {row.Version}")
-            .Audit(TrainingActions.Open, row.Node, id));
+                .Must(
+                    $"update training_class set state = {ClassState.Open}, version = version + 1 where id = {id} and version = {row.Version}"
+                )
+                .Audit(TrainingActions.Open, row.Node, id));
 
     /// <summary>A draft is deleted, since nobody else has seen it.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, CancelClass asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
-        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : row.State == ClassState.Draft ? row.Lock()
-            .May($"delete from training_examiner where class = {id}")
-            .May($"delete from training_half_day where class = {id}").Must($"delete from training_class where id = {id}").Audit(TrainingActions.Cancel, row.Node, id)
-        : row.State == ClassState.Cancelled ? TrainingRefusals.Closed
-        : row.HasRecords && !row.Online ? TrainingRefusals.Started
-        : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
-        : new Changes()
-            .Must($"""
-                update training_class set state = {ClassState.Cancelled}, cancel_reason = {reason}, version = version + 1
-                where id = {id} and version = {row.Version} and (online = 1 or not {ClassStore.HasRecords(id)})
-                """)
-            .Audit(TrainingActions.Cancel, row.Node, id)
-            .Then(await notices.SendAll(TrainingNoticeKind.Cancelled, id, Enrolled(id), now)));
+    public Task<Refusal?> Cancel(Actor by, string id, CancelClass asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await store.Organised(by, id)
+                is not { } row
+                ? Rulebook.NotFound
+            : row.State == ClassState.Draft
+                ? row.Lock()
+                    .May($"delete from training_examiner where class = {id}")
+                    .May($"delete from training_half_day where class = {id}")
+                    .Must($"delete from training_class where id = {id}")
+                    .Audit(TrainingActions.Cancel, row.Node, id)
+            : row.State == ClassState.Cancelled ? TrainingRefusals.Closed
+            : row.HasRecords && !row.Online ? TrainingRefusals.Started
+            : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
+            : new Changes()
+                .Must(
+                    $"""
+                    update training_class set state = {ClassState.Cancelled}, cancel_reason = {reason},
+                        version = version + 1
+                    where id = {id} and version = {row.Version} and (online = 1 or not {ClassStore.HasRecords(id)})
+                    """
+                )
+                .Audit(TrainingActions.Cancel, row.Node, id)
+                .Then(await notices.SendAll(TrainingNoticeKind.Cancelled, id, Enrolled(id), now)));
 
     /// <summary>The rows of a new class. The demo writes its classes with this too.</summary>
-    public static Changes Insert(string id, string node, ClassState state, ClassPlan plan, QuizQuestion[] questions, string? examiner, DateTimeOffset now) => new Changes()
-        .Must($"""
-            insert into training_class (id, node, online, state, version, secret, places, created_at)
-            values ({id}, {node}, {plan.Online}, {state}, 1, {RandomNumberGenerator.GetHexString(SecretDigits)}, {plan.Places}, {now})
-            """)
-        .Then(Write(id, plan, questions, examiner));
+    public static Changes Insert(
+        string id,
+        string node,
+        ClassState state,
+        ClassPlan plan,
+        QuizQuestion[] questions,
+        string? examiner,
+        DateTimeOffset now
+    ) =>
+        new Changes()
+            .Must(
+                $"""
+                insert into training_class (id, node, online, state, version, secret, places, created_at)
+                values ({id}, {node}, {plan.Online}, {state}, 1, {RandomNumberGenerator.GetHexString(
+                    SecretDigits
+                )}, {plan.Places}, {now})
+                """
+            )
+            .Then(Write(id, plan, questions, examiner));
 
-    private static Sql AddExaminer(string id, string member) => $"insert into training_examiner (class, member) values ({id}, {member}) on conflict do nothing";
+    private static Sql AddExaminer(string id, string member) =>
+        $"insert into training_examiner (class, member) values ({id}, {member}) on conflict do nothing";
 
     private static Sql Enrolled(string id) => $"select member from training_enrolment where class = {id}";
 
-    private async Task<Changes> Validate(string node, SaveClass asked, DateTimeOffset now, Func<ClassPlan, QuizQuestion[], Task<Changes>> save)
+    private async Task<Changes> Validate(
+        string node,
+        SaveClass asked,
+        DateTimeOffset now,
+        Func<ClassPlan, QuizQuestion[], Task<Changes>> save
+    )
     {
         if (asked.Plan is null)
         {
@@ -95,22 +161,38 @@ public sealed class Classes(
         var plan = ClassRules.Clean(asked.Plan);
         return ClassRules.AskDraft(plan, now) is { } refusal ? refusal
             : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? TrainingRefusals.Questions
-            : plan.Base is not null && await database.First<string>($"select id from training_base where id = {plan.Base} and node in ({NodeLines.Of([node])})") is null ? Rulebook.NotFound
+            : plan.Base is not null
+            && await database.First<string>(
+                $"select id from training_base where id = {plan.Base} and node in ({NodeLines.Of([node])})"
+            )
+                is null
+                ? Rulebook.NotFound
             : await save(plan, questions);
     }
 
     private static Changes Write(string id, ClassPlan plan, QuizQuestion[] questions, string? examiner)
     {
-        var changes = new Changes().May($"delete from training_half_day where class = {id}").Must($"""
-            update training_class set title = {plan.Title}, curriculum = {plan.Curriculum}, teachers = {plan.Teachers}, funding = {plan.Funding},
-                delivery = {plan.Delivery}, certification = {plan.Certification}, base = {plan.Base}, open_to_heads = {plan.OpenToHeads},
-                course_minutes = {(int)(plan.Hours * 60)}, exam_minutes = {plan.ExamMinutes}, questions = {QuizRules.Write(questions)},
-                starts_at = {plan.HalfDays.FirstOrDefault()?.StartsAt}, ends_at = {plan.HalfDays.LastOrDefault()?.EndsAt}
-            where id = {id}
-            """);
+        var changes = new Changes()
+            .May($"delete from training_half_day where class = {id}")
+            .Must(
+                $"""
+                update training_class set title = {plan.Title}, curriculum = {plan.Curriculum},
+                    teachers = {plan.Teachers}, funding = {plan.Funding},
+                    delivery = {plan.Delivery}, certification = {plan.Certification}, base = {plan.Base},
+                        open_to_heads = {plan.OpenToHeads},
+                    course_minutes = {(int)(
+                    plan.Hours * 60
+                )}, exam_minutes = {plan.ExamMinutes}, questions = {QuizRules.Write(questions)},
+                    starts_at = {plan.HalfDays.FirstOrDefault()?.StartsAt},
+                        ends_at = {plan.HalfDays.LastOrDefault()?.EndsAt}
+                where id = {id}
+                """
+            );
         foreach (var (nth, halfDay) in plan.HalfDays.Index())
         {
-            changes.Must($"insert into training_half_day (class, nth, starts_at, ends_at) values ({id}, {nth}, {halfDay.StartsAt}, {halfDay.EndsAt})");
+            changes.Must(
+                $"insert into training_half_day (class, nth, starts_at, ends_at) values ({id}, {nth}, {halfDay.StartsAt}, {halfDay.EndsAt})"
+            );
         }
 
         return examiner is null || questions.Length == 0 ? changes : changes.May(AddExaminer(id, examiner));

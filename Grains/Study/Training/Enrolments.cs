@@ -8,38 +8,70 @@ public sealed record RemoveParticipant(string? RequestId, string? Member);
 /// <summary>Changes the number of places, also after the class has started.</summary>
 public sealed record SetClassPlaces(string? RequestId, int Places);
 
-/// <summary>Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so a class is never overbooked.</summary>
-public sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices) : IFeature
+/// <summary>
+/// Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so a class is never
+/// overbooked.
+/// </summary>
+public sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
+    : IFeature
 {
-    public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"enrol {id}", async now =>
-        await store.Visible(by, id) is not { Online: false } row ? Rulebook.NotFound
-        : !row.IsOpen(now) ? TrainingRefusals.Closed
-        : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).Then(await notices.RefreshDesk(id)).May($"""
-            insert into training_enrolment (class, member, nth, placed, at)
-            values ({id}, {by.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment where class = {id}), case when {FreePlaces(id)} > 0 then 1 else 0 end, {now})
-            on conflict do nothing
-            """));
+    public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"enrol {id}", async now => await store.Visible(by, id)
+                is not { Online: false } row
+                ? Rulebook.NotFound
+            : !row.IsOpen(now) ? TrainingRefusals.Closed
+            : row.Lock()
+                .Tell(by.Member, TrainingNotices.Changed, id)
+                .Then(await notices.RefreshDesk(id))
+                .May(
+                    $"""
+                    insert into training_enrolment (class, member, nth, placed, at)
+                    values ({id}, {by.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment where class = {id}), case when {FreePlaces(
+                        id
+                    )} > 0 then 1 else 0 end, {now})
+                    on conflict do nothing
+                    """
+                ));
 
-    public Task<Refusal?> Leave(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"leave {id}", async now =>
-        await store.Visible(by, id) is { } row ? await Drop(row, by.Member, now) : Rulebook.NotFound);
+    public Task<Refusal?> Leave(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"leave {id}", async now =>
+            await store.Visible(by, id) is { } row ? await Drop(row, by.Member, now) : Rulebook.NotFound
+        );
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveParticipant asked) => commands.Run(by.Member, asked.RequestId, $"remove {id} {asked.Member}", async now =>
-        await store.Organised(by, id) is { } row && asked.Member is { } member
-            ? TrainingNotices.Send(TrainingNoticeKind.Removed, id, member, now).Audit(TrainingActions.Remove, member, id).Then(await Drop(row, member, now))
-            : Rulebook.NotFound);
+    public Task<Refusal?> Remove(Actor by, string id, RemoveParticipant asked) =>
+        commands.Run(by.Member, asked.RequestId, $"remove {id} {asked.Member}", async now =>
+            await store.Organised(by, id) is { } row && asked.Member is { } member
+                ? TrainingNotices
+                    .Send(TrainingNoticeKind.Removed, id, member, now)
+                    .Audit(TrainingActions.Remove, member, id)
+                    .Then(await Drop(row, member, now))
+                : Rulebook.NotFound
+        );
 
-    public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces asked) => commands.Run(by.Member, asked.RequestId, $"places {id} {asked.Places}", async now =>
-        await store.Organised(by, id) is not { Online: false } row ? Rulebook.NotFound
-        : !row.IsOpen(now) ? TrainingRefusals.Closed
-        : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
-        : row.Lock().Audit(TrainingActions.Save, row.Node, id).Then(await Resize(id, asked.Places, now)));
+    public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces asked) =>
+        commands.Run(by.Member, asked.RequestId, $"places {id} {asked.Places}", async now => await store.Organised(
+                by,
+                id
+            )
+                is not { Online: false } row
+                ? Rulebook.NotFound
+            : !row.IsOpen(now) ? TrainingRefusals.Closed
+            : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
+            : row.Lock().Audit(TrainingActions.Save, row.Node, id).Then(await Resize(id, asked.Places, now)));
 
     /// <summary>Nobody loses a place when a class shrinks.</summary>
-    internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) => await database.First<long>(TakenPlaces(id)) > places ? TrainingRefusals.Places
-        : new Changes().Must($"update training_class set places = {places} where id = {id} and ({TakenPlaces(id)}) <= {places}").Then(await MoveUp(id, now));
+    internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) =>
+        await database.First<long>(TakenPlaces(id)) > places
+            ? TrainingRefusals.Places
+            : new Changes()
+                .Must(
+                    $"update training_class set places = {places} where id = {id} and ({TakenPlaces(id)}) <= {places}"
+                )
+                .Then(await MoveUp(id, now));
 
     /// <summary>Guards a change that only someone with a place may make.</summary>
-    internal static Sql KeepsPlace(string id, string member) => $"update training_enrolment set placed = 1 where class = {id} and member = {member} and placed = 1";
+    internal static Sql KeepsPlace(string id, string member) =>
+        $"update training_enrolment set placed = 1 where class = {id} and member = {member} and placed = 1";
 
     private async Task<Changes> Drop(ClassRow row, string member, DateTimeOffset now)
     {
@@ -48,25 +80,34 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : await database.First<long>(checkIns) > 0 ? TrainingRefusals.Attended
             : row.Lock()
-                .Must($"delete from training_enrolment where class = {row.Id} and member = {member} and ({checkIns}) = 0")
-                .May($"delete from training_notice where member = {member} and subject = {row.Id} and kind = {TrainingNoticeKind.Placed}")
+                .Must(
+                    $"delete from training_enrolment where class = {row.Id} and member = {member} and ({checkIns}) = 0"
+                )
+                .May(
+                    $"delete from training_notice where member = {member} and subject = {row.Id} and kind = {TrainingNoticeKind.Placed}"
+                )
                 .Tell(member, TrainingNotices.Changed, row.Id)
                 .Then(await MoveUp(row.Id, now));
     }
 
     // Everyone on the list has either a place or a new position.
-    private async Task<Changes> MoveUp(string id, DateTimeOffset now) => Fill(id, now).Then(await notices.Refresh(id, Waiting(id))).Then(await notices.RefreshDesk(id));
+    private async Task<Changes> MoveUp(string id, DateTimeOffset now) =>
+        Fill(id, now).Then(await notices.Refresh(id, Waiting(id))).Then(await notices.RefreshDesk(id));
 
     /// <summary>Gives the free places to the first on the waiting list.</summary>
     internal static Changes Fill(string id, DateTimeOffset now)
     {
         Sql next = $"{Waiting(id)} order by nth limit {FreePlaces(id)}";
-        return TrainingNotices.Store(TrainingNoticeKind.Placed, id, next, now).May($"update training_enrolment set placed = 1 where class = {id} and member in ({next})");
+        return TrainingNotices
+            .Store(TrainingNoticeKind.Placed, id, next, now)
+            .May($"update training_enrolment set placed = 1 where class = {id} and member in ({next})");
     }
 
     private static Sql Waiting(string id) => $"select member from training_enrolment where class = {id} and placed = 0";
 
-    private static Sql TakenPlaces(string id) => $"select count(*) from training_enrolment where class = {id} and placed = 1";
+    private static Sql TakenPlaces(string id) =>
+        $"select count(*) from training_enrolment where class = {id} and placed = 1";
 
-    internal static Sql FreePlaces(string id) => $"(select places - ({TakenPlaces(id)}) from training_class where id = {id})";
+    internal static Sql FreePlaces(string id) =>
+        $"(select places - ({TakenPlaces(id)}) from training_class where id = {id})";
 }

@@ -6,7 +6,11 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>One answer, sent as soon as it is tapped. Both numbers count from 0.</summary>
-public sealed record AnswerExam(string? RequestId, [property: JsonRequired] int Question, [property: JsonRequired] int Choice);
+public sealed record AnswerExam(
+    string? RequestId,
+    [property: JsonRequired] int Question,
+    [property: JsonRequired] int Choice
+);
 
 /// <summary>A question with the participant's choice. <paramref name="Right"/> and <paramref name="Why"/> come only in the review.</summary>
 public sealed record ExamQuestion(string Text, string[] Options, int? Choice, int? Right, string? Why);
@@ -16,11 +20,28 @@ public sealed record ExamQuestion(string Text, string[] Options, int? Choice, in
 /// <param name="EndsAt">The deadline of the running attempt.</param>
 /// <param name="Score">The result of the last attempt, once it is handed in.</param>
 /// <param name="Questions">Empty unless an attempt is running or can be reviewed.</param>
-public sealed record ExamView(int QuestionCount, int AttemptsLeft, Refusal? Blocked, DateTimeOffset? EndsAt, int? Score, bool Passed, ExamQuestion[] Questions);
+public sealed record ExamView(
+    int QuestionCount,
+    int AttemptsLeft,
+    Refusal? Blocked,
+    DateTimeOffset? EndsAt,
+    int? Score,
+    bool Passed,
+    ExamQuestion[] Questions
+);
 
-/// <summary>Exams and course quizzes. The deadline is a stored time, and the clock hands in whatever has passed it.</summary>
+/// <summary>
+/// Exams and course quizzes. The deadline is a stored time, and the clock hands in whatever has passed it.
+/// </summary>
 public sealed class Exams(
-    CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TrainingNotices notices, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    ClassStore store,
+    Certificates certificates,
+    TrainingNotices notices,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     private const int ExamAttempts = 2;
     private const int QuizAttemptsPerDay = 3;
@@ -29,40 +50,64 @@ public sealed class Exams(
     private const int OpenDaysAfterClass = 7;
 
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
-    public Task<Refusal?> Start(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"start exam {id}", async now =>
-    {
-        if (await store.Visible(by, id) is not { Questions.Length: > 0 } row)
+    public Task<Refusal?> Start(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"start exam {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await store.Visible(by, id) is not { Questions.Length: > 0 } row)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var attempts = await Attempts(id, by.Member);
-        var blank = new string(Unanswered, QuizRules.Read(row.Questions).Length);
-        return attempts is [.., { Score: null }] ? new Changes()
-            : await AskStart(row, by.Member, attempts, now) is { } refusal ? refusal
-            : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).Must($"""
-                insert into training_attempt (class, member, nth, started_at, ends_at, answers)
-                select {id}, {by.Member}, {attempts.Count}, {now}, {now.AddMinutes(row.ExamMinutes)}, {blank} where not exists ({ClassStore.Examiner(id, by.Member)})
-                """);
-    });
+            var attempts = await Attempts(id, by.Member);
+            var blank = new string(Unanswered, QuizRules.Read(row.Questions).Length);
+            return attempts is [.., { Score: null }] ? new Changes()
+                : await AskStart(row, by.Member, attempts, now) is { } refusal ? refusal
+                : row.Lock()
+                    .Tell(by.Member, TrainingNotices.Changed, id)
+                    .Must(
+                        $"""
+                        insert into training_attempt (class, member, nth, started_at, ends_at, answers)
+                        select {id}, {by.Member}, {attempts.Count}, {now}, {now.AddMinutes(
+                            row.ExamMinutes
+                        )}, {blank} where not exists ({ClassStore.Examiner(id, by.Member)})
+                        """
+                    );
+        });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerExam asked) => commands.Run(by.Member, asked.RequestId, $"answer {id} {asked.Question} {asked.Choice}", async now =>
-        await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
-        : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
-        : (await Questions(id)).ElementAtOrDefault(asked.Question)?.Options.ElementAtOrDefault(asked.Choice) is null ? Rulebook.Invalid
-        // Replaces one character in place, so answers that arrive together don't overwrite each other.
-        : new Changes().Must($"""
-            update training_attempt
-            set answers = substr(answers, 1, cast({asked.Question} as integer)) || {asked.Choice.ToString(CultureInfo.InvariantCulture)} || substr(answers, cast({asked.Question + 2} as integer))
-            where {attempt.IsRunning}
-            """));
+    public Task<Refusal?> Answer(Actor by, string id, AnswerExam asked) =>
+        commands.Run(by.Member, asked.RequestId, $"answer {id} {asked.Question} {asked.Choice}", async now =>
+            await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
+            : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
+            : (await Questions(id)).ElementAtOrDefault(asked.Question)?.Options.ElementAtOrDefault(asked.Choice) is null
+                ? Rulebook.Invalid
+            // Replaces one character in place, so answers that arrive together don't overwrite each other.
+            : new Changes().Must(
+                $"""
+                update training_attempt
+                set answers = substr(answers, 1, cast({asked.Question} as integer)) || {asked.Choice.ToString(
+                    CultureInfo.InvariantCulture
+                )} || substr(answers, cast({asked.Question + 2} as integer))
+                where {attempt.IsRunning}
+                """
+            )
+        );
 
-    public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"hand in {id}", async now =>
-        await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound : attempt.Score is null ? await Mark(attempt, now) : new Changes());
+    public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"hand in {id}", async now => await Attempts(id, by.Member)
+                is not [.., var attempt]
+                ? Rulebook.NotFound
+            : attempt.Score is null ? await Mark(attempt, now)
+            : new Changes());
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        await Task.WhenAll((await database.Query<AttemptRow>($"select * from training_attempt where score is null and ends_at <= {now} order by ends_at limit {BatchSize}", cancellation))
-            .Select(async attempt => await commands.Run(await Mark(attempt, now))));
+        await Task.WhenAll(
+            (
+                await database.Query<AttemptRow>(
+                    $"select * from training_attempt where score is null and ends_at <= {now} order by ends_at limit {BatchSize}",
+                    cancellation
+                )
+            ).Select(async attempt => await commands.Run(await Mark(attempt, now)))
+        );
 
     internal async Task<ExamView?> View(ClassRow row, string member)
     {
@@ -72,20 +117,49 @@ public sealed class Exams(
         }
 
         var (now, attempts) = (clock.Now(), await Attempts(row.Id, member));
-        var view = new ExamView(questions.Length, AttemptsLeft(row, attempts, now), await AskStart(row, member, attempts, now), null, null, false, []);
+        var view = new ExamView(
+            questions.Length,
+            AttemptsLeft(row, attempts, now),
+            await AskStart(row, member, attempts, now),
+            null,
+            null,
+            false,
+            []
+        );
         if (attempts is not [.., var last])
         {
             return view;
         }
 
         // An exam's key stays on the server until the last classmate's time has run out.
-        var (running, review) = (last.Score is null, row.Online ? last.Passed : IsOver(row, now.AddMinutes(-row.ExamMinutes)));
+        var (running, review) = (
+            last.Score is null,
+            row.Online ? last.Passed : IsOver(row, now.AddMinutes(-row.ExamMinutes))
+        );
         var paper = questions.Zip(last.Answers, (it, choice) =>
-            new ExamQuestion(it.Text, it.Options, choice == Unanswered ? null : choice - '0', review ? it.Right : null, review ? it.Why : null));
-        return view with { EndsAt = running ? last.EndsAt : null, Score = last.Score, Passed = last.Passed, Questions = running || review ? [.. paper] : [] };
+            new ExamQuestion(
+                it.Text,
+                it.Options,
+                choice == Unanswered ? null : choice - '0',
+                review ? it.Right : null,
+                review ? it.Why : null
+            )
+        );
+        return view with
+        {
+            EndsAt = running ? last.EndsAt : null,
+            Score = last.Score,
+            Passed = last.Passed,
+            Questions = running || review ? [.. paper] : [],
+        };
     }
 
-    private async Task<Refusal?> AskStart(ClassRow row, string member, IReadOnlyList<AttemptRow> attempts, DateTimeOffset now) =>
+    private async Task<Refusal?> AskStart(
+        ClassRow row,
+        string member,
+        IReadOnlyList<AttemptRow> attempts,
+        DateTimeOffset now
+    ) =>
         attempts is [.., { Passed: true }] ? TrainingRefusals.Passed
         : row.State != ClassState.Open ? TrainingRefusals.Closed
         : await store.IsExaminer(row.Id, member) ? TrainingRefusals.Examiner
@@ -97,25 +171,43 @@ public sealed class Exams(
     private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);
 
     private int AttemptsLeft(ClassRow row, IReadOnlyList<AttemptRow> attempts, DateTimeOffset now) =>
-        row.Online ? QuizAttemptsPerDay - attempts.Count(it => calendar.DateOf(it.StartedAt) == calendar.DateOf(now)) : ExamAttempts - attempts.Count;
+        row.Online
+            ? QuizAttemptsPerDay - attempts.Count(it => calendar.DateOf(it.StartedAt) == calendar.DateOf(now))
+            : ExamAttempts - attempts.Count;
 
     private async Task<Changes> Mark(AttemptRow attempt, DateTimeOffset now)
     {
-        var (score, at) = (ClassRules.Score(await Questions(attempt.Class), attempt.Answers), now < attempt.EndsAt ? now : attempt.EndsAt);
+        var (score, at) = (
+            ClassRules.Score(await Questions(attempt.Class), attempt.Answers),
+            now < attempt.EndsAt ? now : attempt.EndsAt
+        );
         return new Changes()
-            .Must($"update training_attempt set score = {score}, ends_at = {at} where {attempt.IsRunning} and answers = {attempt.Answers}")
+            .Must(
+                $"update training_attempt set score = {score}, ends_at = {at} where {attempt.IsRunning} and answers = {attempt.Answers}"
+            )
             .May(await certificates.IssueIfEarned(attempt.Class, attempt.Member, at))
             .Tell(attempt.Member, TrainingNotices.Changed, attempt.Class)
             .Then(await notices.RefreshDesk(attempt.Class));
     }
 
-    private async Task<QuizQuestion[]> Questions(string id) => QuizRules.Read((await database.First<string>($"select questions from training_class where id = {id}"))!);
+    private async Task<QuizQuestion[]> Questions(string id) =>
+        QuizRules.Read((await database.First<string>($"select questions from training_class where id = {id}"))!);
 
     private Task<IReadOnlyList<AttemptRow>> Attempts(string id, string member) =>
-        database.Query<AttemptRow>($"select * from training_attempt where class = {id} and member = {member} order by nth");
+        database.Query<AttemptRow>(
+            $"select * from training_attempt where class = {id} and member = {member} order by nth"
+        );
 
     [method: ExplicitConstructor]
-    private sealed record AttemptRow(string Class, string Member, int Nth, DateTimeOffset StartedAt, DateTimeOffset EndsAt, string Answers, int? Score)
+    private sealed record AttemptRow(
+        string Class,
+        string Member,
+        int Nth,
+        DateTimeOffset StartedAt,
+        DateTimeOffset EndsAt,
+        string Answers,
+        int? Score
+    )
     {
         public bool Passed => Score >= ClassRules.PassMark;
 

@@ -5,8 +5,10 @@ public enum HourKind
 {
     /// <summary>党课</summary>
     Lesson,
+
     /// <summary>主题党日</summary>
     ThemeDay,
+
     /// <summary>集中学习</summary>
     GroupStudy,
     Class,
@@ -14,14 +16,34 @@ public enum HourKind
 }
 
 /// <summary>Why a session gave fewer hours than its length.</summary>
-public enum HourLimit { Attendance, Overlap, SessionCap, DayCap }
+public enum HourLimit
+{
+    Attendance,
+    Overlap,
+    SessionCap,
+    DayCap,
+}
 
 /// <summary>A session that has ended, and how long one member attended it.</summary>
-public sealed record AttendedSession(HourKind Kind, string Id, string Title, DateTimeOffset Start, DateTimeOffset End, TimeSpan Attended);
+public sealed record AttendedSession(
+    HourKind Kind,
+    string Id,
+    string Title,
+    DateTimeOffset Start,
+    DateTimeOffset End,
+    TimeSpan Attended
+);
 
 /// <summary>One event behind a member's hours.</summary>
 /// <param name="Id">The gathering, class or course.</param>
-public sealed record HourEvent(HourKind Kind, string Id, string Title, DateTimeOffset At, double Hours, HourLimit? Limit);
+public sealed record HourEvent(
+    HourKind Kind,
+    string Id,
+    string Title,
+    DateTimeOffset At,
+    double Hours,
+    HourLimit? Limit
+);
 
 /// <summary>How sessions become 学时. All results are multiples of 0.5, which a double holds exactly.</summary>
 public static class HourRules
@@ -38,20 +60,39 @@ public static class HourRules
     {
         var creditedUntil = DateTimeOffset.MinValue;
         var days = new Dictionary<DateOnly, double>();
-        foreach (var session in sessions.OrderBy(static it => it.Start).ThenByDescending(static it => it.End).ThenBy(static it => it.Id, StringComparer.Ordinal))
+        foreach (
+            var session in sessions
+                .OrderBy(static it => it.Start)
+                .ThenByDescending(static it => it.End)
+                .ThenBy(static it => it.Id, StringComparer.Ordinal)
+        )
         {
             var length = session.End - session.Start;
             if (session.Attended.Ticks * 100 < length.Ticks * AttendancePercent)
             {
-                yield return new HourEvent(session.Kind, session.Id, session.Title, session.Start, 0, HourLimit.Attendance);
+                yield return new HourEvent(
+                    session.Kind,
+                    session.Id,
+                    session.Title,
+                    session.Start,
+                    0,
+                    HourLimit.Attendance
+                );
                 continue;
             }
 
-            var (day, from) = (calendar.DateOf(session.Start), creditedUntil > session.Start ? creditedUntil : session.Start);
+            var (day, from) = (
+                calendar.DateOf(session.Start),
+                creditedUntil > session.Start ? creditedUntil : session.Start
+            );
             var uncredited = HoursIn(session.End - from);
             var capped = Math.Min(uncredited, SessionCap);
             var hours = Math.Min(capped, DayCap - days.GetValueOrDefault(day));
-            HourLimit? limit = hours < capped ? HourLimit.DayCap : capped < uncredited ? HourLimit.SessionCap : uncredited < HoursIn(length) ? HourLimit.Overlap : null;
+            HourLimit? limit =
+                hours < capped ? HourLimit.DayCap
+                : capped < uncredited ? HourLimit.SessionCap
+                : uncredited < HoursIn(length) ? HourLimit.Overlap
+                : null;
             days[day] = days.GetValueOrDefault(day) + hours;
             // Minutes lost to rounding stay available to an overlapping session, so nobody is rounded down twice.
             creditedUntil = from.AddHours(hours);
@@ -59,9 +100,13 @@ public static class HourRules
         }
     }
 
-    /// <summary>Whether committee posts cover enough of the year for the higher target. A day with two posts counts once.</summary>
+    /// <summary>
+    /// Whether committee posts cover enough of the year for the higher target. A day with two posts counts once.
+    /// </summary>
     public static bool HasOfficerTarget(int year, IReadOnlyCollection<(DateOnly First, DateOnly Last)> posts) =>
-        Enumerable.Range(0, new DateOnly(year, 12, 31).DayOfYear).Select(new DateOnly(year, 1, 1).AddDays)
+        Enumerable
+            .Range(0, new DateOnly(year, 12, 31).DayOfYear)
+            .Select(new DateOnly(year, 1, 1).AddDays)
             .Count(day => posts.Any(post => post.First <= day && day <= post.Last)) >= OfficerDays;
 
     public static bool IsWholeOrHalf(double hours) => double.IsInteger(hours * 2);

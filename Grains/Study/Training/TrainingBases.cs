@@ -23,21 +23,47 @@ public sealed record BaseBrief(string Id, string Name, string Address);
 public sealed record VisitBooking(string? Name, int People);
 
 /// <summary>A visit that can be booked. <paramref name="Mine"/> is the size of the reader's own party.</summary>
-public sealed record BaseVisit(string Id, DateTimeOffset StartsAt, string Host, int Places, int Booked, int Mine, VisitBooking[] Bookings);
+public sealed record BaseVisit(
+    string Id,
+    DateTimeOffset StartsAt,
+    string Host,
+    int Places,
+    int Booked,
+    int Mine,
+    VisitBooking[] Bookings
+);
 
 /// <summary>A training base with its visits from today on.</summary>
-public sealed record BaseView(string Id, string Node, string NodeName, string Name, string Address, string About, string[] Hosts, bool CanManage, BaseVisit[] Visits);
+public sealed record BaseView(
+    string Id,
+    string Node,
+    string NodeName,
+    string Name,
+    string Address,
+    string About,
+    string[] Hosts,
+    bool CanManage,
+    BaseVisit[] Visits
+);
 
 /// <summary>Training bases, their hosts and their visits.</summary>
 public sealed class TrainingBases(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, TrainingNotices notices, PrivacyService privacy, HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    TrainingNotices notices,
+    PrivacyService privacy,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int MaxHosts = 20;
 
     public Task<IReadOnlyList<BaseBrief>> For(Actor by) => List(NodeLines.Of(by));
 
     /// <summary>The bases where a node can hold classes: its own and those above it.</summary>
-    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor by, string node) => await Organises(by, node) ? await List(NodeLines.Of([node])) : null;
+    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor by, string node) =>
+        await Organises(by, node) ? await List(NodeLines.Of([node])) : null;
 
     public async Task<BaseView?> View(Actor by, string id)
     {
@@ -46,92 +72,178 @@ public sealed class TrainingBases(
             return null;
         }
 
-        Sql upcoming = $"v.base = {id} and v.cancelled_at is null and v.starts_at >= {calendar.At(calendar.DateOf(clock.Now()), TimeOnly.MinValue)}";
-        var visits = await database.Query<VisitRow>($"select id, base, starts_at, host, places from training_visit v where {upcoming} order by starts_at, id limit {Paging.Most}");
-        var bookings = await database.Query<(string Visit, string Member, string Name, string Path, int People)>($"""
-            select k.visit, m.id, m.name, n.path, k.people from training_visit v join training_booking k on k.visit = v.id
+        Sql upcoming =
+            $"v.base = {id} and v.cancelled_at is null and v.starts_at >= {calendar.At(calendar.DateOf(clock.Now()), TimeOnly.MinValue)}";
+        var visits = await database.Query<VisitRow>(
+            $"select id, base, starts_at, host, places from training_visit v where {upcoming} order by starts_at, id limit {Paging.Most}"
+        );
+        var bookings = await database.Query<(string Visit, string Member, string Name, string Path, int People)>(
+            $"""
+            select k.visit, m.id, m.name, n.path, k.people from training_visit v
+                join training_booking k on k.visit = v.id
             join member m on m.id = k.member join node n on n.id = m.node where {upcoming} order by k.at, m.id
-            """);
-        var settings = await privacy.OfAsync(row.CanManage ? [.. bookings.Select(static it => it.Member).Distinct()] : []);
-        return new BaseView(id, row.Node, row.NodeName, row.Name, row.Address, row.About, row.Hosts.Split('\n'), row.CanManage, [.. visits.Select(Show)]);
+            """
+        );
+        var settings = await privacy.OfAsync(
+            row.CanManage ? [.. bookings.Select(static it => it.Member).Distinct()] : []
+        );
+        return new BaseView(
+            id,
+            row.Node,
+            row.NodeName,
+            row.Name,
+            row.Address,
+            row.About,
+            row.Hosts.Split('\n'),
+            row.CanManage,
+            [.. visits.Select(Show)]
+        );
 
         BaseVisit Show(VisitRow visit)
         {
             var parties = bookings.Where(it => it.Visit == visit.Id).ToList();
-            var named = parties.Select(it => new VisitBooking(TrainingRights.SeesName(by, row.Node, new Subject(it.Member, it.Path), settings) ? it.Name : null, it.People));
+            var named = parties.Select(it => new VisitBooking(
+                TrainingRights.SeesName(by, row.Node, new Subject(it.Member, it.Path), settings) ? it.Name : null,
+                it.People
+            ));
             return new BaseVisit(
-                visit.Id, visit.StartsAt, visit.Host, visit.Places, parties.Sum(static it => it.People), parties.Find(it => it.Member == by.Member).People, row.CanManage ? [.. named] : []);
+                visit.Id,
+                visit.StartsAt,
+                visit.Host,
+                visit.Places,
+                parties.Sum(static it => it.People),
+                parties.Find(it => it.Member == by.Member).People,
+                row.CanManage ? [.. named] : []
+            );
         }
     }
 
-    public Task<CommandOutcome> Create(Actor by, string node, SaveBase asked) => commands.RunFor(by.Member, asked.RequestId, $"create base {node}", async _ =>
-        await Organises(by, node) ? Write(Ids.New("tb-"), node, asked) : Rulebook.NotFound);
+    public Task<CommandOutcome> Create(Actor by, string node, SaveBase asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"create base {node}", async _ =>
+            await Organises(by, node) ? Write(Ids.New("tb-"), node, asked) : Rulebook.NotFound
+        );
 
-    public Task<Refusal?> Save(Actor by, string id, SaveBase asked) => commands.Run(by.Member, asked.RequestId, $"save {id}", async _ =>
-        await Find(by, id) is { CanManage: true } row ? Write(id, row.Node, asked) : Rulebook.NotFound);
+    public Task<Refusal?> Save(Actor by, string id, SaveBase asked) =>
+        commands.Run(by.Member, asked.RequestId, $"save {id}", async _ =>
+            await Find(by, id) is { CanManage: true } row ? Write(id, row.Node, asked) : Rulebook.NotFound
+        );
 
-    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit asked) => commands.RunFor(by.Member, asked.RequestId, $"add visit {id}", async now =>
-    {
-        var visit = Ids.New("tv-");
-        return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
-            : asked.StartsAt <= now.Ms() || !ClassRules.IsPlausible(asked.StartsAt, now) || !row.Hosts.Split('\n').Contains(asked.Host) ? TrainingRefusals.Visit
-            : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
-            : new Changes().Audit(TrainingActions.Base, row.Node, id).Answer(visit)
-                .Must($"insert into training_visit (id, base, starts_at, host, places) values ({visit}, {id}, {asked.StartsAt}, {asked.Host}, {asked.Places})");
-    });
+    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"add visit {id}", async now =>
+        {
+            var visit = Ids.New("tv-");
+            return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
+                : asked.StartsAt <= now.Ms()
+                || !ClassRules.IsPlausible(asked.StartsAt, now)
+                || !row.Hosts.Split('\n').Contains(asked.Host)
+                    ? TrainingRefusals.Visit
+                : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
+                : new Changes()
+                    .Audit(TrainingActions.Base, row.Node, id)
+                    .Answer(visit)
+                    .Must(
+                        $"insert into training_visit (id, base, starts_at, host, places) values ({visit}, {id}, {asked.StartsAt}, {asked.Host}, {asked.Places})"
+                    );
+        });
 
-    public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
-        await FindVisit(id) is not { } visit || await Find(by, visit.Base) is not { CanManage: true } row ? Rulebook.NotFound
-        : visit.StartsAt <= now ? TrainingRefusals.Closed
-        : new Changes()
-            .Must($"update training_visit set cancelled_at = {now} where id = {id} and cancelled_at is null")
-            .Audit(TrainingActions.Base, row.Node, visit.Base)
-            .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, VisitorsOf(id), now)));
-
-    public Task<Refusal?> Book(Actor by, string id, BookVisit asked) => commands.Run(by.Member, asked.RequestId, $"book {id} {asked.People}", async now =>
-    {
-        Sql others = $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {by.Member}";
-        return await FindVisit(id) is not { } visit || await Find(by, visit.Base) is null ? Rulebook.NotFound
-            : asked.People < 0 ? Rulebook.Invalid
+    public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest asked) =>
+        commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
+            || await Find(by, visit.Base) is not { CanManage: true } row
+                ? Rulebook.NotFound
             : visit.StartsAt <= now ? TrainingRefusals.Closed
-            : await database.First<long>(others) + asked.People > visit.Places ? TrainingRefusals.VisitFull
             : new Changes()
-                .Must($"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {asked.People} <= places")
-                .May($"delete from training_booking where visit = {id} and member = {by.Member}")
-                .May($"insert into training_booking (visit, member, people, at) select {id}, {by.Member}, {asked.People}, {now} where {asked.People} > 0");
-    });
+                .Must($"update training_visit set cancelled_at = {now} where id = {id} and cancelled_at is null")
+                .Audit(TrainingActions.Base, row.Node, visit.Base)
+                .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, VisitorsOf(id), now)));
+
+    public Task<Refusal?> Book(Actor by, string id, BookVisit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"book {id} {asked.People}", async now =>
+        {
+            Sql others =
+                $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {by.Member}";
+            return await FindVisit(id) is not { } visit || await Find(by, visit.Base) is null ? Rulebook.NotFound
+                : asked.People < 0 ? Rulebook.Invalid
+                : visit.StartsAt <= now ? TrainingRefusals.Closed
+                : await database.First<long>(others) + asked.People > visit.Places ? TrainingRefusals.VisitFull
+                : new Changes()
+                    .Must(
+                        $"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {asked.People} <= places"
+                    )
+                    .May($"delete from training_booking where visit = {id} and member = {by.Member}")
+                    .May(
+                        $"insert into training_booking (visit, member, people, at) select {id}, {by.Member}, {asked.People}, {now} where {asked.People} > 0"
+                    );
+        });
 
     private static Changes Write(string id, string node, SaveBase asked)
     {
         var about = PlainText.Clean(asked.About, lines: true);
-        var hosts = (asked.Hosts ?? []).Select(static it => PlainText.Line(it, ClassRules.MaxTitle)).Distinct().ToList();
-        return PlainText.Line(asked.Name, ClassRules.MaxTitle) is not { } name || PlainText.Line(asked.Address) is not { } address
-            || PlainText.CodePoints(about) > ClassRules.MaxText || hosts.Count is 0 or > MaxHosts || hosts.Contains(null) ? TrainingRefusals.Base
-            : new Changes().Audit(TrainingActions.Base, node, id).Answer(id).Must($"""
-                insert into training_base (id, node, name, address, about, hosts) values ({id}, {node}, {name}, {address}, {about}, {string.Join('\n', hosts)})
-                on conflict (id) do update set name = excluded.name, address = excluded.address, about = excluded.about, hosts = excluded.hosts
-                """);
+        var hosts = (asked.Hosts ?? [])
+            .Select(static it => PlainText.Line(it, ClassRules.MaxTitle))
+            .Distinct()
+            .ToList();
+        return
+            PlainText.Line(asked.Name, ClassRules.MaxTitle) is not { } name
+            || PlainText.Line(asked.Address) is not { } address
+            || PlainText.CodePoints(about) > ClassRules.MaxText
+            || hosts.Count is 0 or > MaxHosts
+            || hosts.Contains(null)
+            ? TrainingRefusals.Base
+            : new Changes()
+                .Audit(TrainingActions.Base, node, id)
+                .Answer(id)
+                .Must(
+                    $"""
+                    insert into training_base (id, node, name, address, about, hosts) values ({id}, {node}, {name}, {address}, {about}, {string.Join(
+                        '\n',
+                        hosts
+                    )})
+                    on conflict (id) do update set name = excluded.name, address = excluded.address,
+                        about = excluded.about, hosts = excluded.hosts
+                    """
+                );
     }
 
-    private async Task<bool> Organises(Actor by, string node) => await organisation.Node(node, default) is { } found && TrainingRights.Organises(by, found.Path);
+    private async Task<bool> Organises(Actor by, string node) =>
+        await organisation.Node(node, default) is { } found && TrainingRights.Organises(by, found.Path);
 
     private Task<IReadOnlyList<BaseBrief>> List(Sql nodes) =>
-        database.Query<BaseBrief>($"select id, name, address from training_base where node in ({nodes}) order by name, id limit {Paging.Most}");
+        database.Query<BaseBrief>(
+            $"select id, name, address from training_base where node in ({nodes}) order by name, id limit {Paging.Most}"
+        );
 
     private async Task<BaseRow?> Find(Actor by, string id)
     {
-        var row = await database.First<BaseRow>($"""
-            select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts, case when b.node in ({NodeLines.Of(by)}) then 1 else 0 end as can_visit
+        var row = await database.First<BaseRow>(
+            $"""
+            select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts, case when b.node in ({NodeLines.Of(
+                by
+            )}) then 1 else 0 end as can_visit
             from training_base b join node n on n.id = b.node where b.id = {id}
-            """);
-        return row is null ? null : TrainingRights.Organises(by, row.Path) ? row with { CanManage = true } : row.CanVisit ? row : null;
+            """
+        );
+        return row is null ? null
+            : TrainingRights.Organises(by, row.Path) ? row with { CanManage = true }
+            : row.CanVisit ? row
+            : null;
     }
 
     private Task<VisitRow?> FindVisit(string id) =>
-        database.First<VisitRow>($"select id, base, starts_at, host, places from training_visit where id = {id} and cancelled_at is null");
+        database.First<VisitRow>(
+            $"select id, base, starts_at, host, places from training_visit where id = {id} and cancelled_at is null"
+        );
 
     [method: ExplicitConstructor]
-    private sealed record BaseRow(string Node, string NodeName, string Path, string Name, string Address, string About, string Hosts, bool CanVisit)
+    private sealed record BaseRow(
+        string Node,
+        string NodeName,
+        string Path,
+        string Name,
+        string Address,
+        string About,
+        string Hosts,
+        bool CanVisit
+    )
     {
         public bool CanManage { get; init; }
     }

@@ -6,7 +6,16 @@ public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, I
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await training.Of(request.Member, request.Since, cancellation);
-        return news.Select(static notice =>
-                new NoticeView(NoticeKind.Training, $"{notice.Subject}/{notice.Kind}", "", "", notice.At) { Title = notice.Title, Training = notice.Kind });
+        return news.Select(static notice => new NoticeView(
+            NoticeKind.Training,
+            $"{notice.Subject}/{notice.Kind}",
+            "",
+            "",
+            notice.At
+        )
+        {
+            Title = notice.Title,
+            Training = notice.Kind,
+        });
     }
 }

@@ -7,32 +7,67 @@ namespace Grains.Study;
 /// <param name="Version">0 for the defaults.</param>
 /// <param name="OfficerHours">The yearly target of secretaries and committee members.</param>
 [method: ExplicitConstructor]
-public sealed record TrainingPolicy(long Version, int OfficerHours, int CertificateYears, string Reason, string Source, DateOnly Since);
+public sealed record TrainingPolicy(
+    long Version,
+    int OfficerHours,
+    int CertificateYears,
+    string Reason,
+    string Source,
+    DateOnly Since
+);
 
 /// <summary>Changes the policy from a day on. A running year keeps its target, and certificates their end date.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
-public sealed record SetTrainingPolicy(string? RequestId, long Version, int OfficerHours, int CertificateYears, string? Reason, string? Source, DateOnly Since);
+public sealed record SetTrainingPolicy(
+    string? RequestId,
+    long Version,
+    int OfficerHours,
+    int CertificateYears,
+    string? Reason,
+    string? Source,
+    DateOnly Since
+);
 
 /// <summary>Keeps every version of the training policy.</summary>
 public sealed class TrainingPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int MaxHours = 500;
     private const int MaxYears = 10;
-    private static readonly TrainingPolicy Default = new(0, OfficerHours: 56, CertificateYears: 3, "", "", DateOnly.MinValue);
+    private static readonly TrainingPolicy Default = new(
+        0,
+        OfficerHours: 56,
+        CertificateYears: 3,
+        "",
+        "",
+        DateOnly.MinValue
+    );
 
     public async Task<TrainingPolicy> On(DateOnly day) =>
-        await database.First<TrainingPolicy>($"select * from training_policy where since <= {day} order by version desc limit 1") ?? Default;
+        await database.First<TrainingPolicy>(
+            $"select * from training_policy where since <= {day} order by version desc limit 1"
+        ) ?? Default;
 
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<TrainingPolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetTrainingPolicy asked) => commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now =>
-        Rights.AskPolicy(by) is { } refusal ? refusal
-        : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours || asked.CertificateYears is < 1 or > MaxYears || asked.Since < calendar.DateOf(now) ? TrainingRefusals.Policy
-        : asked.Version != (await Latest()).Version ? TrainingRefusals.Version
-        : new Changes().Audit(TrainingActions.Policy, "training-policy", $"version {asked.Version + 1}").Must($"""
-            insert into training_policy (version, officer_hours, certificate_years, reason, source, since)
-            values ({asked.Version + 1}, {asked.OfficerHours}, {asked.CertificateYears}, {reason}, {source}, {asked.Since})
-            """));
+    public Task<Refusal?> Set(Actor by, SetTrainingPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now => Rights.AskPolicy(by)
+                is { } refusal
+                ? refusal
+            : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source
+                ? Rulebook.PolicyReason
+            : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours
+            || asked.CertificateYears is < 1 or > MaxYears
+            || asked.Since < calendar.DateOf(now)
+                ? TrainingRefusals.Policy
+            : asked.Version != (await Latest()).Version ? TrainingRefusals.Version
+            : new Changes()
+                .Audit(TrainingActions.Policy, "training-policy", $"version {asked.Version + 1}")
+                .Must(
+                    $"""
+                    insert into training_policy (version, officer_hours, certificate_years, reason, source, since)
+                    values ({asked.Version
+                        + 1}, {asked.OfficerHours}, {asked.CertificateYears}, {reason}, {source}, {asked.Since})
+                    """
+                ));
 }

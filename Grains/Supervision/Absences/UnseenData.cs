@@ -4,7 +4,19 @@ public sealed class UnseenData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Unseen, UnseenAnswers];
 
-    private static MyDataPart Unseen => new("unseen", "未参加组织生活", ["unseen"], "select since, missed, line_at, case_at from unseen where member = @Member");
+    private static MyDataPart Unseen =>
+        new(
+            "unseen",
+            "未参加组织生活",
+            ["unseen"],
+            "select since, missed, line_at, case_at from unseen where member = @Member"
+        );
 
-    private static MyDataPart UnseenAnswers => new("unseenAnswers", "未参加的答复", ["unseen_answer"], "select answer, at, until from unseen_answer where member = @Member order by at");
+    private static MyDataPart UnseenAnswers =>
+        new(
+            "unseenAnswers",
+            "未参加的答复",
+            ["unseen_answer"],
+            "select answer, at, until from unseen_answer where member = @Member order by at"
+        );
 }

@@ -6,6 +6,8 @@ public sealed class UnseenNoticeSource(UnseenQueries unseen) : IFeature, INotice
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var line = await unseen.One(request.Member, request.Now);
-        return line is null ? [] : [new NoticeView(NoticeKind.Unseen, line.Node, line.Node, line.NodeName, line.LineAt)];
+        return line is null
+            ? []
+            : [new NoticeView(NoticeKind.Unseen, line.Node, line.Node, line.NodeName, line.LineAt)];
     }
 }

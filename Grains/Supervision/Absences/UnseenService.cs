@@ -17,39 +17,68 @@ public sealed record SeenPolicy(long Version, bool Declines, string Source, Date
 
 /// <summary>It applies from the next month.</summary>
 /// <param name="Version">The last version that the officer has seen; 0 for none.</param>
-public sealed record SetSeenPolicy(string? RequestId, long Version, [property: JsonRequired] bool Declines, string? Source);
+public sealed record SetSeenPolicy(
+    string? RequestId,
+    long Version,
+    [property: JsonRequired] bool Declines,
+    string? Source
+);
 
 /// <summary>Answers about members who were not seen. None of them changes a standing.</summary>
 public sealed class UnseenService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, UnseenQueries queries, TransferService transfers, HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    UnseenQueries queries,
+    TransferService transfers,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int SourceMost = 500;
     private const int LeaveYearsMost = 2;
     private static readonly TimeSpan Quiet = TimeSpan.FromDays(30);
 
-    public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen asked) => commands.Run(by.Member, asked.RequestId, $"unseen {member} {asked.Answer}", async now =>
-    {
-        var today = calendar.DateOf(now);
-        if (await Find(by, member) is not var (_, branch))
+    public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen asked) =>
+        commands.Run(by.Member, asked.RequestId, $"unseen {member} {asked.Answer}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            var today = calendar.DateOf(now);
+            if (await Find(by, member) is not var (_, branch))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var line = await queries.One(member, now);
-        return member == by.Member ? DutyRefusals.Self
-            : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching) ? Rulebook.Invalid
-            : asked.Answer == UnseenAnswer.Leave && !(asked.Until >= today && asked.Until <= today.AddYears(LeaveYearsMost)) ? UnseenRefusals.Leave
-            : line is { QuietUntil: not null } && line.Answer == asked.Answer ? UnseenRefusals.Answered
-            : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member) ? UnseenRefusals.Over
-            : (await Record(by, member, branch, asked.Answer.Value, now, asked.Answer == UnseenAnswer.Leave ? calendar.At(asked.Until!.Value, TimeOnly.MaxValue).WholeMilliseconds() : now + Quiet))
-                .Audit(UnseenActions.Answer, member, $"{asked.Answer}");
-    });
+            var line = await queries.One(member, now);
+            return member == by.Member ? DutyRefusals.Self
+                : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
+                    ? Rulebook.Invalid
+                : asked.Answer == UnseenAnswer.Leave
+                && !(asked.Until >= today && asked.Until <= today.AddYears(LeaveYearsMost))
+                    ? UnseenRefusals.Leave
+                : line is { QuietUntil: not null } && line.Answer == asked.Answer ? UnseenRefusals.Answered
+                : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member)
+                    ? UnseenRefusals.Over
+                : (
+                    await Record(
+                        by,
+                        member,
+                        branch,
+                        asked.Answer.Value,
+                        now,
+                        asked.Answer == UnseenAnswer.Leave
+                            ? calendar.At(asked.Until!.Value, TimeOnly.MaxValue).WholeMilliseconds()
+                            : now + Quiet
+                    )
+                ).Audit(UnseenActions.Answer, member, $"{asked.Answer}");
+        });
 
     /// <summary>联系我. It wakes a line that was quiet; asking again adds nothing.</summary>
-    public Task<Refusal?> AskContact(Actor by, AskContact asked) => commands.Run(by.Member, asked.RequestId, "contact me", async now =>
-        await queries.One(by.Member, now) is not { } line ? UnseenRefusals.Over
-        : line.Answer == UnseenAnswer.ContactMe ? new Changes()
-        : await Record(by, by.Member, line.Node, UnseenAnswer.ContactMe, now, now));
+    public Task<Refusal?> AskContact(Actor by, AskContact asked) =>
+        commands.Run(by.Member, asked.RequestId, "contact me", async now => await queries.One(by.Member, now)
+                is not { } line
+                ? UnseenRefusals.Over
+            : line.Answer == UnseenAnswer.ContactMe ? new Changes()
+            : await Record(by, by.Member, line.Node, UnseenAnswer.ContactMe, now, now));
 
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
     public async Task<Refusal?> Move(Actor by, string member, BeginTransfer asked) =>
@@ -60,34 +89,62 @@ public sealed class UnseenService(
 
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<SeenPolicy?> Policy(string branch) =>
-        database.First<SeenPolicy>($"select version, declines, source, since from seen_policy where node = {branch} order by version desc limit 1");
+        database.First<SeenPolicy>(
+            $"select version, declines, source, since from seen_policy where node = {branch} order by version desc limit 1"
+        );
 
-    public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy asked) => commands.Run(by.Member, asked.RequestId, $"seen-policy {branch.Id} {asked.Version}", async now =>
-    {
-        var source = PlainText.Clean(asked.Source);
-        return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch) ? UnseenRefusals.SeenPolicyOwn
-            : PlainText.CodePoints(source) is 0 or > SourceMost ? DutyRefusals.PolicySource
-            : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
-            : new Changes().Audit(UnseenActions.Policy, branch.Id, $"version {asked.Version + 1}").Must($"""
-                insert into seen_policy (node, version, declines, source, since)
-                values ({branch.Id}, {asked.Version + 1}, {asked.Declines}, {source}, {Period.Of(Cycle.Month, calendar.DateOf(now)).Ends(calendar)})
-                """);
-    });
+    public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"seen-policy {branch.Id} {asked.Version}", async now =>
+        {
+            var source = PlainText.Clean(asked.Source);
+            return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch)
+                    ? UnseenRefusals.SeenPolicyOwn
+                : PlainText.CodePoints(source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+                : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
+                : new Changes()
+                    .Audit(UnseenActions.Policy, branch.Id, $"version {asked.Version + 1}")
+                    .Must(
+                        $"""
+                        insert into seen_policy (node, version, declines, source, since)
+                        values ({branch.Id}, {asked.Version + 1}, {asked.Declines}, {source}, {Period.Of(
+                            Cycle.Month,
+                            calendar.DateOf(now)
+                        ).Ends(calendar)})
+                        """
+                    );
+        });
 
     private static Changes Changed(string member, string branch) =>
-        new Changes().Tell(member, PersonalDuties.Notice, member).TellPage(branch, DutyReckoner.Notice, branch).TellDesk(branch);
+        new Changes()
+            .Tell(member, PersonalDuties.Notice, member)
+            .TellPage(branch, DutyReckoner.Notice, branch)
+            .TellDesk(branch);
 
     // Answers are numbered, so of two at once the second is decided again.
-    private async Task<Changes> Record(Actor by, string member, string branch, UnseenAnswer answer, DateTimeOffset now, DateTimeOffset until)
+    private async Task<Changes> Record(
+        Actor by,
+        string member,
+        string branch,
+        UnseenAnswer answer,
+        DateTimeOffset now,
+        DateTimeOffset until
+    )
     {
-        var id = $"{member}/{await database.First<long>($"select count(*) from unseen_answer where member = {member}"):000000}";
-        return Changed(member, branch).TouchDuties(branch)
-            .Must($"insert into unseen_answer (id, member, answer, at, until, actor) values ({id}, {member}, {answer}, {now}, {until}, {by.Member})");
+        var id =
+            $"{member}/{await database.First<long>($"select count(*) from unseen_answer where member = {member}"):000000}";
+        return Changed(member, branch)
+            .TouchDuties(branch)
+            .Must(
+                $"insert into unseen_answer (id, member, answer, at, until, actor) values ({id}, {member}, {answer}, {now}, {until}, {by.Member})"
+            );
     }
 
     private async Task<(Actor Person, string Branch)?> Find(Actor by, string member) =>
-        await organisation.Actor(member, default) is { } person && await organisation.Node(person.Node, default) is { } home && Rights.AskPersonnel(by, person.Path) is null
-            ? (person, home.Kind == NodeKind.Group ? home.Parent! : home.Id) : null;
+        await organisation.Actor(member, default) is { } person
+        && await organisation.Node(person.Node, default) is { } home
+        && Rights.AskPersonnel(by, person.Path) is null
+            ? (person, home.Kind == NodeKind.Group ? home.Parent! : home.Id)
+            : null;
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>

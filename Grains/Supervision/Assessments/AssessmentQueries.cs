@@ -12,7 +12,17 @@ namespace Grains.Supervision;
 /// <param name="Rises">Confirming it would give more stars.</param>
 /// <param name="ProposesAudit">The confirmed score was worth fewer stars than it held, and nobody has announced or declined an audit yet.</param>
 public sealed record Assessed(
-    string Node, string Name, int Stars, Score Score, int? Earned, bool Rises, bool ProposesAudit, string? ConfirmedBy, DateTimeOffset? ConfirmedAt, int OpenFindings);
+    string Node,
+    string Name,
+    int Stars,
+    Score Score,
+    int? Earned,
+    bool Rises,
+    bool ProposesAudit,
+    string? ConfirmedBy,
+    DateTimeOffset? ConfirmedAt,
+    int OpenFindings
+);
 
 /// <summary>A score by the criteria of an office on the sector line. It gives no stars.</summary>
 public sealed record SectorScore(string Sector, string SectorName, string Node, string Name, Score Score);
@@ -21,8 +31,21 @@ public sealed record SectorScore(string Sector, string SectorName, string Node, 
 /// <param name="Total">How many it assesses; <paramref name="Below"/> is one page of them.</param>
 /// <param name="Waiting">How many of them the reader can confirm now, and how many of those rise.</param>
 public sealed record AssessmentView(
-    string Node, string Name, string? Parent, string Period, DateTimeOffset AsOf, DateTimeOffset ConfirmBy, Assessed? Own, bool MayJudge, bool MayAudit, SectorScore[] Sectors,
-    Assessed[] Below, int Total, int Waiting, int Rising);
+    string Node,
+    string Name,
+    string? Parent,
+    string Period,
+    DateTimeOffset AsOf,
+    DateTimeOffset ConfirmBy,
+    Assessed? Own,
+    bool MayJudge,
+    bool MayAudit,
+    SectorScore[] Sectors,
+    Assessed[] Below,
+    int Total,
+    int Waiting,
+    int Rising
+);
 
 /// <summary>The scores that an office on the sector line gives.</summary>
 public sealed record SectorView(string Period, DateTimeOffset AsOf, bool MayJudge, int Total, SectorScore[] Scores);
@@ -31,15 +54,41 @@ public sealed record SectorView(string Period, DateTimeOffset AsOf, bool MayJudg
 /// <param name="LostAt">When it last lost a star.</param>
 [method: ExplicitConstructor]
 internal sealed record AssessedRow(
-    string Id, string Name, string Path, DateTimeOffset CreatedAt, int Stars, long StarVersion, DateTimeOffset? LostAt, string? Body, bool ProposesAudit,
-    string? ConfirmedBy, DateTimeOffset? ConfirmedAt, int OpenFindings);
+    string Id,
+    string Name,
+    string Path,
+    DateTimeOffset CreatedAt,
+    int Stars,
+    long StarVersion,
+    DateTimeOffset? LostAt,
+    string? Body,
+    bool ProposesAudit,
+    string? ConfirmedBy,
+    DateTimeOffset? ConfirmedAt,
+    int OpenFindings
+);
 
-public sealed class AssessmentQueries(HubDatabase database, Oversight oversight, Schemes schemes, Scoring scoring, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+public sealed class AssessmentQueries(
+    HubDatabase database,
+    Oversight oversight,
+    Schemes schemes,
+    Scoring scoring,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     private const int ConfirmDays = 45;
 
-    /// <param name="asked">By default the last half-year while it waits or is confirmed, else the one that runs.</param>
-    public async Task<AssessmentView?> Read(Actor by, string id, Period? asked, int from, CancellationToken cancellation = default)
+    /// <param name="asked">
+    /// By default the last half-year while it waits or is confirmed, else the one that runs.
+    /// </param>
+    public async Task<AssessmentView?> Read(
+        Actor by,
+        string id,
+        Period? asked,
+        int from,
+        CancellationToken cancellation = default
+    )
     {
         if (await oversight.Open(by, id) is not { } node)
         {
@@ -47,19 +96,46 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
         }
 
         var last = schemes.Running.Previous;
-        var period = asked ?? (await database.First<long>($"select created_at from node where id = {id}", cancellation) <= last.Begins(calendar).Ms() ? last : schemes.Running);
+        var period = asked
+            ?? (
+                await database.First<long>($"select created_at from node where id = {id}", cancellation)
+                <= last.Begins(calendar).Ms()
+                    ? last
+                    : schemes.Running
+            );
         var rows = await Rows(id, period, cancellation);
         var (asOf, all) = await Assess(node, rows, period, exact: false, cancellation);
         var (own, below) = (all.FirstOrDefault(it => it.Node == id), all.Where(it => it.Node != id).ToArray());
-        var waiting = period == last && Rights.AskPersonnel(by, node.Path) is null ? below.Where(static it => it.ConfirmedAt is null).ToArray() : [];
+        var waiting =
+            period == last && Rights.AskPersonnel(by, node.Path) is null
+                ? below.Where(static it => it.ConfirmedAt is null).ToArray()
+                : [];
         var isAbove = own is not null && Rights.AskSuperior(by, node.Path) is null;
         return new AssessmentView(
-            id, node.Name, node.Parent is { } parent && await oversight.Open(by, parent) is not null ? parent : null, period.Id, asOf, ConfirmBy(period), own,
-            isAbove && own!.ConfirmedAt is null && IsOpen(period) && by.Offices.All(it => it.Node != id), isAbove, await Sectors(node, period, cancellation),
-            [.. below.Skip(from).Take(Paging.Default)], below.Length, waiting.Length, waiting.Count(static it => it.Rises));
+            id,
+            node.Name,
+            node.Parent is { } parent && await oversight.Open(by, parent) is not null ? parent : null,
+            period.Id,
+            asOf,
+            ConfirmBy(period),
+            own,
+            isAbove && own!.ConfirmedAt is null && IsOpen(period) && by.Offices.All(it => it.Node != id),
+            isAbove,
+            await Sectors(node, period, cancellation),
+            [.. below.Skip(from).Take(Paging.Default)],
+            below.Length,
+            waiting.Length,
+            waiting.Count(static it => it.Rises)
+        );
     }
 
-    public async Task<SectorView?> ReadSector(Actor by, string sector, Period? asked, int from, CancellationToken cancellation = default)
+    public async Task<SectorView?> ReadSector(
+        Actor by,
+        string sector,
+        Period? asked,
+        int from,
+        CancellationToken cancellation = default
+    )
     {
         if (await oversight.Open(by, sector) is not { } office)
         {
@@ -75,7 +151,13 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
             scores.Add(await Score(office.Id, office.Name, node, scheme!, period, cancellation));
         }
 
-        return new SectorView(period.Id, clock.Now(), IsOpen(period) && DeskScope.NodesOf(by).Contains(sector), named.Count, [.. scores]);
+        return new SectorView(
+            period.Id,
+            clock.Now(),
+            IsOpen(period) && DeskScope.NodesOf(by).Contains(sector),
+            named.Count,
+            [.. scores]
+        );
     }
 
     /// <summary>The last half-year to confirm, and the audits that lower scores propose.</summary>
@@ -85,18 +167,41 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
         var matters = new List<Matter>();
         foreach (var office in DeskScope.NodesOf(officer))
         {
-            var rows = await database.Query<(string Id, string Name, long? ConfirmedAt)>($"""
-                select n.id, n.name, a.confirmed_at from node n left join assessment a on a.node = n.id and a.period = {last.Id}
-                where n.id in ({DeskScope.Near([office])}) and n.id <> {office} and {Oversight.IsAssessed} and n.created_at <= {last.Begins(calendar)}
+            var rows = await database.Query<(string Id, string Name, long? ConfirmedAt)>(
+                $"""
+                select n.id, n.name, a.confirmed_at from node n left join assessment a on a.node = n.id
+                    and a.period = {last.Id}
+                where n.id in ({DeskScope.Near([
+                    office,
+                ])}) and n.id <> {office} and {Oversight.IsAssessed} and n.created_at <= {last.Begins(calendar)}
                     and (a.node is null or a.proposes_audit = 1)
                 order by n.name, n.id
-                """, cancellation);
+                """,
+                cancellation
+            );
             if (rows.Any(static it => it.ConfirmedAt is null))
             {
-                matters.Add(new Matter(MatterKind.Assessment, office, (await oversight.Node(office))?.Name, last.Ends(calendar), ConfirmBy(last)));
+                matters.Add(
+                    new Matter(
+                        MatterKind.Assessment,
+                        office,
+                        (await oversight.Node(office))?.Name,
+                        last.Ends(calendar),
+                        ConfirmBy(last)
+                    )
+                );
             }
 
-            matters.AddRange(rows.Where(static it => it.ConfirmedAt is not null).Select(static it => new Matter(MatterKind.AuditProposal, it.Id, it.Name, it.ConfirmedAt!.Value.Moment(), null)));
+            matters.AddRange(
+                rows.Where(static it => it.ConfirmedAt is not null)
+                    .Select(static it => new Matter(
+                        MatterKind.AuditProposal,
+                        it.Id,
+                        it.Name,
+                        it.ConfirmedAt!.Value.Moment(),
+                        null
+                    ))
+            );
         }
 
         return matters;
@@ -105,50 +210,95 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
     /// <summary>Judgements are taken while the half-year runs, and in the one after it.</summary>
     internal bool IsOpen(Period period) => period == schemes.Running || period == schemes.Running.Previous;
 
-    /// <summary>The node and those that it assesses. A half-year that is over counts only for who was there all through it.</summary>
+    /// <summary>
+    /// The node and those that it assesses. A half-year that is over counts only for who was there all through it.
+    /// </summary>
     internal async Task<AssessedRow[]> Rows(string node, Period period, CancellationToken cancellation = default) =>
-    [
-        .. (await database.Query<AssessedRow>($"""
-            select n.id, n.name, n.path, n.created_at, {StarQueries.OfNode} as stars,
-                coalesce((select max(s.version) from star s where s.node = n.id), 0) as star_version,
-                (select max(s.at) from star s where s.node = n.id and s.finding is not null) as lost_at,
-                a.body, coalesce(a.proposes_audit, 0) as proposes_audit, m.name as confirmed_by, a.confirmed_at,
-                (select count(*) from finding f where f.node = n.id and f.closed_at is null) as open_findings
-            from node n left join assessment a on a.node = n.id and a.period = {period.Id} left join member m on m.id = a.confirmed_by
-            where n.id in ({DeskScope.Near([node])}) and {Oversight.IsAssessed} order by n.name, n.id
-            """, cancellation)).Where(it => period == schemes.Running || it.Body is not null || it.CreatedAt <= period.Begins(calendar)),
-    ];
+        [
+            .. (
+                await database.Query<AssessedRow>(
+                    $"""
+                    select n.id, n.name, n.path, n.created_at, {StarQueries.OfNode} as stars,
+                        coalesce((select max(s.version) from star s where s.node = n.id), 0) as star_version,
+                        (select max(s.at) from star s where s.node = n.id and s.finding is not null) as lost_at,
+                        a.body, coalesce(a.proposes_audit, 0) as proposes_audit, m.name as confirmed_by, a.confirmed_at,
+                        (select count(*) from finding f where f.node = n.id and f.closed_at is null) as open_findings
+                    from node n left join assessment a on a.node = n.id and a.period = {period.Id}
+                        left join member m on m.id = a.confirmed_by
+                    where n.id in ({DeskScope.Near([node])}) and {Oversight.IsAssessed} order by n.name, n.id
+                    """,
+                    cancellation
+                )
+            ).Where(it => period == schemes.Running || it.Body is not null || it.CreatedAt <= period.Begins(calendar)),
+        ];
 
-    internal async Task<(DateTimeOffset AsOf, Assessed[] All)> Assess(NodeRow above, AssessedRow[] rows, Period period, bool exact, CancellationToken cancellation = default)
+    internal async Task<(DateTimeOffset AsOf, Assessed[] All)> Assess(
+        NodeRow above,
+        AssessedRow[] rows,
+        Period period,
+        bool exact,
+        CancellationToken cancellation = default
+    )
     {
         var scheme = (await schemes.Of(Schemes.Territorial, period))!;
         var (asOf, live) = await scoring.Of(
-            [.. rows.Where(static it => it.Body is null).Select(static it => (it.Id, it.Path))], above.Path, scheme, Schemes.Territorial, period, exact, cancellation);
+            [.. rows.Where(static it => it.Body is null).Select(static it => (it.Id, it.Path))],
+            above.Path,
+            scheme,
+            Schemes.Territorial,
+            period,
+            exact,
+            cancellation
+        );
         return (asOf, Array.ConvertAll(rows, it =>
-        {
-            var score = it.Body is null ? live[it.Id] : JsonSerializer.Deserialize<Score>(it.Body)!;
-            int? earned = score.Tenths is { } tenths ? scheme.StarsFor(tenths) : null;
-            // A star that was taken since is not given back by a half-year that was over before.
-            var rises = it.Body is null && period == schemes.Running.Previous && earned > it.Stars && !(it.LostAt >= period.Ends(calendar));
-            return new Assessed(it.Id, it.Name, it.Stars, score, earned, rises, it.ProposesAudit, it.ConfirmedBy, it.ConfirmedAt, it.OpenFindings);
-        }));
+            {
+                var score = it.Body is null ? live[it.Id] : JsonSerializer.Deserialize<Score>(it.Body)!;
+                int? earned = score.Tenths is { } tenths ? scheme.StarsFor(tenths) : null;
+                // A star that was taken since is not given back by a half-year that was over before.
+                var rises =
+                    it.Body is null
+                    && period == schemes.Running.Previous
+                    && earned > it.Stars
+                    && !(it.LostAt >= period.Ends(calendar));
+                return new Assessed(
+                    it.Id,
+                    it.Name,
+                    it.Stars,
+                    score,
+                    earned,
+                    rises,
+                    it.ProposesAudit,
+                    it.ConfirmedBy,
+                    it.ConfirmedAt,
+                    it.OpenFindings
+                );
+            }));
     }
 
     /// <summary>Those that a version names and that are still on the office's line.</summary>
-    internal Task<IReadOnlyList<NodeRow>> Named(string sector, Scheme scheme) => database.Query<NodeRow>($"""
-        select n.id, n.parent, n.kind, n.name, n.path {Schemes.Attached(sector)}
-            and n.id in (select node from assessment_named where sector = {sector} and version = {scheme.Version})
-        order by n.name, n.id
-        """);
+    internal Task<IReadOnlyList<NodeRow>> Named(string sector, Scheme scheme) =>
+        database.Query<NodeRow>(
+            $"""
+            select n.id, n.parent, n.kind, n.name, n.path {Schemes.Attached(sector)}
+                and n.id in (select node from assessment_named where sector = {sector} and version = {scheme.Version})
+            order by n.name, n.id
+            """
+        );
 
     private DateTimeOffset ConfirmBy(Period period) => period.Ends(calendar).AddDays(ConfirmDays);
 
     private async Task<SectorScore[]> Sectors(NodeRow node, Period period, CancellationToken cancellation)
     {
         var scores = new List<SectorScore>();
-        foreach (var (sector, name, version) in await database.Query<(string, string, long)>($"""
-            select a.sector, n.name, a.version from assessment_named a join node n on n.id = a.sector where a.node = {node.Id} and n.dissolved_at is null order by n.name, n.id
-            """, cancellation))
+        foreach (
+            var (sector, name, version) in await database.Query<(string, string, long)>(
+                $"""
+                select a.sector, n.name, a.version from assessment_named a join node n on n.id = a.sector
+                    where a.node = {node.Id} and n.dissolved_at is null order by n.name, n.id
+                """,
+                cancellation
+            )
+        )
         {
             if (await schemes.Of(sector, period) is { } scheme && scheme.Version == version)
             {
@@ -159,6 +309,21 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
         return [.. scores];
     }
 
-    private async Task<SectorScore> Score(string sector, string name, NodeRow node, Scheme scheme, Period period, CancellationToken cancellation) =>
-        new(sector, name, node.Id, node.Name, (await scoring.Of([(node.Id, node.Path)], node.Path, scheme, sector, period, cancellation: cancellation)).Scores[node.Id]);
+    private async Task<SectorScore> Score(
+        string sector,
+        string name,
+        NodeRow node,
+        Scheme scheme,
+        Period period,
+        CancellationToken cancellation
+    ) =>
+        new(
+            sector,
+            name,
+            node.Id,
+            node.Name,
+            (
+                await scoring.Of([(node.Id, node.Path)], node.Path, scheme, sector, period, cancellation: cancellation)
+            ).Scores[node.Id]
+        );
 }

@@ -7,7 +7,15 @@ namespace Grains.Supervision;
 /// <summary>Scores a criterion that cannot be measured, and names the fact behind the score.</summary>
 /// <param name="Version">Of the judgement that the officer has seen; 0 for none.</param>
 /// <param name="Sector">The office on the sector line whose criterion it is.</param>
-public sealed record JudgeCriterion(string? RequestId, string? Period, string? Criterion, long Version, int? Score, string? Fact, [Optional] string? Sector);
+public sealed record JudgeCriterion(
+    string? RequestId,
+    string? Period,
+    string? Criterion,
+    long Version,
+    int? Score,
+    string? Fact,
+    [Optional] string? Sector
+);
 
 /// <summary>Confirms the last half-year, with all its rises, for every organisation that the node assesses.</summary>
 public sealed record ConfirmAssessments(string? RequestId, string? Period);
@@ -16,89 +24,157 @@ public sealed record ConfirmAssessments(string? RequestId, string? Period);
 public sealed record DeclineAudit(string? RequestId);
 
 /// <summary>What the level above decides about scores. Nothing here lowers stars, and no clock calls it.</summary>
-public sealed class AssessmentService(CommandRunner commands, HubDatabase database, Oversight oversight, Schemes schemes, AssessmentQueries queries) : IFeature
+public sealed class AssessmentService(
+    CommandRunner commands,
+    HubDatabase database,
+    Oversight oversight,
+    Schemes schemes,
+    AssessmentQueries queries
+) : IFeature
 {
     private const int ScoreMost = 100;
 
-    public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion asked) => commands.Run(by.Member, asked.RequestId, $"judge {id} {asked.Period} {asked.Version}", async now =>
-    {
-        var (sector, period) = (asked.Sector ?? Schemes.Territorial, Period.Parse(asked.Period) ?? schemes.Running);
-        var scheme = await schemes.Of(sector, period);
-        if (await oversight.Node(id) is not { } node || scheme is null)
+    public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion asked) =>
+        commands.Run(by.Member, asked.RequestId, $"judge {id} {asked.Period} {asked.Version}", async now =>
         {
-            return Rulebook.NotFound;
-        }
-
-        Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {asked.Criterion}";
-        Sql confirmed = $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
-        var fact = Oversight.Text(asked.Fact);
-        var refusal = await AskJudge(by, node, sector, scheme)
-            ?? (period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
-            : !scheme.Criteria.Any(it => it.Name == asked.Criterion && it.Figures.Length == 0) ? Rulebook.Invalid
-            : asked.Score is not (>= 0 and <= ScoreMost) ? AssessmentRefusals.JudgementScore
-            : fact is null ? AssessmentRefusals.Text
-            : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
-            : await database.First<long>($"select version from assessment_judgement where {key}") != asked.Version ? AssessmentRefusals.Second
-            : null);
-        return refusal is not null ? refusal : Oversight.Tell([id], by.Member).Audit(AssessmentActions.Judge, id, period.Id).Must($"""
-            insert into assessment_judgement (node, period, sector, criterion, version, score, fact, judged_by, at)
-            select {id}, {period.Id}, {sector}, {asked.Criterion}, {asked.Version + 1}, {asked.Score!.Value}, {fact}, {by.Member}, {now} where ({confirmed}) = 0
-            on conflict (node, period, sector, criterion) do update
-            set version = excluded.version, score = excluded.score, fact = excluded.fact, judged_by = excluded.judged_by, at = excluded.at
-            where assessment_judgement.version = {asked.Version}
-            """);
-    });
-
-    public Task<Refusal?> Confirm(Actor by, string id, ConfirmAssessments asked) => commands.Run(by.Member, asked.RequestId, $"confirm {id} {asked.Period}", async now =>
-    {
-        var period = schemes.Running.Previous;
-        var node = await oversight.Open(by, id);
-        if ((node is null ? Rulebook.NotFound : Rights.AskPersonnel(by, node.Path) ?? (asked.Period == period.Id ? null : AssessmentRefusals.Period)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        AssessedRow[] rows = [.. (await queries.Rows(id, period)).Where(it => it.Id != id && it.Body is null)];
-        if (rows.Length == 0)
-        {
-            return AssessmentRefusals.Confirmed;
-        }
-
-        var changes = Oversight.Tell([.. rows.Select(static it => it.Id)], by.Member).Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
-        foreach (var (row, it) in rows.Zip((await queries.Assess(node!, rows, period, exact: true)).All))
-        {
-            changes.May(Settled(row.Id)).Must(Confirmed(row.Id, period, it.Score, it.Earned < it.Stars, by.Member, now));
-            if (it.Rises)
+            var (sector, period) = (asked.Sector ?? Schemes.Territorial, Period.Parse(asked.Period) ?? schemes.Running);
+            var scheme = await schemes.Of(sector, period);
+            if (await oversight.Node(id) is not { } node || scheme is null)
             {
-                changes.Must(Starred(row.Id, row.StarVersion + 1, it.Earned!.Value, period, null, by.Member, now)).TellPage(row.Id, "organisation", row.Id);
+                return Rulebook.NotFound;
             }
-        }
 
-        return changes;
-    });
+            Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {asked.Criterion}";
+            Sql confirmed =
+                $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
+            var fact = Oversight.Text(asked.Fact);
+            var refusal = await AskJudge(by, node, sector, scheme)
+                ?? (
+                    period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
+                    : !scheme.Criteria.Any(it => it.Name == asked.Criterion && it.Figures.Length == 0)
+                        ? Rulebook.Invalid
+                    : asked.Score is not (>= 0 and <= ScoreMost) ? AssessmentRefusals.JudgementScore
+                    : fact is null ? AssessmentRefusals.Text
+                    : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
+                    : await database.First<long>($"select version from assessment_judgement where {key}")
+                    != asked.Version
+                        ? AssessmentRefusals.Second
+                    : null
+                );
+            return refusal is not null
+                ? refusal
+                : Oversight
+                    .Tell([id], by.Member)
+                    .Audit(AssessmentActions.Judge, id, period.Id)
+                    .Must(
+                        $"""
+                        insert into assessment_judgement (node, period, sector, criterion, version, score, fact,
+                            judged_by, at)
+                        select {id}, {period.Id}, {sector}, {asked.Criterion}, {asked.Version
+                            + 1}, {asked.Score!.Value}, {fact}, {by.Member}, {now} where ({confirmed}) = 0
+                        on conflict (node, period, sector, criterion) do update
+                        set version = excluded.version, score = excluded.score, fact = excluded.fact,
+                            judged_by = excluded.judged_by, at = excluded.at
+                        where assessment_judgement.version = {asked.Version}
+                        """
+                    );
+        });
 
-    public Task<Refusal?> Decline(Actor by, string id, DeclineAudit asked) => commands.Run(by.Member, asked.RequestId, $"decline-audit {id}", async _ =>
-        await oversight.Open(by, id) is not { } node ? Rulebook.NotFound
-        : Rights.AskSuperior(by, node.Path) is { } refusal ? refusal
-        : Oversight.Tell([id], by.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
+    public Task<Refusal?> Confirm(Actor by, string id, ConfirmAssessments asked) =>
+        commands.Run(by.Member, asked.RequestId, $"confirm {id} {asked.Period}", async now =>
+        {
+            var period = schemes.Running.Previous;
+            var node = await oversight.Open(by, id);
+            if (
+                (
+                    node is null
+                        ? Rulebook.NotFound
+                        : Rights.AskPersonnel(by, node.Path)
+                            ?? (asked.Period == period.Id ? null : AssessmentRefusals.Period)
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-    public static Sql Confirmed(string node, Period period, Score score, bool proposesAudit, string by, DateTimeOffset at) => $"""
-        insert into assessment (node, period, tenths, body, proposes_audit, confirmed_by, confirmed_at)
-        values ({node}, {period.Id}, {(long?)score.Tenths}, {JsonSerializer.Serialize(score)}, {proposesAudit}, {by}, {at}) on conflict do nothing
-        """;
+            AssessedRow[] rows = [.. (await queries.Rows(id, period)).Where(it => it.Id != id && it.Body is null)];
+            if (rows.Length == 0)
+            {
+                return AssessmentRefusals.Confirmed;
+            }
+
+            var changes = Oversight
+                .Tell([.. rows.Select(static it => it.Id)], by.Member)
+                .Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
+            foreach (var (row, it) in rows.Zip((await queries.Assess(node!, rows, period, exact: true)).All))
+            {
+                changes
+                    .May(Settled(row.Id))
+                    .Must(Confirmed(row.Id, period, it.Score, it.Earned < it.Stars, by.Member, now));
+                if (it.Rises)
+                {
+                    changes
+                        .Must(Starred(row.Id, row.StarVersion + 1, it.Earned!.Value, period, null, by.Member, now))
+                        .TellPage(row.Id, "organisation", row.Id);
+                }
+            }
+
+            return changes;
+        });
+
+    public Task<Refusal?> Decline(Actor by, string id, DeclineAudit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decline-audit {id}", async _ => await oversight.Open(by, id)
+                is not { } node
+                ? Rulebook.NotFound
+            : Rights.AskSuperior(by, node.Path) is { } refusal ? refusal
+            : Oversight.Tell([id], by.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
+
+    public static Sql Confirmed(
+        string node,
+        Period period,
+        Score score,
+        bool proposesAudit,
+        string by,
+        DateTimeOffset at
+    ) =>
+        $"""
+            insert into assessment (node, period, tenths, body, proposes_audit, confirmed_by, confirmed_at)
+            values ({node}, {period.Id}, {(long?)score.Tenths}, {JsonSerializer.Serialize(
+                score
+            )}, {proposesAudit}, {by}, {at}) on conflict do nothing
+            """;
 
     /// <summary>Changes no row where somebody else was first, or a star was already taken in that half-year.</summary>
-    public static Sql Starred(string node, long version, int stars, Period period, string? finding, string by, DateTimeOffset at) => $"""
-        insert into star (node, version, stars, period, finding, set_by, at) values ({node}, {version}, {stars}, {period.Id}, {finding}, {by}, {at}) on conflict do nothing
-        """;
+    public static Sql Starred(
+        string node,
+        long version,
+        int stars,
+        Period period,
+        string? finding,
+        string by,
+        DateTimeOffset at
+    ) =>
+        $"""
+            insert into star (node, version, stars, period, finding, set_by, at)
+                values ({node}, {version}, {stars}, {period.Id}, {finding}, {by}, {at}) on conflict do nothing
+            """;
 
     /// <summary>No earlier score proposes an audit any more.</summary>
-    internal static Sql Settled(string node) => $"update assessment set proposes_audit = 0 where node = {node} and proposes_audit = 1";
+    internal static Sql Settled(string node) =>
+        $"update assessment set proposes_audit = 0 where node = {node} and proposes_audit = 1";
 
     private async Task<Refusal?> AskJudge(Actor by, NodeRow node, string sector, Scheme scheme) =>
-        (sector != Schemes.Territorial ? DeskScope.NodesOf(by).Contains(sector) && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id) ? null : Rulebook.NotFound
-            : Oversight.Reads(by, node.Path) && Oversight.IsOrganisation(node) ? Rights.AskSuperior(by, node.Path) : Rulebook.NotFound)
-        ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
+        (
+            sector != Schemes.Territorial
+                ? DeskScope.NodesOf(by).Contains(sector)
+                && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id)
+                    ? null
+                    : Rulebook.NotFound
+                : Oversight.Reads(by, node.Path) && Oversight.IsOrganisation(node)
+                    ? Rights.AskSuperior(by, node.Path)
+                    : Rulebook.NotFound
+        ) ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>

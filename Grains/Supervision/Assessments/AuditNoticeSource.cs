@@ -6,6 +6,12 @@ public sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INo
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var announced = await audits.AnnouncedTo(request.By, request.Since, cancellation);
-        return announced.Select(static audit => new NoticeView(NoticeKind.BranchAudit, audit.Id, audit.Node, audit.NodeName, audit.AnnouncedAt));
+        return announced.Select(static audit => new NoticeView(
+            NoticeKind.BranchAudit,
+            audit.Id,
+            audit.Node,
+            audit.NodeName,
+            audit.AnnouncedAt
+        ));
     }
 }

@@ -9,5 +9,6 @@ public sealed class AuditNoticeTarget : IFeature, INoticeTarget
 
     public IEnumerable<NoticeCondition> Conditions => [new(Kind, static _ => AuditStands)];
 
-    private static Sql AuditStands => $"exists (select 1 from branch_audit a where a.announced_at = i.at and a.cancelled_at is null)";
+    private static Sql AuditStands =>
+        $"exists (select 1 from branch_audit a where a.announced_at = i.at and a.cancelled_at is null)";
 }

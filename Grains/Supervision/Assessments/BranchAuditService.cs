@@ -15,116 +15,229 @@ public sealed record RaiseFinding(string? RequestId, bool Major, string? Text);
 
 /// <summary>Audits and their findings. This is the only place where a star can be lost.</summary>
 public sealed class BranchAuditService(
-    CommandRunner commands, HubDatabase database, Oversight oversight, BranchAuditQueries audits, FindingRules rules, HubCalendar calendar) : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    Oversight oversight,
+    BranchAuditQueries audits,
+    FindingRules rules,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     private const int AheadMonths = 6;
     private const int FindingsMost = 50;
 
     /// <summary>Answers the id of the audit.</summary>
-    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit asked) => commands.RunFor(by.Member, asked.RequestId, $"announce {id}", async now =>
-    {
-        if (await oversight.Open(by, id) is not { } node || !Oversight.IsOrganisation(node))
+    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"announce {id}", async now =>
         {
-            return Rulebook.NotFound;
-        }
-
-        var refusal = Rights.AskSuperior(by, node.Path) ?? await audits.AskAuditor(by, node, asked.Auditor)
-            ?? (!(asked.Day >= audits.Earliest && asked.Day <= calendar.DateOf(now).AddMonths(AheadMonths)) ? AssessmentRefusals.AuditDay
-            : await database.First<long>($"select count(*) from branch_audit where node = {id} and reported_at is null and cancelled_at is null") > 0 ? AssessmentRefusals.AuditRunning
-            : null);
-        var audit = Ids.New("ba-");
-        var told = await database.Query<string>($"select member from office where node = {id} and role in {Oversight.CommitteeRoles} and ended_at is null");
-        return refusal is not null ? refusal : told.Append(asked.Auditor!)
-            .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) =>
-                all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line))
-            .Must(Announced(audit, id, asked.Auditor!, asked.Day!.Value, by.Member, now)).May(AssessmentService.Settled(id))
-            .Audit(BranchAuditActions.Announce, id, audit).Answer(audit);
-    });
-
-    public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor asked) => Run(by, id, asked.RequestId, BranchAuditActions.Replace, async (audit, sides, _) =>
-        !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
-        : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node ? AssessmentRefusals.AuditOver
-        : await audits.AskAuditor(by, node, asked.Auditor) is { } refusal ? refusal
-        : new Changes().Must($"update branch_audit set auditor = {asked.Auditor} where id = {id}").Tell(asked.Auditor!, Oversight.Notice, audit.Node));
-
-    public Task<Refusal?> Cancel(Actor by, string id, EndAudit asked) => Run(by, id, asked.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
-        !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
-        : !audit.IsRunning ? AssessmentRefusals.AuditOver
-        : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
-        : Oversight.Text(asked.Text) is not { } why ? AssessmentRefusals.Text
-        : new Changes().Must($"update branch_audit set cancelled_at = {now}, summary = {why} where {Running(id)} and not exists (select 1 from finding where audit = {id})")));
-
-    public Task<Refusal?> Report(Actor by, string id, EndAudit asked) => Run(by, id, asked.RequestId, BranchAuditActions.Report, (audit, sides, now) => Task.FromResult(
-        AskAuditing(audit, sides, asked.Text, now) is { } refusal ? refusal
-        : new Changes().Must($"update branch_audit set reported_at = {now}, summary = {Oversight.Text(asked.Text)} where {Running(id)}")));
-
-    public Task<Refusal?> Raise(Actor by, string id, RaiseFinding asked) => Run(by, id, asked.RequestId, BranchAuditActions.Finding, (audit, sides, now) => Task.FromResult(
-        (AskAuditing(audit, sides, asked.Text, now) ?? (audit.Findings >= FindingsMost ? AssessmentRefusals.AuditFindings : null)) is { } refusal ? refusal
-        : new Changes().Must($"update branch_audit set summary = '' where {Running(id)}")
-            .Must(Stored(rules.Raise(Ids.New("fd-"), id, audit.Node, asked.Major, Oversight.Text(asked.Text)!, now)))));
-
-    public async Task<Refusal?> Step(Actor by, string id, StepFinding asked) =>
-        await database.First<string>($"select audit from finding where id = {id}") is not { } found ? Rulebook.NotFound
-        : await Run(by, found, asked.RequestId, BranchAuditActions.Step, async (audit, sides, now) =>
-        {
-            var finding = (await audits.Findings($"id = {id}", now))[0];
-            var (text, cause, today) = (Oversight.Text(asked.Text), Oversight.Text(asked.Cause), calendar.DateOf(now));
-            var isPlan = asked.Step == FindingStep.Plan;
-            var refusal = asked.Step is not { } step ? Rulebook.Invalid
-                : finding.Version != asked.Version ? AssessmentRefusals.Second
-                : FindingRules.Ask(finding, step, sides, now)
-                    ?? ((text is null && step != FindingStep.Agree) || (isPlan && cause is null) ? AssessmentRefusals.Text
-                    : isPlan && !(asked.Day >= today && asked.Day <= today.AddYears(5)) ? TaskRefusals.DeadlinePast
-                    : step == FindingStep.TakeStar ? await audits.AskLoss(audit.Node, now) : null);
-            if (refusal is not null)
+            if (await oversight.Open(by, id) is not { } node || !Oversight.IsOrganisation(node))
             {
-                return refusal;
+                return Rulebook.NotFound;
             }
 
-            var next = rules.Take(finding, asked.Step!.Value, asked.Day, now);
-            var changes = new Changes().Must(Stored(next)).Must(Stepped(next, asked.Step.Value, text ?? "", isPlan ? cause! : "", by.Member, now));
-            return asked.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(by, next, now)) : changes;
-        }, $"{id} {asked.Step}");
+            var refusal = Rights.AskSuperior(by, node.Path)
+                ?? await audits.AskAuditor(by, node, asked.Auditor)
+                ?? (
+                    !(asked.Day >= audits.Earliest && asked.Day <= calendar.DateOf(now).AddMonths(AheadMonths))
+                        ? AssessmentRefusals.AuditDay
+                    : await database.First<long>(
+                        $"select count(*) from branch_audit where node = {id} and reported_at is null and cancelled_at is null"
+                    ) > 0
+                        ? AssessmentRefusals.AuditRunning
+                    : null
+                );
+            var audit = Ids.New("ba-");
+            var told = await database.Query<string>(
+                $"select member from office where node = {id} and role in {Oversight.CommitteeRoles} and ended_at is null"
+            );
+            return refusal is not null
+                ? refusal
+                : told.Append(asked.Auditor!)
+                    .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) =>
+                        all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
+                    )
+                    .Must(Announced(audit, id, asked.Auditor!, asked.Day!.Value, by.Member, now))
+                    .May(AssessmentService.Settled(id))
+                    .Audit(BranchAuditActions.Announce, id, audit)
+                    .Answer(audit);
+        });
+
+    public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor asked) =>
+        Run(by, id, asked.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
+                sides
+            )
+                ? RightRefusals.SuperiorOnly
+            : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node
+                ? AssessmentRefusals.AuditOver
+            : await audits.AskAuditor(by, node, asked.Auditor) is { } refusal ? refusal
+            : new Changes()
+                .Must($"update branch_audit set auditor = {asked.Auditor} where id = {id}")
+                .Tell(asked.Auditor!, Oversight.Notice, audit.Node));
+
+    public Task<Refusal?> Cancel(Actor by, string id, EndAudit asked) =>
+        Run(by, id, asked.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
+                !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
+                : !audit.IsRunning ? AssessmentRefusals.AuditOver
+                : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
+                : Oversight.Text(asked.Text) is not { } why ? AssessmentRefusals.Text
+                : new Changes().Must(
+                    $"update branch_audit set cancelled_at = {now}, summary = {why} where {Running(id)} and not exists (select 1 from finding where audit = {id})"
+                )
+            ));
+
+    public Task<Refusal?> Report(Actor by, string id, EndAudit asked) =>
+        Run(by, id, asked.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
+            Task.FromResult(
+                AskAuditing(audit, sides, asked.Text, now) is { } refusal
+                    ? refusal
+                    : new Changes().Must(
+                        $"update branch_audit set reported_at = {now}, summary = {Oversight.Text(asked.Text)} where {Running(id)}"
+                    )
+            )
+        );
+
+    public Task<Refusal?> Raise(Actor by, string id, RaiseFinding asked) =>
+        Run(by, id, asked.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
+            Task.FromResult(
+                (
+                    AskAuditing(audit, sides, asked.Text, now)
+                    ?? (audit.Findings >= FindingsMost ? AssessmentRefusals.AuditFindings : null)
+                )
+                    is { } refusal
+                    ? refusal
+                    : new Changes()
+                        .Must($"update branch_audit set summary = '' where {Running(id)}")
+                        .Must(
+                            Stored(
+                                rules.Raise(
+                                    Ids.New("fd-"),
+                                    id,
+                                    audit.Node,
+                                    asked.Major,
+                                    Oversight.Text(asked.Text)!,
+                                    now
+                                )
+                            )
+                        )
+            )
+        );
+
+    public async Task<Refusal?> Step(Actor by, string id, StepFinding asked) =>
+        await database.First<string>($"select audit from finding where id = {id}") is not { } found
+            ? Rulebook.NotFound
+            : await Run(
+                by,
+                found,
+                asked.RequestId,
+                BranchAuditActions.Step,
+                async (audit, sides, now) =>
+                {
+                    var finding = (await audits.Findings($"id = {id}", now))[0];
+                    var (text, cause, today) = (
+                        Oversight.Text(asked.Text),
+                        Oversight.Text(asked.Cause),
+                        calendar.DateOf(now)
+                    );
+                    var isPlan = asked.Step == FindingStep.Plan;
+                    var refusal =
+                        asked.Step is not { } step ? Rulebook.Invalid
+                        : finding.Version != asked.Version ? AssessmentRefusals.Second
+                        : FindingRules.Ask(finding, step, sides, now)
+                            ?? (
+                                (text is null && step != FindingStep.Agree) || (isPlan && cause is null)
+                                    ? AssessmentRefusals.Text
+                                : isPlan && !(asked.Day >= today && asked.Day <= today.AddYears(5))
+                                    ? TaskRefusals.DeadlinePast
+                                : step == FindingStep.TakeStar ? await audits.AskLoss(audit.Node, now)
+                                : null
+                            );
+                    if (refusal is not null)
+                    {
+                        return refusal;
+                    }
+
+                    var next = rules.Take(finding, asked.Step!.Value, asked.Day, now);
+                    var changes = new Changes()
+                        .Must(Stored(next))
+                        .Must(Stepped(next, asked.Step.Value, text ?? "", isPlan ? cause! : "", by.Member, now));
+                    return asked.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(by, next, now)) : changes;
+                },
+                $"{id} {asked.Step}"
+            );
 
     /// <summary>What is still to be put right passes to the successor. Stars and scores don't.</summary>
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => Stop(changes, node, change)
-        .May($"update branch_audit set node = {into} where node = {node} and id in (select audit from finding where node = {node} and closed_at is null)")
-        .May($"update finding set node = {into} where node = {node} and closed_at is null");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        Stop(changes, node, change)
+            .May(
+                $"update branch_audit set node = {into} where node = {node} and id in (select audit from finding where node = {node} and closed_at is null)"
+            )
+            .May($"update finding set node = {into} where node = {node} and closed_at is null");
 
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => Stop(changes, node, change).May($"""
-        update finding set state = {FindingState.Closed}, closed_at = {change.At}, disputed_at = null, version = version + 1 where node = {node} and closed_at is null
-        """);
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        Stop(changes, node, change)
+            .May(
+                $"""
+                update finding set state = {FindingState.Closed}, closed_at = {change.At}, disputed_at = null,
+                    version = version + 1 where node = {node} and closed_at is null
+                """
+            );
 
-    public static Sql Announced(string id, string node, string auditor, DateOnly day, string by, DateTimeOffset at) => $"""
-        insert into branch_audit (id, node, auditor, day, announced_by, announced_at) values ({id}, {node}, {auditor}, {day}, {by}, {at}) on conflict do nothing
-        """;
+    public static Sql Announced(string id, string node, string auditor, DateOnly day, string by, DateTimeOffset at) =>
+        $"""
+            insert into branch_audit (id, node, auditor, day, announced_by, announced_at)
+                values ({id}, {node}, {auditor}, {day}, {by}, {at}) on conflict do nothing
+            """;
 
     /// <summary>Changes no row unless the version before it is the stored one.</summary>
-    public static Sql Stored(Finding it) => $"""
-        insert into finding (id, audit, node, major, text, at, version, state, since, due_at, disputable_until, disputed_at, planned_for, failures, closed_at)
-        values ({it.Id}, {it.Audit}, {it.Node}, {it.Major}, {it.Text}, {it.At}, {it.Version}, {it.State}, {it.Since}, {it.DueAt}, {it.DisputableUntil}, {it.DisputedAt},
-            {it.PlannedFor}, {it.Failures}, {it.ClosedAt})
-        on conflict (id) do update set version = excluded.version, state = excluded.state, since = excluded.since, due_at = excluded.due_at,
-            disputable_until = excluded.disputable_until, disputed_at = excluded.disputed_at, planned_for = excluded.planned_for, failures = excluded.failures,
-            closed_at = excluded.closed_at
-        where finding.version = excluded.version - 1
-        """;
+    public static Sql Stored(Finding it) =>
+        $"""
+            insert into finding (id, audit, node, major, text, at, version, state, since, due_at, disputable_until,
+                disputed_at, planned_for, failures, closed_at)
+            values ({it.Id}, {it.Audit}, {it.Node}, {it.Major}, {it.Text}, {it.At}, {it.Version}, {it.State},
+                {it.Since}, {it.DueAt}, {it.DisputableUntil}, {it.DisputedAt},
+                {it.PlannedFor}, {it.Failures}, {it.ClosedAt})
+            on conflict (id) do update set version = excluded.version, state = excluded.state, since = excluded.since,
+                due_at = excluded.due_at,
+                disputable_until = excluded.disputable_until, disputed_at = excluded.disputed_at,
+                    planned_for = excluded.planned_for, failures = excluded.failures,
+                closed_at = excluded.closed_at
+            where finding.version = excluded.version - 1
+            """;
 
-    public static Sql Stepped(Finding it, FindingStep step, string text, string cause, string by, DateTimeOffset at) => $"""
-        insert into finding_step (finding, version, step, text, cause, day, actor, at)
-        values ({it.Id}, {it.Version}, {step}, {text}, {cause}, {(step == FindingStep.Plan ? it.PlannedFor : null)}, {by}, {at})
-        """;
+    public static Sql Stepped(Finding it, FindingStep step, string text, string cause, string by, DateTimeOffset at) =>
+        $"""
+            insert into finding_step (finding, version, step, text, cause, day, actor, at)
+            values ({it.Id}, {it.Version}, {step}, {text}, {cause}, {(
+                step == FindingStep.Plan ? it.PlannedFor : null
+            )}, {by}, {at})
+            """;
 
     private static Sql Running(string id) => $"id = {id} and reported_at is null and cancelled_at is null";
 
     private static Changes Stop(Changes changes, string node, TreeEvent change) =>
-        changes.May($"update branch_audit set cancelled_at = {change.At} where node = {node} and reported_at is null and cancelled_at is null");
+        changes.May(
+            $"update branch_audit set cancelled_at = {change.At} where node = {node} and reported_at is null and cancelled_at is null"
+        );
 
     private async Task<Changes> TakeStar(Actor by, Finding finding, DateTimeOffset now)
     {
-        var (version, stars) = await database.First<(long, int)>($"select version, stars from star where node = {finding.Node} order by version desc limit 1");
-        return new Changes().Audit(AssessmentActions.StarTaken, finding.Node, finding.Id).TellPage(finding.Node, "organisation", finding.Node)
-            .Must(AssessmentService.Starred(finding.Node, version + 1, stars - 1, Period.Of(Cycle.HalfYear, calendar.DateOf(now)), finding.Id, by.Member, now));
+        var (version, stars) = await database.First<(long, int)>(
+            $"select version, stars from star where node = {finding.Node} order by version desc limit 1"
+        );
+        return new Changes()
+            .Audit(AssessmentActions.StarTaken, finding.Node, finding.Id)
+            .TellPage(finding.Node, "organisation", finding.Node)
+            .Must(
+                AssessmentService.Starred(
+                    finding.Node,
+                    version + 1,
+                    stars - 1,
+                    Period.Of(Cycle.HalfYear, calendar.DateOf(now)),
+                    finding.Id,
+                    by.Member,
+                    now
+                )
+            );
     }
 
     private Refusal? AskAuditing(BranchAudit audit, AuditSides sides, string? text, DateTimeOffset now) =>
@@ -134,9 +247,22 @@ public sealed class BranchAuditService(
         : Oversight.Text(text) is null ? AssessmentRefusals.Text
         : null;
 
-    private Task<Refusal?> Run(Actor by, string id, string? request, string action, Func<BranchAudit, AuditSides, DateTimeOffset, Task<Changes>> decide, string detail = "") =>
-        commands.Run(by.Member, request, $"{action} {id} {detail}", async now => await audits.Open(by, id) is not var (audit, sides) ? Rulebook.NotFound
-            : Oversight.Tell([audit.Node], audit.Auditor, by.Member).Audit(action, audit.Node, detail.Length > 0 ? detail : id).Then(await decide(audit, sides, now)));
+    private Task<Refusal?> Run(
+        Actor by,
+        string id,
+        string? request,
+        string action,
+        Func<BranchAudit, AuditSides, DateTimeOffset, Task<Changes>> decide,
+        string detail = ""
+    ) =>
+        commands.Run(by.Member, request, $"{action} {id} {detail}", async now =>
+            await audits.Open(by, id) is not var (audit, sides)
+                ? Rulebook.NotFound
+                : Oversight
+                    .Tell([audit.Node], audit.Auditor, by.Member)
+                    .Audit(action, audit.Node, detail.Length > 0 ? detail : id)
+                    .Then(await decide(audit, sides, now))
+        );
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>

@@ -12,20 +12,42 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
 
     /// <summary>网络风气 is not one of the six, and a branch without flags has no score in it.</summary>
     public static bool Merits(Score score) =>
-        score.Criteria.All(static it => it.Tenths >= LeastTenths || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id));
+        score.Criteria.All(static it =>
+            it.Tenths >= LeastTenths
+            || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id)
+        );
 
     public async Task<Refusal?> AskMerit(string node) =>
-        await database.First<string>($"select body from assessment where node = {node} order by period desc limit 1") is not { } body
-            || !Merits(JsonSerializer.Deserialize<Score>(body)!) ? CoverageRefusals.DemonstrationCriteria
-        : await database.First<long>($"select count(*) from finding where node = {node} and closed_at is null and major = 1") > 0 ? CoverageRefusals.DemonstrationFinding
+        await database.First<string>($"select body from assessment where node = {node} order by period desc limit 1")
+            is not { } body
+        || !Merits(JsonSerializer.Deserialize<Score>(body)!)
+            ? CoverageRefusals.DemonstrationCriteria
+        : await database.First<long>(
+            $"select count(*) from finding where node = {node} and closed_at is null and major = 1"
+        ) > 0
+            ? CoverageRefusals.DemonstrationFinding
         : null;
 
-    /// <summary>A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.</summary>
+    /// <summary>
+    /// A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.
+    /// </summary>
     internal async Task<Refusal?> AskProgramme(Actor by, NodeRow node, string programme)
     {
-        string[] line = [.. by.Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null).SelectMany(static it => NodePaths.Upwards(it.Path))];
-        return PlainText.CodePoints(programme) > ProgrammeMost
-            || (programme.Length == 0 && await database.First<long>($"select count(*) from enterprise where node in {line} and state = 'Active' and cover = 'Own'") == 0)
-            ? CoverageRefusals.DemonstrationProgramme : null;
+        string[] line =
+        [
+            .. by
+                .Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null)
+                .SelectMany(static it => NodePaths.Upwards(it.Path)),
+        ];
+        return
+            PlainText.CodePoints(programme) > ProgrammeMost
+            || (
+                programme.Length == 0
+                && await database.First<long>(
+                    $"select count(*) from enterprise where node in {line} and state = 'Active' and cover = 'Own'"
+                ) == 0
+            )
+            ? CoverageRefusals.DemonstrationProgramme
+            : null;
     }
 }

@@ -7,7 +7,8 @@ public sealed class FindingDeadlines(HubDatabase database) : IFeature, IDeskDead
 {
     public async Task Recount(WorkingDays calendar)
     {
-        Sql failed = $"coalesce((select max(s.at) from finding_step s where s.finding = finding.id and s.step = 'Fail'), at)";
+        Sql failed =
+            $"coalesce((select max(s.at) from finding_step s where s.finding = finding.id and s.step = 'Fail'), at)";
         (StoredDeadline Deadline, int Days)[] all =
         [
             (new($"finding", $"due_at", $"since", $"state = 'Planning'"), FindingRules.PlanDays),

@@ -12,15 +12,20 @@ public sealed record Criterion(string Name, int Weight, string[] Figures);
 public sealed record Scheme(long Version, string Since, string Source, Criterion[] Criteria, int[] Stars)
 {
     /// <summary>六有.</summary>
-    public static readonly Scheme Default = new(0, "", "",
-    [
-        new("产业有特色", 10, []),
-        new("班子有合力", 20, [AssessmentFigures.PostsFilled.Id, DutyQueries.CommitteeMeetings.Id]),
-        new("党员有活力", 20, [DutyQueries.Attendance.Id]),
-        new("运转有机制", 30, [DutyQueries.Duties.Id]),
-        new("工作有保障", 10, [DutyQueries.DuesSettled.Id]),
-        new("群众有口碑", 10, []),
-    ], [60, 70, 80, 90]);
+    public static readonly Scheme Default = new(
+        0,
+        "",
+        "",
+        [
+            new("产业有特色", 10, []),
+            new("班子有合力", 20, [AssessmentFigures.PostsFilled.Id, DutyQueries.CommitteeMeetings.Id]),
+            new("党员有活力", 20, [DutyQueries.Attendance.Id]),
+            new("运转有机制", 30, [DutyQueries.Duties.Id]),
+            new("工作有保障", 10, [DutyQueries.DuesSettled.Id]),
+            new("群众有口碑", 10, []),
+        ],
+        [60, 70, 80, 90]
+    );
 
     /// <param name="tenths">The score as it is shown, so that 89.96 gives what 90.0 does.</param>
     public int StarsFor(int tenths) => 1 + Stars.Count(score => tenths >= score * 10);
@@ -29,7 +34,14 @@ public sealed record Scheme(long Version, string Since, string Source, Criterion
 /// <summary>Sets new criteria from the next half-year on. The first ones of an office on the sector line apply at once.</summary>
 /// <param name="Version">The last version that the officer has seen.</param>
 /// <param name="Nodes">On the sector line: the organisations that they apply to.</param>
-public sealed record SetScheme(string? RequestId, long Version, Criterion[]? Criteria, [Optional] int[]? Stars, [Optional] string[]? Nodes, string? Source);
+public sealed record SetScheme(
+    string? RequestId,
+    long Version,
+    Criterion[]? Criteria,
+    [Optional] int[]? Stars,
+    [Optional] string[]? Nodes,
+    string? Source
+);
 
 public static class SchemeRules
 {
@@ -41,16 +53,34 @@ public static class SchemeRules
     private const int FiguresMost = 3;
 
     public static Criterion[] Clean(IEnumerable<Criterion?>? typed) =>
-        [.. (typed ?? []).Select(static it => new Criterion(PlainText.Clean(it?.Name), it?.Weight ?? 0, [.. (it?.Figures ?? []).Distinct()]))];
+        [
+            .. (typed ?? []).Select(static it => new Criterion(
+                PlainText.Clean(it?.Name),
+                it?.Weight ?? 0,
+                [.. (it?.Figures ?? []).Distinct()]
+            )),
+        ];
 
     public static Refusal? Ask(Criterion[] criteria, int most, Func<string, bool> isFigure) =>
         criteria.Length > most ? AssessmentRefusals.SchemeTooMany
-        : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole ? AssessmentRefusals.SchemeWeights
+        : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole
+            ? AssessmentRefusals.SchemeWeights
         : criteria.DistinctBy(static it => it.Name).Count() < criteria.Length
-            || criteria.Any(it => PlainText.CodePoints(it.Name) is 0 or > NameMost || it.Figures.Length > FiguresMost || !it.Figures.All(isFigure)) ? AssessmentRefusals.SchemeCriteria
-        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast ? AssessmentRefusals.SchemeMeasured
+        || criteria.Any(it =>
+            PlainText.CodePoints(it.Name) is 0 or > NameMost
+            || it.Figures.Length > FiguresMost
+            || !it.Figures.All(isFigure)
+        )
+            ? AssessmentRefusals.SchemeCriteria
+        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast
+            ? AssessmentRefusals.SchemeMeasured
         : null;
 
     public static Refusal? AskStars(int[]? scores) =>
-        scores is [>= 1 and var two, var three, var four, <= Whole and var five] && two < three && three < four && four < five ? null : AssessmentRefusals.SchemeStars;
+        scores is [>= 1 and var two, var three, var four, <= Whole and var five]
+        && two < three
+        && three < four
+        && four < five
+            ? null
+            : AssessmentRefusals.SchemeStars;
 }

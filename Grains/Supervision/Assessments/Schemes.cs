@@ -12,10 +12,27 @@ public sealed record NamedNode(string Id, string Name);
 /// <summary>The versions of the criteria, the latest first.</summary>
 /// <param name="Figures">What a criterion can be measured by.</param>
 /// <param name="Named">On the sector line: whom the latest version names, of the organisations in <paramref name="Attached"/>.</param>
-public sealed record SchemesView(Scheme[] Versions, string Running, bool MayChange, Definition[] Figures, string[] Named, IReadOnlyList<NamedNode> Attached);
+public sealed record SchemesView(
+    Scheme[] Versions,
+    string Running,
+    bool MayChange,
+    Definition[] Figures,
+    string[] Named,
+    IReadOnlyList<NamedNode> Attached
+);
 
-/// <summary>The criteria as a policy: one for the territorial line, and one for each office on the sector line that wants its own.</summary>
-public sealed class Schemes(CommandRunner commands, HubDatabase database, Oversight oversight, IEnumerable<IFigures> figures, HubCalendar calendar, TimeProvider clock) : IFeature
+/// <summary>
+/// The criteria as a policy: one for the territorial line, and one for each office on the sector line that wants its
+/// own.
+/// </summary>
+public sealed class Schemes(
+    CommandRunner commands,
+    HubDatabase database,
+    Oversight oversight,
+    IEnumerable<IFigures> figures,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>Stands where the others have the node of their office.</summary>
     public const string Territorial = "";
@@ -37,60 +54,104 @@ public sealed class Schemes(CommandRunner commands, HubDatabase database, Oversi
 
         var versions = await Versions(sector);
         return new SchemesView(
-            versions, Running.Id, Ask(by, office) is null, [.. figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines)],
-            [.. await database.Query<string>($"select node from assessment_named where sector = {sector} and version = {versions.FirstOrDefault()?.Version ?? 0}")],
-            office is null ? [] : await database.Query<NamedNode>($"select n.id, n.name {Attached(sector)} order by n.name, n.id limit {AttachedMost}"));
+            versions,
+            Running.Id,
+            Ask(by, office) is null,
+            [.. figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines)],
+            [
+                .. await database.Query<string>(
+                    $"select node from assessment_named where sector = {sector} and version = {versions.FirstOrDefault()?.Version ?? 0}"
+                ),
+            ],
+            office is null
+                ? []
+                : await database.Query<NamedNode>(
+                    $"select n.id, n.name {Attached(sector)} order by n.name, n.id limit {AttachedMost}"
+                )
+        );
     }
 
-    public Task<Refusal?> Set(Actor by, string sector, SetScheme asked) => commands.Run(by.Member, asked.RequestId, $"scheme {sector} {asked.Version}", async now =>
-    {
-        var office = sector == Territorial ? null : await oversight.Open(by, sector);
-        if ((sector != Territorial && office is null ? Rulebook.NotFound : Ask(by, office)) is { } forbidden)
+    public Task<Refusal?> Set(Actor by, string sector, SetScheme asked) =>
+        commands.Run(by.Member, asked.RequestId, $"scheme {sector} {asked.Version}", async now =>
         {
-            return forbidden;
-        }
+            var office = sector == Territorial ? null : await oversight.Open(by, sector);
+            if ((sector != Territorial && office is null ? Rulebook.NotFound : Ask(by, office)) is { } forbidden)
+            {
+                return forbidden;
+            }
 
-        var (criteria, source) = (SchemeRules.Clean(asked.Criteria), Oversight.Text(asked.Source, lines: false));
-        string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
-        var refusal = SchemeRules.Ask(criteria, office is null ? SchemeRules.TerritorialMost : SchemeRules.SectorMost, id => figures.Any(it => it.Defines.Any(known => known.Id == id)))
-            ?? (office is null ? SchemeRules.AskStars(asked.Stars) : await AskNamed(sector, named))
-            ?? (source is null ? AssessmentRefusals.Text : null)
-            ?? (asked.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0) ? AssessmentRefusals.Second : null);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
+            var (criteria, source) = (SchemeRules.Clean(asked.Criteria), Oversight.Text(asked.Source, lines: false));
+            string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
+            var refusal = SchemeRules.Ask(
+                criteria,
+                office is null ? SchemeRules.TerritorialMost : SchemeRules.SectorMost,
+                id => figures.Any(it => it.Defines.Any(known => known.Id == id))
+            )
+                ?? (office is null ? SchemeRules.AskStars(asked.Stars) : await AskNamed(sector, named))
+                ?? (source is null ? AssessmentRefusals.Text : null)
+                ?? (
+                    asked.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0)
+                        ? AssessmentRefusals.Second
+                        : null
+                );
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var scheme = new Scheme(asked.Version + 1, (office is not null && asked.Version == 0 ? Running : Running.Next).Id, source!, criteria, office is null ? asked.Stars! : []);
-        return new Changes()
-            .Must($"""
-                insert into assessment_scheme (sector, version, since, body, source, set_by, at)
-                values ({sector}, {scheme.Version}, {scheme.Since}, {JsonSerializer.Serialize(scheme)}, {source}, {by.Member}, {now}) on conflict do nothing
-                """)
-            .Insert($"assessment_named (node, sector, version)", named, node => $"{node}, {sector}, {scheme.Version}")
-            .Audit(AssessmentActions.Criteria, office?.Id ?? "assessment-policy", $"version {scheme.Version}");
-    });
+            var scheme = new Scheme(
+                asked.Version + 1,
+                (office is not null && asked.Version == 0 ? Running : Running.Next).Id,
+                source!,
+                criteria,
+                office is null ? asked.Stars! : []
+            );
+            return new Changes()
+                .Must(
+                    $"""
+                    insert into assessment_scheme (sector, version, since, body, source, set_by, at)
+                    values ({sector}, {scheme.Version}, {scheme.Since}, {JsonSerializer.Serialize(
+                        scheme
+                    )}, {source}, {by.Member}, {now}) on conflict do nothing
+                    """
+                )
+                .Insert($"assessment_named (node, sector, version)", named, node =>
+                    $"{node}, {sector}, {scheme.Version}"
+                )
+                .Audit(AssessmentActions.Criteria, office?.Id ?? "assessment-policy", $"version {scheme.Version}");
+        });
 
     /// <summary>The organisations <c>n</c> below an office on the sector line, as the end of a statement.</summary>
-    internal static Sql Attached(string sector) => $"""
-        from node n where {Oversight.IsAssessed} and n.id <> {sector} and n.id in (
-            with recursive line (id) as (
-                select id from node where id = {sector}
-                union
-                select c.id from line join node c on c.sector_parent = line.id or (c.parent = line.id and c.sector_parent is null) where c.dissolved_at is null)
-            select id from line)
-        """;
+    internal static Sql Attached(string sector) =>
+        $"""
+            from node n where {Oversight.IsAssessed} and n.id <> {sector} and n.id in (
+                with recursive line (id) as (
+                    select id from node where id = {sector}
+                    union
+                    select c.id from line join node c on c.sector_parent = line.id
+                        or (c.parent = line.id and c.sector_parent is null) where c.dissolved_at is null)
+                select id from line)
+            """;
 
     private static Refusal? Ask(Actor by, NodeRow? office) =>
-        office is null ? Rights.AskPolicy(by) : DeskScope.NodesOf(by).Contains(office.Id) ? null : RightRefusals.PersonnelOnly;
+        office is null ? Rights.AskPolicy(by)
+        : DeskScope.NodesOf(by).Contains(office.Id) ? null
+        : RightRefusals.PersonnelOnly;
 
     private async Task<Refusal?> AskNamed(string sector, string[] named) =>
-        named.Length > Paging.Most || named.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
-        || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length ? AssessmentRefusals.SchemeNamed : null;
+        named.Length > Paging.Most
+        || named.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
+        || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length
+            ? AssessmentRefusals.SchemeNamed
+            : null;
 
     private async Task<Scheme[]> Versions(string sector) =>
-    [
-        .. (await database.Query<string>($"select body from assessment_scheme where sector = {sector} order by version desc")).Select(static it => JsonSerializer.Deserialize<Scheme>(it)!),
-        .. sector == Territorial ? [Scheme.Default] : Array.Empty<Scheme>(),
-    ];
+        [
+            .. (
+                await database.Query<string>(
+                    $"select body from assessment_scheme where sector = {sector} order by version desc"
+                )
+            ).Select(static it => JsonSerializer.Deserialize<Scheme>(it)!),
+            .. sector == Territorial ? [Scheme.Default] : Array.Empty<Scheme>(),
+        ];
 }

@@ -25,8 +25,13 @@ public sealed record Judgement(long Version, int Score, string Fact, string? ByN
 public sealed record CriterionScore(string Name, int Weight, Counted[] Figures, Judgement? Judgement)
 {
     /// <summary>Tenths of a point. Null where it is neither measured nor judged: then it leaves the base.</summary>
-    public int? Tenths => Figures.Length == 0 ? Judgement?.Score * 10
-        : Score.Divide(Figures.Sum(static it => Math.Min(it.Numerator, it.Denominator)) * 1_000, Figures.Sum(static it => it.Denominator));
+    public int? Tenths =>
+        Figures.Length == 0
+            ? Judgement?.Score * 10
+            : Score.Divide(
+                Figures.Sum(static it => Math.Min(it.Numerator, it.Denominator)) * 1_000,
+                Figures.Sum(static it => it.Denominator)
+            );
 }
 
 /// <summary>An organisation's score in one half-year: earned ÷ base.</summary>
@@ -43,5 +48,6 @@ public sealed record Score(CriterionScore[] Criteria)
     private long Weighted => Criteria.Sum(static it => (long)it.Weight * (it.Tenths ?? 0));
 
     /// <summary>Half up.</summary>
-    internal static int? Divide(long numerator, long denominator) => denominator <= 0 ? null : (int)(((2 * numerator) + denominator) / (2 * denominator));
+    internal static int? Divide(long numerator, long denominator) =>
+        denominator <= 0 ? null : (int)(((2 * numerator) + denominator) / (2 * denominator));
 }

@@ -5,66 +5,122 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>Attestations for banks. The contact and the secretary consent to each, and either of them can revoke it.</summary>
+/// <summary>
+/// Attestations for banks. The contact and the secretary consent to each, and either of them can revoke it.
+/// </summary>
 public sealed class AttestationService(
-    CommandRunner commands, HubDatabase database, AttestationQueries queries, ContactService contacts, EnterpriseRegistry registry, Parties parties, Partners signer, RestoreHold hold) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    AttestationQueries queries,
+    ContactService contacts,
+    EnterpriseRegistry registry,
+    Parties parties,
+    Partners signer,
+    RestoreHold hold
+) : IFeature
 {
     private const int DaysMost = 90;
+
     /// <summary>How long the first consent waits for the second.</summary>
     private const int WaitingDays = 30;
     private const int WaitingMost = 5;
 
-    public Task<Refusal?> Ask(AskAttestation asked) => contacts.Run(asked, asked.RequestId, "ask-attestation", (contact, now) =>
-        Ask(asked, contact.Enterprise, contact.Node, contact.Path, contact.Id, null, now));
+    public Task<Refusal?> Ask(AskAttestation asked) =>
+        contacts.Run(asked, asked.RequestId, "ask-attestation", (contact, now) =>
+            Ask(asked, contact.Enterprise, contact.Node, contact.Path, contact.Id, null, now)
+        );
 
-    public Task<Refusal?> Ask(Actor by, AskAttestation asked) => commands.Run(by.Member, asked.RequestId, $"ask-attestation {asked.Enterprise}", async now =>
-        await registry.One(asked.Enterprise) is not { } enterprise ? Rulebook.NotFound
-        : await AskSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
-        : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-        : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
-        : await Ask(asked, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
+    public Task<Refusal?> Ask(Actor by, AskAttestation asked) =>
+        commands.Run(by.Member, asked.RequestId, $"ask-attestation {asked.Enterprise}", async now => await registry.One(
+                asked.Enterprise
+            )
+                is not { } enterprise
+                ? Rulebook.NotFound
+            : await AskSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
+            : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+            : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
+            : await Ask(asked, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
 
     /// <param name="by">Null for the contact, who is known by the link.</param>
-    public Task<Refusal?> Consent(Actor? by, string id, AttestationStep asked) => AsParty(by, id, asked, "consent", async (it, party, who, now) =>
-    {
-        var missing = it.Missing(await parties.Secretaries(it.Path, now));
-        if (it.StateAt(now) != AttestationState.Waiting || !missing.Contains(party))
+    public Task<Refusal?> Consent(Actor? by, string id, AttestationStep asked) =>
+        AsParty(by, id, asked, "consent", async (it, party, who, now) =>
         {
-            return AttestationRefusals.Answered;
-        }
+            var missing = it.Missing(await parties.Secretaries(it.Path, now));
+            if (it.StateAt(now) != AttestationState.Waiting || !missing.Contains(party))
+            {
+                return AttestationRefusals.Answered;
+            }
 
-        var (contact, secretary) = party == AttestationParty.Contact ? (who, it.Secretary) : (it.Contact, who);
-        var changes = new Changes().Audit(AttestationActions.Consent, it.Node, id).Must($"""
-            update attestation set contact = {contact}, secretary = {secretary}
-            where id = {id} and issued_at is null and revoked_at is null and coalesce(contact, '') = {it.Contact ?? ""} and coalesce(secretary, '') = {it.Secretary ?? ""}
-            """);
-        return missing.Length > 1 ? changes : changes.Then(await Issue(it, now));
-    });
+            var (contact, secretary) = party == AttestationParty.Contact ? (who, it.Secretary) : (it.Contact, who);
+            var changes = new Changes()
+                .Audit(AttestationActions.Consent, it.Node, id)
+                .Must(
+                    $"""
+                    update attestation set contact = {contact}, secretary = {secretary}
+                    where id = {id} and issued_at is null and revoked_at is null and coalesce(contact, '') = {it.Contact
+                        ?? ""} and coalesce(secretary, '') = {it.Secretary ?? ""}
+                    """
+                );
+            return missing.Length > 1 ? changes : changes.Then(await Issue(it, now));
+        });
 
     /// <summary>Before it is issued, this refuses or takes back a consent.</summary>
-    public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep asked) => AsParty(by, id, asked, "revoke", (it, party, _, now) => Task.FromResult(
-        it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting) ? AttestationRefusals.Answered
-        : (party == AttestationParty.Contact && it.Secretary is { } secretary ? Parties.Call(secretary, id, now) : new Changes())
-            .Audit(AttestationActions.Revoke, it.Node, id)
-            .Must($"update attestation set revoked_by = {party}, revoked_at = {now} where id = {id} and revoked_at is null")));
+    public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep asked) =>
+        AsParty(by, id, asked, "revoke", (it, party, _, now) =>
+            Task.FromResult(
+                it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting)
+                    ? AttestationRefusals.Answered
+                    : (
+                        party == AttestationParty.Contact && it.Secretary is { } secretary
+                            ? Parties.Call(secretary, id, now)
+                            : new Changes()
+                    )
+                        .Audit(AttestationActions.Revoke, it.Node, id)
+                        .Must(
+                            $"update attestation set revoked_by = {party}, revoked_at = {now} where id = {id} and revoked_at is null"
+                        )
+            )
+        );
 
-    private async Task<Changes> Ask(AskAttestation asked, string enterprise, string node, string path, string? contact, string? secretary, DateTimeOffset now)
+    private async Task<Changes> Ask(
+        AskAttestation asked,
+        string enterprise,
+        string node,
+        string path,
+        string? contact,
+        string? secretary,
+        DateTimeOffset now
+    )
     {
-        if (Typed.Line(asked.Bank, Typed.NameMost) is not { } bank || Typed.Line(asked.Purpose) is not { } purpose || asked.Days is < 1 or > DaysMost)
+        if (
+            Typed.Line(asked.Bank, Typed.NameMost) is not { } bank
+            || Typed.Line(asked.Purpose) is not { } purpose
+            || asked.Days is < 1 or > DaysMost
+        )
         {
             return AttestationRefusals.Fields;
         }
 
         var id = Ids.New("at-");
-        Sql waiting = $"select count(*) from attestation where enterprise = {enterprise} and node = {node} and issued_at is null and revoked_at is null and until > {now}";
+        Sql waiting =
+            $"select count(*) from attestation where enterprise = {enterprise} and node = {node} and issued_at is null and revoked_at is null and until > {now}";
         Sql same = $"{waiting} and bank = {bank} and purpose = {purpose}";
-        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= WaitingMost ? AttestationRefusals.Waiting
-            : Parties.Tell(await parties.Secretaries(path, now), id).Audit(AttestationActions.Ask, node, id)
-                .Must($"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {WaitingMost}")
-                .Must($"""
+        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= WaitingMost
+            ? AttestationRefusals.Waiting
+            : Parties
+                .Tell(await parties.Secretaries(path, now), id)
+                .Audit(AttestationActions.Ask, node, id)
+                .Must(
+                    $"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {WaitingMost}"
+                )
+                .Must(
+                    $"""
                     insert into attestation (id, enterprise, node, bank, purpose, days, at, contact, secretary, until)
-                    values ({id}, {enterprise}, {node}, {bank}, {purpose}, {asked.Days}, {now}, {contact}, {secretary}, {now.AddDays(WaitingDays)})
-                    """);
+                    values ({id}, {enterprise}, {node}, {bank}, {purpose}, {asked.Days}, {now}, {contact}, {secretary}, {now.AddDays(
+                        WaitingDays
+                    )})
+                    """
+                );
     }
 
     /// <summary>A test copy has the real system's key, so it signs nothing.</summary>
@@ -76,27 +132,50 @@ public sealed class AttestationService(
         }
 
         var (link, until) = (Ids.New(""), now.AddDays(it.Days));
-        var statement = JsonSerializer.Serialize(new AttestedStatement(it.Id, it.Bank, it.Purpose, await queries.Facts(it.Enterprise), now, until), AttestationQueries.Json);
-        return new Changes().Must($"""
-            update attestation set secret = {link}, link = {PersonalLink.Hash(link)}, statement = {statement}, signature = {await signer.Sign(statement)}, issued_at = {now}, until = {until}
-            where id = {it.Id} and exists (select 1 from enterprise_contact c where c.id = attestation.contact and c.ended_at is null)
-            """);
+        var statement = JsonSerializer.Serialize(
+            new AttestedStatement(it.Id, it.Bank, it.Purpose, await queries.Facts(it.Enterprise), now, until),
+            AttestationQueries.Json
+        );
+        return new Changes().Must(
+            $"""
+            update attestation set secret = {link}, link = {PersonalLink.Hash(
+                link
+            )}, statement = {statement}, signature = {await signer.Sign(statement)}, issued_at = {now}, until = {until}
+            where id = {it.Id} and exists (select 1 from enterprise_contact c where c.id = attestation.contact
+                and c.ended_at is null)
+            """
+        );
     }
 
-    private Task<Refusal?> AsParty(Actor? by, string id, AttestationStep asked, string step, Func<Attestation, AttestationParty, string, DateTimeOffset, Task<Changes>> decide)
+    private Task<Refusal?> AsParty(
+        Actor? by,
+        string id,
+        AttestationStep asked,
+        string step,
+        Func<Attestation, AttestationParty, string, DateTimeOffset, Task<Changes>> decide
+    )
     {
         async Task<Changes> Told(Attestation it, AttestationParty party, string who, DateTimeOffset now) =>
-            Parties.Tell(await parties.Secretaries(it.Path, now), id).TellDesk(it.Node).Then(await decide(it, party, who, now));
+            Parties
+                .Tell(await parties.Secretaries(it.Path, now), id)
+                .TellDesk(it.Node)
+                .Then(await decide(it, party, who, now));
 
         return by is null
             ? contacts.Run(asked, asked.RequestId, $"{step} {id}", async (contact, now) =>
-                await queries.Where($"a.id = {id} and a.enterprise = {contact.Enterprise}") is [var it] ? await Told(it, AttestationParty.Contact, contact.Id, now) : Rulebook.NotFound)
-            : commands.Run(by.Member, asked.RequestId, $"{step} {id}", async now =>
-                await queries.Where($"a.id = {id}") is not [var it] ? Rulebook.NotFound
+                await queries.Where($"a.id = {id} and a.enterprise = {contact.Enterprise}") is [var it]
+                    ? await Told(it, AttestationParty.Contact, contact.Id, now)
+                    : Rulebook.NotFound
+            )
+            : commands.Run(by.Member, asked.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
+                    is not [var it]
+                    ? Rulebook.NotFound
                 : await AskSecretary(by, it.Path, now) is { } refusal ? refusal
                 : await Told(it, AttestationParty.Secretary, by.Member, now));
     }
 
     private async Task<Refusal?> AskSecretary(Actor by, string path, DateTimeOffset now) =>
-        Rights.AskPersonnel(by, path) is not null ? Rulebook.NotFound : (await parties.Secretaries(path, now)).Contains(by.Member) ? null : AttestationRefusals.Secretary;
+        Rights.AskPersonnel(by, path) is not null ? Rulebook.NotFound
+        : (await parties.Secretaries(path, now)).Contains(by.Member) ? null
+        : AttestationRefusals.Secretary;
 }

@@ -22,7 +22,16 @@ public sealed record HeldKind(GatheringType Type, int Count);
 /// <summary>What a bulletin says by itself.</summary>
 /// <param name="Decisions">Those of the committee that it has published.</param>
 /// <param name="Results">Titles of the confirmed results.</param>
-public sealed record BulletinFacts(DateTimeOffset AsOf, HeldKind[] Held, BulletinFigure[] Figures, string[] Decisions, string[] Results, int Admitted, int Came, int Left);
+public sealed record BulletinFacts(
+    DateTimeOffset AsOf,
+    HeldKind[] Held,
+    BulletinFigure[] Figures,
+    string[] Decisions,
+    string[] Results,
+    int Admitted,
+    int Came,
+    int Left
+);
 
 /// <summary>A <see cref="Ratio"/> that can be read back.</summary>
 public sealed record BulletinFigure(string Definition, long Numerator, long Denominator, int? Tenths);
@@ -35,8 +44,19 @@ public sealed record BulletinName([property: JsonIgnore] string Member, string N
 /// <param name="Names">Only for those who may write it.</param>
 /// <param name="Mine">The reader's own name, if it stands there.</param>
 public sealed record BulletinView(
-    string Id, string Node, string NodeName, string Period, string Title, string Words, BulletinFacts Facts, long Version, DateTimeOffset? PublishedAt, bool MayWrite, BulletinName[] Names,
-    BulletinName? Mine);
+    string Id,
+    string Node,
+    string NodeName,
+    string Period,
+    string Title,
+    string Words,
+    BulletinFacts Facts,
+    long Version,
+    DateTimeOffset? PublishedAt,
+    bool MayWrite,
+    BulletinName[] Names,
+    BulletinName? Mine
+);
 
 public sealed record BulletinList(BulletinLine[] Lines, bool More);
 
@@ -46,7 +66,17 @@ public sealed record Naming(string Id, string Title, string NodeName, bool? Agre
 
 [method: ExplicitConstructor]
 internal sealed record BulletinRow(
-    string Id, string Node, string NodeName, string Path, string Period, string Title, string Words, string? Facts, long Version, DateTimeOffset? PublishedAt);
+    string Id,
+    string Node,
+    string NodeName,
+    string Path,
+    string Period,
+    string Title,
+    string Words,
+    string? Facts,
+    long Version,
+    DateTimeOffset? PublishedAt
+);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
 public static class BulletinActions

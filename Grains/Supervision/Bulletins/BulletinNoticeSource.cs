@@ -6,7 +6,11 @@ public sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var namings = await bulletins.Namings(request.Member);
-        return namings.Where(naming => naming.Agreed is null && naming.At > request.Since).Select(static naming =>
-                new NoticeView(NoticeKind.Naming, naming.Id, "", naming.NodeName, naming.At) { Title = naming.Title });
+        return namings
+            .Where(naming => naming.Agreed is null && naming.At > request.Since)
+            .Select(static naming => new NoticeView(NoticeKind.Naming, naming.Id, "", naming.NodeName, naming.At)
+            {
+                Title = naming.Title,
+            });
     }
 }

@@ -9,5 +9,6 @@ public sealed class BulletinNoticeTarget : IFeature, INoticeTarget
 
     public IEnumerable<NoticeCondition> Conditions => [new(Kind, static _ => NamingWaits)];
 
-    private static Sql NamingWaits => $"exists (select 1 from bulletin_name n where n.member = i.member and n.agreed is null)";
+    private static Sql NamingWaits =>
+        $"exists (select 1 from bulletin_name n where n.member = i.member and n.agreed is null)";
 }

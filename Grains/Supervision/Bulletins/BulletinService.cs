@@ -4,95 +4,157 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>党务公开: drafted from facts, with an officer's words. Nobody waits for a consent: until it is given, the name is left out.</summary>
+/// <summary>
+/// 党务公开: drafted from facts, with an officer's words. Nobody waits for a consent: until it is given, the name is left
+/// out.
+/// </summary>
 public sealed class BulletinService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, BulletinQueries bulletins, HubCalendar calendar) : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    BulletinQueries bulletins,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     public const string Notice = "bulletin";
     private const int TitleMost = 100;
 
-    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin asked) => commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
-    {
-        if (await organisation.Node(id, default) is not { Kind: not NodeKind.Group } node || !BulletinQueries.MayWrite(by, node.Path))
+    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await organisation.Node(id, default) is not { Kind: not NodeKind.Group } node
+                || !BulletinQueries.MayWrite(by, node.Path)
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (Period.Parse(asked.Period) is not { } period || period.First > calendar.DateOf(now))
+            if (Period.Parse(asked.Period) is not { } period || period.First > calendar.DateOf(now))
+            {
+                return Rulebook.Invalid;
+            }
+
+            var (bulletin, title) = (Ids.New("bu-"), $"{node.Name}{NameOf(period)}党务公开");
+            Sql open =
+                $"select id from bulletin where node = {id} and period = {period.Id} and published_at is null and withdrawn_at is null";
+            return await database.First<string>(open) is { } known
+                ? new Changes().Answer(known)
+                : new Changes()
+                    .Answer(bulletin)
+                    .Must(
+                        $"""
+                        insert into bulletin (id, node, period, title, words, version, edited_at)
+                        select {bulletin}, {id}, {period.Id}, {title}, '', 1, {now} where not exists ({open})
+                        """
+                    );
+        });
+
+    public Task<Refusal?> Write(Actor by, string id, WriteBulletin asked) =>
+        commands.Run(by.Member, asked.RequestId, $"write {id} {asked.Version} {asked.Publish}", async now =>
         {
-            return Rulebook.Invalid;
-        }
+            if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (bulletin, title) = (Ids.New("bu-"), $"{node.Name}{NameOf(period)}党务公开");
-        Sql open = $"select id from bulletin where node = {id} and period = {period.Id} and published_at is null and withdrawn_at is null";
-        return await database.First<string>(open) is { } known ? new Changes().Answer(known) : new Changes().Answer(bulletin).Must($"""
-            insert into bulletin (id, node, period, title, words, version, edited_at)
-            select {bulletin}, {id}, {period.Id}, {title}, '', 1, {now} where not exists ({open})
-            """);
-    });
+            var (title, words) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Words, lines: true));
+            // The title goes into lists, where no consent could be taken back.
+            var refusal =
+                row.PublishedAt is not null ? BulletinRefusals.Published
+                : row.Version != asked.Version ? BulletinRefusals.Changed
+                : PlainText.CodePoints(title) is 0 or > TitleMost
+                || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not []
+                    ? BulletinRefusals.Title
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-    public Task<Refusal?> Write(Actor by, string id, WriteBulletin asked) => commands.Run(by.Member, asked.RequestId, $"write {id} {asked.Version} {asked.Publish}", async now =>
-    {
-        if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path))
-        {
-            return Rulebook.NotFound;
-        }
-
-        var (title, words) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Words, lines: true));
-        // The title goes into lists, where no consent could be taken back.
-        var refusal = row.PublishedAt is not null ? BulletinRefusals.Published
-            : row.Version != asked.Version ? BulletinRefusals.Changed
-            : PlainText.CodePoints(title) is 0 or > TitleMost || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not [] ? BulletinRefusals.Title
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var facts = await bulletins.Facts(row);
-        var changes = (await AskForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now))
-            .Must($"update bulletin set title = {title}, words = {words}, version = version + 1, edited_at = {now} where id = {id} and version = {row.Version} and withdrawn_at is null");
-        return !asked.Publish ? changes : Told(changes, row).TouchDuties(row.Node).Audit(BulletinActions.Publish, row.Node, id)
-            .Must($"update bulletin set published_at = {now}, facts = {JsonSerializer.Serialize(facts)} where id = {id}");
-    });
+            var facts = await bulletins.Facts(row);
+            var changes = (await AskForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now)).Must(
+                $"update bulletin set title = {title}, words = {words}, version = version + 1, edited_at = {now} where id = {id} and version = {row.Version} and withdrawn_at is null"
+            );
+            return !asked.Publish
+                ? changes
+                : Told(changes, row)
+                    .TouchDuties(row.Node)
+                    .Audit(BulletinActions.Publish, row.Node, id)
+                    .Must(
+                        $"update bulletin set published_at = {now}, facts = {JsonSerializer.Serialize(facts)} where id = {id}"
+                    );
+        });
 
     /// <summary>Discards a draft, or takes a published bulletin back.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawBulletin asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
-        await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path) ? Rulebook.NotFound
-        : Told(new Changes(), row).TouchDuties(row.Node, calendar.DateOf(row.PublishedAt ?? now).Year).Audit(BulletinActions.Withdraw, row.Node, id).May($"delete from bulletin_name where bulletin = {id}")
-            .Must($"update bulletin set withdrawn_at = {now}, words = '', facts = null where id = {id} and withdrawn_at is null"));
+    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawBulletin asked) =>
+        commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
+            await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path)
+                ? Rulebook.NotFound
+                : Told(new Changes(), row)
+                    .TouchDuties(row.Node, calendar.DateOf(row.PublishedAt ?? now).Year)
+                    .Audit(BulletinActions.Withdraw, row.Node, id)
+                    .May($"delete from bulletin_name where bulletin = {id}")
+                    .Must(
+                        $"update bulletin set withdrawn_at = {now}, words = '', facts = null where id = {id} and withdrawn_at is null"
+                    )
+        );
 
     public async Task<Refusal?> Agree(Actor by, string id, AgreeToName asked) =>
-        await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != by.Member) ? Rulebook.NotFound
-        : await commands.Run(Told(new Changes(), row).Tell(by.Member, Notice, id).May($"update bulletin_name set agreed = {asked.Agreed} where bulletin = {id} and member = {by.Member}"), by.Member);
+        await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != by.Member)
+            ? Rulebook.NotFound
+            : await commands.Run(
+                Told(new Changes(), row)
+                    .Tell(by.Member, Notice, id)
+                    .May(
+                        $"update bulletin_name set agreed = {asked.Agreed} where bulletin = {id} and member = {by.Member}"
+                    ),
+                by.Member
+            );
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update bulletin set node = {into} where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"update bulletin set node = {into} where node = {node}");
 
     /// <param name="isRewritten">Who agreed to other words is asked again.</param>
     private async Task<Changes> AskForNames(BulletinRow row, string text, bool isRewritten, DateTimeOffset now)
     {
         var (named, before) = (await bulletins.Named(row.Path, text), await bulletins.Names(row.Id));
-        var changes = before.ExceptBy(named.Select(static it => it.Member), static it => it.Member)
-            .Aggregate(new Changes(), (all, gone) => all.May($"delete from bulletin_name where bulletin = {row.Id} and member = {gone.Member}"));
-        foreach (var person in named.Where(it => before.FirstOrDefault(one => one.Member == it.Member) is not { } known || (isRewritten && known.Agreed == true)))
+        var changes = before
+            .ExceptBy(named.Select(static it => it.Member), static it => it.Member)
+            .Aggregate(new Changes(), (all, gone) =>
+                all.May($"delete from bulletin_name where bulletin = {row.Id} and member = {gone.Member}")
+            );
+        foreach (
+            var person in named.Where(it =>
+                before.FirstOrDefault(one => one.Member == it.Member) is not { } known
+                || (isRewritten && known.Agreed == true)
+            )
+        )
         {
             changes.Tell(person.Member, Notice, row.Id);
-            changes.May(new Word(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line).May($"""
-                insert into bulletin_name (bulletin, member, name, at) values ({row.Id}, {person.Member}, {person.Name}, {now})
-                on conflict (bulletin, member) do update set agreed = null, at = excluded.at
-                """);
+            changes
+                .May(new Word(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line)
+                .May(
+                    $"""
+                    insert into bulletin_name (bulletin, member, name, at)
+                        values ({row.Id}, {person.Member}, {person.Name}, {now})
+                    on conflict (bulletin, member) do update set agreed = null, at = excluded.at
+                    """
+                );
         }
 
         return changes;
     }
 
-    private static Changes Told(Changes changes, BulletinRow row) => changes.TellDesk(row.Node).TellPage(row.Node, Notice, row.Id);
+    private static Changes Told(Changes changes, BulletinRow row) =>
+        changes.TellDesk(row.Node).TellPage(row.Node, Notice, row.Id);
 
-    private static string NameOf(Period period) => period.Cycle switch
-    {
-        Cycle.Month => $"{period.First.Year}年{period.First.Month}月",
-        Cycle.Quarter => $"{period.First.Year}年第{"一二三四"[period.First.Month / 3]}季度",
-        Cycle.HalfYear => $"{period.First.Year}年{"上下"[period.First.Month / 7]}半年",
-        _ => $"{period.First.Year}年",
-    };
+    private static string NameOf(Period period) =>
+        period.Cycle switch
+        {
+            Cycle.Month => $"{period.First.Year}年{period.First.Month}月",
+            Cycle.Quarter => $"{period.First.Year}年第{"一二三四"[period.First.Month / 3]}季度",
+            Cycle.HalfYear => $"{period.First.Year}年{"上下"[period.First.Month / 7]}半年",
+            _ => $"{period.First.Year}年",
+        };
 }

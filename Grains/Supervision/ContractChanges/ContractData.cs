@@ -4,7 +4,14 @@ public sealed class ContractData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [ContractFilings];
 
-    private static MyDataPart ContractFilings => new("contractFilings", "劳动合同变动备案", ["contract_filing"], """
-        select kind, effective_on, text, at, late, state, answer, answered_at from contract_filing where member = @Member order by at
-        """);
+    private static MyDataPart ContractFilings =>
+        new(
+            "contractFilings",
+            "劳动合同变动备案",
+            ["contract_filing"],
+            """
+            select kind, effective_on, text, at, late, state, answer, answered_at from contract_filing
+                where member = @Member order by at
+            """
+        );
 }

@@ -4,10 +4,20 @@ using Dapper;
 namespace Grains.Supervision;
 
 /// <summary>变更, 解除 and 终止. The names are stored; never rename one.</summary>
-public enum ContractKind { Change, Dismissal, Expiry }
+public enum ContractKind
+{
+    Change,
+    Dismissal,
+    Expiry,
+}
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ContractState { Open, Acknowledged, Objected }
+public enum ContractState
+{
+    Open,
+    Acknowledged,
+    Objected,
+}
 
 /// <summary>What is to happen to a contract, and on which day.</summary>
 public sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, string? Text);
@@ -16,7 +26,8 @@ public sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, s
 public sealed record FileOwnContract(string? RequestId, ContractChange? Change);
 
 /// <param name="Name">The employee. Without it, the secretary of the organisation that covers the enterprise.</param>
-public sealed record FileContract(string? RequestId, string? Link, [Optional] string? Name, ContractChange? Change) : ByLink(Link);
+public sealed record FileContract(string? RequestId, string? Link, [Optional] string? Name, ContractChange? Change)
+    : ByLink(Link);
 
 /// <param name="Text">Required for an objection.</param>
 public sealed record AnswerContract(string? RequestId, [property: JsonRequired] bool Objects, [Optional] string? Text);
@@ -25,19 +36,56 @@ public sealed record AnswerContract(string? RequestId, [property: JsonRequired] 
 /// <param name="Named">The name that the contact typed.</param>
 /// <param name="Late">It was filed on or after the day on which the change takes effect.</param>
 public sealed record ContractFiling(
-    string Id, string Named, ContractKind Kind, DateOnly EffectiveOn, string Text, DateTimeOffset At, bool Late, DateTimeOffset DueAt, ContractState State, string Answer,
-    DateTimeOffset? AnsweredAt);
+    string Id,
+    string Named,
+    ContractKind Kind,
+    DateOnly EffectiveOn,
+    string Text,
+    DateTimeOffset At,
+    bool Late,
+    DateTimeOffset DueAt,
+    ContractState State,
+    string Answer,
+    DateTimeOffset? AnsweredAt
+);
 
 /// <summary>A filing as the secretary and the level above read it.</summary>
 /// <param name="Secretary">Absent where the enterprise named somebody who is not its secretary.</param>
 /// <param name="Enterprise">Absent, like <paramref name="Contact"/>, where the secretary filed.</param>
 public sealed record ContractLine(
-    ContractFiling Filing, [property: JsonIgnore] string? Member, string? Secretary, string NodeName, string? Enterprise, string? Contact, string? AnsweredBy, bool IsOwn, bool MayAnswer);
+    ContractFiling Filing,
+    [property: JsonIgnore] string? Member,
+    string? Secretary,
+    string NodeName,
+    string? Enterprise,
+    string? Contact,
+    string? AnsweredBy,
+    bool IsOwn,
+    bool MayAnswer
+);
 
 [method: ExplicitConstructor]
 internal sealed record ContractRow(
-    string Id, string Named, ContractKind Kind, DateOnly EffectiveOn, string Text, DateTimeOffset At, bool Late, DateTimeOffset DueAt, ContractState State, string Answer,
-    DateTimeOffset? AnsweredAt, string? Member, string? Secretary, string Node, string NodeName, string Path, string? Enterprise, string? Contact, string? AnsweredBy)
+    string Id,
+    string Named,
+    ContractKind Kind,
+    DateOnly EffectiveOn,
+    string Text,
+    DateTimeOffset At,
+    bool Late,
+    DateTimeOffset DueAt,
+    ContractState State,
+    string Answer,
+    DateTimeOffset? AnsweredAt,
+    string? Member,
+    string? Secretary,
+    string Node,
+    string NodeName,
+    string Path,
+    string? Enterprise,
+    string? Contact,
+    string? AnsweredBy
+)
 {
     public ContractFiling Filing => new(Id, Named, Kind, EffectiveOn, Text, At, Late, DueAt, State, Answer, AnsweredAt);
 }

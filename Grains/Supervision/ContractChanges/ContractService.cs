@@ -4,71 +4,152 @@ using Storage.Queries;
 
 namespace Grains.Supervision;
 
-/// <summary>Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.</summary>
+/// <summary>
+/// Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.
+/// </summary>
 public sealed class ContractService(
-    CommandRunner commands, HubDatabase database, ContactService contacts, ContactPolicies policies, Parties parties, WorkingDays workingDays) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+    CommandRunner commands,
+    HubDatabase database,
+    ContactService contacts,
+    ContactPolicies policies,
+    Parties parties,
+    WorkingDays workingDays
+) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     /// <summary>Unanswered filings of one sender.</summary>
     private const int OpenMost = 5;
 
     /// <summary>Every name gets the same answer, so an employer cannot find out who holds a post.</summary>
-    public Task<Refusal?> File(FileContract asked) => contacts.Run(asked, asked.RequestId, "file-contract", async (contact, now) =>
-    {
-        if (Typed.Line(asked.Name, Typed.NameMost, required: false) is not { } named)
+    public Task<Refusal?> File(FileContract asked) =>
+        contacts.Run(asked, asked.RequestId, "file-contract", async (contact, now) =>
         {
-            return ContactRefusals.Name;
-        }
+            if (Typed.Line(asked.Name, Typed.NameMost, required: false) is not { } named)
+            {
+                return ContactRefusals.Name;
+            }
 
-        var (member, node, path) = await Secretary(contact, named, now) ?? (await Employee(contact, named), contact.Node, contact.Path);
-        var filed = await File(asked.Change, member, node, path, contact.Id, named, now);
-        return member is null ? filed : Parties.Call(member, node, now).Then(filed);
-    });
+            var (member, node, path) = await Secretary(contact, named, now)
+                ?? (await Employee(contact, named), contact.Node, contact.Path);
+            var filed = await File(asked.Change, member, node, path, contact.Id, named, now);
+            return member is null ? filed : Parties.Call(member, node, now).Then(filed);
+        });
 
-    public Task<Refusal?> File(Actor by, FileOwnContract asked) => commands.Run(by.Member, asked.RequestId, "file-contract", async now =>
-        OwnPost(by) is { } post ? await File(asked.Change, by.Member, post.Node, post.Path, null, "", now) : ContractRefusals.Secretary);
+    public Task<Refusal?> File(Actor by, FileOwnContract asked) =>
+        commands.Run(by.Member, asked.RequestId, "file-contract", async now =>
+            OwnPost(by) is { } post
+                ? await File(asked.Change, by.Member, post.Node, post.Path, null, "", now)
+                : ContractRefusals.Secretary
+        );
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerContract asked) => commands.Run(by.Member, asked.RequestId, $"answer-contract {id} {asked.Objects}", async now =>
-        await Read($"f.id = {id}") is not [var it] || !Sees(by, it) ? Rulebook.NotFound
-        : it.Member == by.Member ? ContractRefusals.Own
-        : it.State != ContractState.Open ? ContractRefusals.Answered
-        : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
-        : Parties.Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id).Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
-            .Audit(asked.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id).Must($"""
-                update contract_filing set state = {(asked.Objects ? ContractState.Objected : ContractState.Acknowledged)}, answer = {text}, answered_by = {by.Member}, answered_at = {now}
-                where id = {id} and state = 'Open'
-                """));
+    public Task<Refusal?> Answer(Actor by, string id, AnswerContract asked) =>
+        commands.Run(by.Member, asked.RequestId, $"answer-contract {id} {asked.Objects}", async now => await Read(
+                $"f.id = {id}"
+            )
+                is not [var it]
+            || !Sees(by, it)
+                ? Rulebook.NotFound
+            : it.Member == by.Member ? ContractRefusals.Own
+            : it.State != ContractState.Open ? ContractRefusals.Answered
+            : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
+            : Parties
+                .Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id)
+                .Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
+                .Audit(asked.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id)
+                .Must(
+                    $"""
+                    update contract_filing set state = {(
+                        asked.Objects ? ContractState.Objected : ContractState.Acknowledged
+                    )}, answer = {text}, answered_by = {by.Member}, answered_at = {now}
+                    where id = {id} and state = 'Open'
+                    """
+                ));
 
     /// <summary>The lowest post in the tree as which the member may file.</summary>
-    public static Office? OwnPost(Actor by) => by.Offices.Where(static it => it.Role == Role.Secretary && !OutsideTree.IsOutside(it.Path)).MaxBy(static it => it.Path.Length);
+    public static Office? OwnPost(Actor by) =>
+        by
+            .Offices.Where(static it => it.Role == Role.Secretary && !OutsideTree.IsOutside(it.Path))
+            .MaxBy(static it => it.Path.Length);
 
     /// <summary>The reader's own, and those of the organisations below. What waits comes first.</summary>
     public async Task<ContractLine[]> Of(Actor by, int skip, CancellationToken cancellation = default)
     {
         string[] own = [.. by.Offices.Where(it => !Parties.IsAbove(by, it.Path)).Select(static it => it.Node)];
-        return [.. (await Read($"f.member = {by.Member} or (({Parties.Kept(by)}) and not (n.id in {own}))", Paging.Default, skip, cancellation)).Select(it => new ContractLine(
-            it.Filing, it.Member, it.Secretary, it.NodeName, it.Enterprise, it.Contact, it.AnsweredBy, it.Member == by.Member, it.State == ContractState.Open && it.Member != by.Member))];
+        return
+        [
+            .. (
+                await Read(
+                    $"f.member = {by.Member} or (({Parties.Kept(by)}) and not (n.id in {own}))",
+                    Paging.Default,
+                    skip,
+                    cancellation
+                )
+            ).Select(it => new ContractLine(
+                it.Filing,
+                it.Member,
+                it.Secretary,
+                it.NodeName,
+                it.Enterprise,
+                it.Contact,
+                it.AnsweredBy,
+                it.Member == by.Member,
+                it.State == ContractState.Open && it.Member != by.Member
+            )),
+        ];
     }
 
     /// <summary>What this person has filed for the enterprise, also with an earlier link.</summary>
     public async Task<ContractFiling[]> Of(EnterpriseContact contact, CancellationToken cancellation = default) =>
-        [.. (await Read($"c.enterprise = {contact.Enterprise} and c.name = {contact.Name}", Paging.Default, 0, cancellation)).Select(static it => it.Filing)];
+        [
+            .. (
+                await Read(
+                    $"c.enterprise = {contact.Enterprise} and c.name = {contact.Name}",
+                    Paging.Default,
+                    0,
+                    cancellation
+                )
+            ).Select(static it => it.Filing),
+        ];
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await parties.NearestFor(officer, await Read($"f.state = 'Open' and ({Parties.Kept(officer)})", int.MaxValue, 0, cancellation), static it => (it.Path, it.Member), now))
-            .Select(static it => new Matter(MatterKind.Contract, it.Id, it.NodeName, it.At, it.DueAt));
+        (
+            await parties.NearestFor(
+                officer,
+                await Read($"f.state = 'Open' and ({Parties.Kept(officer)})", int.MaxValue, 0, cancellation),
+                static it => (it.Path, it.Member),
+                now
+            )
+        ).Select(static it => new Matter(MatterKind.Contract, it.Id, it.NodeName, it.At, it.DueAt));
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update contract_filing set node = {into} where node = {node}");
-
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"update contract_filing set node = {into} where node = {node}");
 
     Task IDeskDeadlines.Recount(WorkingDays calendar) =>
-        new StoredDeadline($"contract_filing", $"due_at", $"at", $"state = 'Open'").Recount(database, calendar, async at => (await policies.At(at)).AnswerDays);
+        new StoredDeadline($"contract_filing", $"due_at", $"at", $"state = 'Open'").Recount(
+            database,
+            calendar,
+            async at => (await policies.At(at)).AnswerDays
+        );
 
     private static bool Sees(Actor by, ContractRow it) => it.Member == by.Member || Parties.IsAbove(by, it.Path);
 
-    private async Task<Changes> File(ContractChange? change, string? member, string node, string path, string? contact, string named, DateTimeOffset now)
+    private async Task<Changes> File(
+        ContractChange? change,
+        string? member,
+        string node,
+        string path,
+        string? contact,
+        string named,
+        DateTimeOffset now
+    )
     {
         var (id, today) = (Ids.New("cf-"), workingDays.Calendar.DateOf(now));
-        if (change is not { Kind: { } kind, EffectiveOn: { } day } || !Enum.IsDefined(kind) || day < today.AddYears(-1) || day > today.AddYears(1) || Typed.Text(change.Text) is not { } text)
+        if (
+            change is not { Kind: { } kind, EffectiveOn: { } day }
+            || !Enum.IsDefined(kind)
+            || day < today.AddYears(-1)
+            || day > today.AddYears(1)
+            || Typed.Text(change.Text) is not { } text
+        )
         {
             return ContractRefusals.Fields;
         }
@@ -78,46 +159,92 @@ public sealed class ContractService(
         Sql same = $"{open} and kind = {kind} and effective_on = {day} and named = {named}";
         return await database.First<long>(same) > 0 ? ContractRefusals.Filed
             : await database.First<long>(open) >= OpenMost ? ContractRefusals.ContractsOpen
-            : Parties.Tell([member, .. await parties.Above(path, member, now)], id).Audit(ContractActions.File, node, id)
+            : Parties
+                .Tell([member, .. await parties.Above(path, member, now)], id)
+                .Audit(ContractActions.File, node, id)
                 .Must($"update node set name = name where id = {node} and ({same}) = 0 and ({open}) < {OpenMost}")
-                .Must($"""
-                    insert into contract_filing (id, node, member, named, contact, kind, effective_on, text, at, late, due_at, state)
-                    values ({id}, {node}, {member}, {named}, {contact}, {kind}, {day}, {text}, {now}, {day <= today}, {workingDays.EndOf(now, (await policies.At(now)).AnswerDays)}, 'Open')
-                    """);
+                .Must(
+                    $"""
+                    insert into contract_filing (id, node, member, named, contact, kind, effective_on, text, at, late,
+                        due_at, state)
+                    values ({id}, {node}, {member}, {named}, {contact}, {kind}, {day}, {text}, {now}, {day
+                        <= today}, {workingDays.EndOf(now, (await policies.At(now)).AnswerDays)}, 'Open')
+                    """
+                );
     }
 
     /// <summary>
     /// A secretary whom the enterprise employs: one it has declared, or one of its own organisation. The secretary of an
     /// organisation that it shares counts too, unless another enterprise has declared them.
     /// </summary>
-    private Task<(string? Member, string Node, string Path)?> Secretary(EnterpriseContact contact, string named, DateTimeOffset now) => database.First<(string?, string, string)?>($"""
-        with declared as (select member from enterprise_member where enterprise = {contact.Enterprise} and ended_at is null and member is not null),
-        posts as (
-            select o.member, o.node, o.role, o.ended_at, o.until from office o where o.member in (select member from declared)
-            union select o.member, o.node, o.role, o.ended_at, o.until from node n join office o on o.node = n.id
-                where {contact.Cover == UnitCover.Own} = 1 and n.path >= {contact.Path} and n.path < {Paths.End(contact.Path)}
-            union select o.member, o.node, o.role, o.ended_at, o.until from office o join node n on n.id = o.node
-                where n.id = {contact.Node} and n.kind in ('Branch', 'JointBranch') and not exists (
-                    select 1 from enterprise e join enterprise_member d on d.enterprise = e.id where e.node = n.id and e.state = 'Active' and d.ended_at is null and d.member = o.member))
-        select p.member, p.node, n.path from posts p join member m on m.id = p.member join node n on n.id = p.node
-        where p.role = 'Secretary' and p.ended_at is null and (p.until is null or p.until > {now}) and substr(p.node, 1, 2) = 'b-' and ({named} = '' or m.name = {named})
-        order by case when p.node = {contact.Node} then 0 else 1 end, n.path limit 1
-        """);
+    private Task<(string? Member, string Node, string Path)?> Secretary(
+        EnterpriseContact contact,
+        string named,
+        DateTimeOffset now
+    ) =>
+        database.First<(string?, string, string)?>(
+            $"""
+            with declared as (select member from enterprise_member where enterprise = {contact.Enterprise}
+                and ended_at is null and member is not null),
+            posts as (
+                select o.member, o.node, o.role, o.ended_at, o.until from office o where o.member in (select member
+                    from declared)
+                union select o.member, o.node, o.role, o.ended_at, o.until from node n join office o on o.node = n.id
+                    where {contact.Cover == UnitCover.Own} = 1 and n.path >= {contact.Path} and n.path < {Paths.End(
+                contact.Path
+            )}
+                union select o.member, o.node, o.role, o.ended_at, o.until from office o join node n on n.id = o.node
+                    where n.id = {contact.Node} and n.kind in ('Branch', 'JointBranch') and not exists (
+                        select 1 from enterprise e join enterprise_member d on d.enterprise = e.id where e.node = n.id
+                            and e.state = 'Active' and d.ended_at is null and d.member = o.member))
+            select p.member, p.node, n.path from posts p join member m on m.id = p.member join node n on n.id = p.node
+            where p.role = 'Secretary' and p.ended_at is null and (p.until is null or p.until > {now})
+                and substr(p.node, 1, 2) = 'b-' and ({named} = '' or m.name = {named})
+            order by case when p.node = {contact.Node} then 0 else 1 end, n.path limit 1
+            """
+        );
 
-    /// <summary>The member of this name whom the enterprise has declared or has in its own organisation. Of two namesakes, neither may read what is perhaps about the other.</summary>
-    private async Task<string?> Employee(EnterpriseContact contact, string named) => await database.Query<string>($"""
-        select m.id from enterprise_member d join member m on m.id = d.member where d.enterprise = {contact.Enterprise} and d.ended_at is null and m.name = {named}
-        union select m.id from node n join member m on m.node = n.id
-            where {contact.Cover == UnitCover.Own} = 1 and n.path >= {contact.Path} and n.path < {Paths.End(contact.Path)} and m.name = {named}
-        limit 2
-        """) is [var only] ? only : null;
+    /// <summary>
+    /// The member of this name whom the enterprise has declared or has in its own organisation. Of two namesakes,
+    /// neither may read what is perhaps about the other.
+    /// </summary>
+    private async Task<string?> Employee(EnterpriseContact contact, string named) =>
+        await database.Query<string>(
+            $"""
+            select m.id from enterprise_member d join member m on m.id = d.member
+                where d.enterprise = {contact.Enterprise} and d.ended_at is null and m.name = {named}
+            union select m.id from node n join member m on m.node = n.id
+                where {contact.Cover == UnitCover.Own} = 1 and n.path >= {contact.Path} and n.path < {Paths.End(
+                contact.Path
+            )} and m.name = {named}
+            limit 2
+            """
+        )
+            is [var only]
+            ? only
+            : null;
 
-    private Task<IReadOnlyList<ContractRow>> Read(Sql which, int count = 1, int skip = 0, CancellationToken cancellation = default) => database.Query<ContractRow>($"""
-        select f.id, f.named, f.kind, f.effective_on, f.text, f.at, f.late, f.due_at, f.state, f.answer, f.answered_at, f.member,
-            case when {ContractHold.OfSecretary} then m.name end as secretary,
-            n.id as node, n.name as node_name, n.path, e.name as enterprise, c.name as contact, a.name as answered_by
-        from contract_filing f join node n on n.id = f.node left join member m on m.id = f.member left join member a on a.id = f.answered_by
-        left join enterprise_contact c on c.id = f.contact left join enterprise e on e.id = c.enterprise
-        where {which} order by case when f.state = 'Open' then 0 else 1 end, f.at desc, f.id limit {count} offset {Math.Max(0, skip)}
-        """, cancellation);
+    private Task<IReadOnlyList<ContractRow>> Read(
+        Sql which,
+        int count = 1,
+        int skip = 0,
+        CancellationToken cancellation = default
+    ) =>
+        database.Query<ContractRow>(
+            $"""
+            select f.id, f.named, f.kind, f.effective_on, f.text, f.at, f.late, f.due_at, f.state, f.answer,
+                f.answered_at, f.member,
+                case when {ContractHold.OfSecretary} then m.name end as secretary,
+                n.id as node, n.name as node_name, n.path, e.name as enterprise, c.name as contact,
+                    a.name as answered_by
+            from contract_filing f join node n on n.id = f.node left join member m on m.id = f.member
+                left join member a on a.id = f.answered_by
+            left join enterprise_contact c on c.id = f.contact left join enterprise e on e.id = c.enterprise
+            where {which} order by case when f.state = 'Open' then 0 else 1 end, f.at desc, f.id limit {count} offset {Math.Max(
+                0,
+                skip
+            )}
+            """,
+            cancellation
+        );
 }

@@ -8,7 +8,13 @@ namespace Grains.Supervision;
 
 /// <summary>Sets a target. By who keeps the files of the node or of one above it.</summary>
 public sealed record SetTarget(
-    string? RequestId, string? Id, string? Measure, [property: JsonRequired] int Goal, [property: JsonRequired] DateOnly Until, string? Source);
+    string? RequestId,
+    string? Id,
+    string? Measure,
+    [property: JsonRequired] int Goal,
+    [property: JsonRequired] DateOnly Until,
+    string? Source
+);
 
 /// <summary>Drops a running target, with the reason. By who may set one.</summary>
 public sealed record DropTarget(string? RequestId, string? Id, string? Why);
@@ -17,7 +23,14 @@ public sealed record DropTarget(string? RequestId, string? Id, string? Why);
 /// <param name="Title">What it is an example of.</param>
 /// <param name="Reason">On what it was awarded: criteria and evidence.</param>
 /// <param name="Programme">The number of the approved programme. Needed where the title comes from outside the node's own enterprise.</param>
-public sealed record AwardUnit(string? RequestId, string? Id, string? Title, string? Reason, [property: JsonRequired] DateOnly Until, [Optional] string? Programme);
+public sealed record AwardUnit(
+    string? RequestId,
+    string? Id,
+    string? Title,
+    string? Reason,
+    [property: JsonRequired] DateOnly Until,
+    [Optional] string? Programme
+);
 
 /// <summary>Reviews a demonstration unit: it is kept until another day. By an officer above it.</summary>
 public sealed record ReviewUnit(string? RequestId, string? Id, string? Review, [property: JsonRequired] DateOnly Until);
@@ -32,11 +45,28 @@ public sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string
 /// <param name="Until">When it ends by itself, unless it is reviewed before.</param>
 [method: ExplicitConstructor]
 public sealed record Demonstration(
-    string Id, string Node, string NodeName, string Title, string Reason, long Since, long Until, long? ReviewedAt, string? Review, string Programme);
+    string Id,
+    string Node,
+    string NodeName,
+    string Title,
+    string Reason,
+    long Since,
+    long Until,
+    long? ReviewedAt,
+    string? Review,
+    string Programme
+);
 
 /// <summary>Demonstration units of a subtree: the latest with name, all of them counted. <c>mayAward</c>: the reader may make this node one.</summary>
 public sealed record DemonstrationList(
-    string Node, long AsOf, bool MayAward, long Total, Demonstration? Own, IReadOnlyList<Demonstration> Units, IReadOnlyList<DemonstrationCount> ByChild);
+    string Node,
+    long AsOf,
+    bool MayAward,
+    long Total,
+    Demonstration? Own,
+    IReadOnlyList<Demonstration> Units,
+    IReadOnlyList<DemonstrationCount> ByChild
+);
 
 /// <summary>How many run below a node right below.</summary>
 [method: ExplicitConstructor]
@@ -47,15 +77,24 @@ public sealed record DemonstrationCount(string Id, long Count);
 /// database holds by indexes. Figures come from the counts, which are at most a beat old.
 /// </summary>
 public sealed class CoverageService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, StatisticsService statistics, IGrainFactory grains,
-    DemonstrationRules demonstrations, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    StatisticsService statistics,
+    IGrainFactory grains,
+    DemonstrationRules demonstrations,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource
 {
     private const int GoalMost = 1_000;
     private const int TitleCodePoints = 60;
     private const int TextCodePoints = 200;
     private const int TargetYearsMost = 5;
+
     /// <summary>A demonstration unit is reviewed at least that often.</summary>
     private const int UnitYearsMost = 3;
+
     /// <summary>Targets that are measured at one turn of the clock; the others wait for the next.</summary>
     private const int MeasuredAtOnce = 200;
     private Task _measuring = Task.CompletedTask;
@@ -64,11 +103,15 @@ public sealed class CoverageService(
         Run(by, node, asked.RequestId, asked.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
         {
             var (today, source) = (calendar.DateOf(now), PlainText.Clean(asked.Source));
-            var taken = await database.First<string>($"""
-                select id from coverage_target where id = {asked.Id} or (node = {node} and measure = {asked.Measure} and next_at is not null)
+            var taken = await database.First<string>(
+                $"""
+                select id from coverage_target where id = {asked.Id} or (node = {node} and measure = {asked.Measure}
+                    and next_at is not null)
                 order by case when id = {asked.Id} then 0 else 1 end limit 1
-                """);
-            var refusal = taken == asked.Id ? Rulebook.Conflict
+                """
+            );
+            var refusal =
+                taken == asked.Id ? Rulebook.Conflict
                 : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? CoverageRefusals.Measure
                 : asked.Goal is < 1 or > GoalMost ? CoverageRefusals.Goal
                 : asked.Until <= today || asked.Until > today.AddYears(TargetYearsMost) ? CoverageRefusals.Period
@@ -81,11 +124,28 @@ public sealed class CoverageService(
             }
 
             await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).CatchUp();
-            return (await Ratios(place)).Ratios.FirstOrDefault(ratio => ratio.Definition.Id == asked.Measure) is { } figures
+            return
+                (await Ratios(place)).Ratios.FirstOrDefault(ratio => ratio.Definition.Id == asked.Measure)
+                    is { } figures
                 ? new Changes()
-                    .Must(Begun(new CoverageTarget(
-                        asked.Id!, node, asked.Measure!, asked.Goal, today, asked.Until, source, by.Member, now, figures.Numerator, figures.Denominator,
-                        Midnight(today.AddDays(1)))))
+                    .Must(
+                        Begun(
+                            new CoverageTarget(
+                                asked.Id!,
+                                node,
+                                asked.Measure!,
+                                asked.Goal,
+                                today,
+                                asked.Until,
+                                source,
+                                by.Member,
+                                now,
+                                figures.Numerator,
+                                figures.Denominator,
+                                Midnight(today.AddDays(1))
+                            )
+                        )
+                    )
                     .Must(Measured(new CoverageSample(asked.Id!, today, now, figures.Numerator, figures.Denominator)))
                 : CoverageRefusals.Empty;
         });
@@ -95,51 +155,98 @@ public sealed class CoverageService(
         {
             var why = PlainText.Clean(asked.Why);
             var runs = await database.First<long?>(
-                $"select case when next_at is null then 0 else 1 end from coverage_target where id = {asked.Id} and node = {node}");
+                $"select case when next_at is null then 0 else 1 end from coverage_target where id = {asked.Id} and node = {node}"
+            );
             return runs is null ? Rulebook.NotFound
                 : runs == 0 ? CoverageRefusals.Over
                 : PlainText.CodePoints(why) is 0 or > TextCodePoints ? CoverageRefusals.Text
-                : new Changes().Must($"""
+                : new Changes().Must(
+                    $"""
                     update coverage_target set next_at = null, dropped_by = {by.Member}, dropped_at = {now}, why = {why}
                     where id = {asked.Id} and next_at is not null
-                    """);
+                    """
+                );
         });
 
     public Task<Refusal?> Award(Actor by, string node, AwardUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
         {
-            var (title, reason, programme) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Reason), PlainText.Clean(asked.Programme));
-            var taken = await database.First<string>($"""
-                select id from demonstration where id = {asked.Id} or (node = {node} and ended_at is null and until > {now})
+            var (title, reason, programme) = (
+                PlainText.Clean(asked.Title),
+                PlainText.Clean(asked.Reason),
+                PlainText.Clean(asked.Programme)
+            );
+            var taken = await database.First<string>(
+                $"""
+                select id from demonstration where id = {asked.Id} or (node = {node} and ended_at is null
+                    and until > {now})
                 order by case when id = {asked.Id} then 0 else 1 end limit 1
-                """);
-            var refusal = taken == asked.Id ? Rulebook.Conflict
+                """
+            );
+            var refusal =
+                taken == asked.Id ? Rulebook.Conflict
                 : PlainText.CodePoints(title) is 0 or > TitleCodePoints ? CoverageRefusals.DemonstrationTitle
                 : PlainText.CodePoints(reason) is 0 or > TextCodePoints ? CoverageRefusals.Text
-                : AskUntil(asked.Until, now) ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
-                    ?? await demonstrations.AskMerit(node) ?? await demonstrations.AskProgramme(by, place, programme);
-            return refusal is not null ? refusal : new Changes()
-                // An award whose time is over makes room for the next.
-                .May($"update demonstration set ended_at = until, version = version + 1 where node = {node} and ended_at is null and until <= {now}")
-                .Must(Awarded(asked.Id!, node, title, reason, now, Midnight(asked.Until.AddDays(1)), by.Member, programme));
+                : AskUntil(asked.Until, now)
+                    ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
+                    ?? await demonstrations.AskMerit(node)
+                    ?? await demonstrations.AskProgramme(by, place, programme);
+            return refusal is not null
+                ? refusal
+                : new Changes()
+                    // An award whose time is over makes room for the next.
+                    .May(
+                        $"update demonstration set ended_at = until, version = version + 1 where node = {node} and ended_at is null and until <= {now}"
+                    )
+                    .Must(
+                        Awarded(
+                            asked.Id!,
+                            node,
+                            title,
+                            reason,
+                            now,
+                            Midnight(asked.Until.AddDays(1)),
+                            by.Member,
+                            programme
+                        )
+                    );
         });
 
     public Task<Refusal?> Review(Actor by, string node, ReviewUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) =>
-            (await AskRunning(node, asked.Id, asked.Review, now) ?? AskUntil(asked.Until, now) ?? await demonstrations.AskMerit(node)) is { } refusal ? refusal : new Changes().Must($"""
-                update demonstration set until = {Midnight(asked.Until.AddDays(1))}, reviewed_by = {by.Member}, reviewed_at = {now},
-                    review = {PlainText.Clean(asked.Review)}, version = version + 1
-                where id = {asked.Id} and ended_at is null and until > {now}
-                """));
+        Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
+                await AskRunning(node, asked.Id, asked.Review, now)
+                ?? AskUntil(asked.Until, now)
+                ?? await demonstrations.AskMerit(node)
+            )
+                is { } refusal
+                ? refusal
+                : new Changes().Must(
+                    $"""
+                    update demonstration set until = {Midnight(
+                        asked.Until.AddDays(1)
+                    )}, reviewed_by = {by.Member}, reviewed_at = {now},
+                        review = {PlainText.Clean(asked.Review)}, version = version + 1
+                    where id = {asked.Id} and ended_at is null and until > {now}
+                    """
+                ));
 
     public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
-            await AskRunning(node, asked.Id, asked.Why, now) is { } refusal ? refusal : new Changes().Must($"""
-                update demonstration set ended_by = {by.Member}, ended_at = {now}, why = {PlainText.Clean(asked.Why)}, version = version + 1
-                where id = {asked.Id} and ended_at is null and until > {now}
-                """));
+            await AskRunning(node, asked.Id, asked.Why, now) is { } refusal
+                ? refusal
+                : new Changes().Must(
+                    $"""
+                    update demonstration set ended_by = {by.Member}, ended_at = {now}, why = {PlainText.Clean(
+                        asked.Why
+                    )}, version = version + 1
+                    where id = {asked.Id} and ended_at is null and until > {now}
+                    """
+                )
+        );
 
-    /// <summary>Measures the targets that are due, soon after each midnight. The clock does not wait for the figures.</summary>
+    /// <summary>
+    /// Measures the targets that are due, soon after each midnight. The clock does not wait for the figures.
+    /// </summary>
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         if (_measuring.IsCompleted)
@@ -153,7 +260,9 @@ public sealed class CoverageService(
 
     internal async Task MeasureDue(DateTimeOffset now)
     {
-        var due = await database.Query<CoverageTarget>($"{Columns} where next_at <= {now} order by node, id limit {MeasuredAtOnce}");
+        var due = await database.Query<CoverageTarget>(
+            $"{Columns} where next_at <= {now} order by node, id limit {MeasuredAtOnce}"
+        );
         if (due.Count > 0)
         {
             await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).CatchUp();
@@ -169,12 +278,16 @@ public sealed class CoverageService(
                 // A node that is gone, or a period that is over, is measured no more.
                 var today = calendar.DateOf(now);
                 DateTimeOffset? next = today > target.Until || place is null ? null : Midnight(today.AddDays(1));
-                changes.Must($"update coverage_target set next_at = {next} where id = {target.Id} and next_at = {target.NextAt}");
+                changes.Must(
+                    $"update coverage_target set next_at = {next} where id = {target.Id} and next_at = {target.NextAt}"
+                );
                 if (ratios.FirstOrDefault(ratio => ratio.Definition.Id == target.Measure) is { } figures)
                 {
                     // The figures are of the day that has ended; who was down for days takes up again today.
                     var day = today.AddDays(-1) < target.Until ? today.AddDays(-1) : target.Until;
-                    changes.Must(Measured(new CoverageSample(target.Id, day, now, figures.Numerator, figures.Denominator)));
+                    changes.Must(
+                        Measured(new CoverageSample(target.Id, day, now, figures.Numerator, figures.Denominator))
+                    );
                 }
             }
 
@@ -191,71 +304,141 @@ public sealed class CoverageService(
             return null;
         }
 
-        var targets = await database.Query<CoverageTarget>($"""
-            {Columns} where node = {node.Id} order by case when next_at is not null then 0 else 1 end, set_at desc, id limit {Paging.Default}
-            """, cancellation);
-        var days = (await Samples([.. targets.Select(static it => it.Id)], cancellation)).ToLookup(static day => day.Target);
+        var targets = await database.Query<CoverageTarget>(
+            $"""
+            {Columns} where node = {node.Id} order by case when next_at is not null then 0 else 1 end, set_at desc,
+                id limit {Paging.Default}
+            """,
+            cancellation
+        );
+        var days = (await Samples([.. targets.Select(static it => it.Id)], cancellation)).ToLookup(static day =>
+            day.Target
+        );
         return new CoverageTargets(
-            node.Id, at.ToUnixTimeMilliseconds(), Rights.AskPersonnel(by, node.Path) is null,
-            [.. CoverageMeasures.All.Select(static it => it.Id).Where(id => ratios.Any(ratio => ratio.Definition.Id == id))],
-            [.. targets.Select(it => CoverageMeasures.Progress(
-                it, [.. days[it.Id]], ratios.FirstOrDefault(ratio => ratio.Definition.Id == it.Measure), at, calendar.DateOf(clock.Now())))]);
+            node.Id,
+            at.ToUnixTimeMilliseconds(),
+            Rights.AskPersonnel(by, node.Path) is null,
+            [
+                .. CoverageMeasures
+                    .All.Select(static it => it.Id)
+                    .Where(id => ratios.Any(ratio => ratio.Definition.Id == id)),
+            ],
+            [
+                .. targets.Select(it =>
+                    CoverageMeasures.Progress(
+                        it,
+                        [.. days[it.Id]],
+                        ratios.FirstOrDefault(ratio => ratio.Definition.Id == it.Measure),
+                        at,
+                        calendar.DateOf(clock.Now())
+                    )
+                ),
+            ]
+        );
     }
 
     /// <summary>What was measured of these targets, day by day.</summary>
-    internal async Task<IReadOnlyList<CoverageSample>> Samples(string[] targets, CancellationToken cancellation = default) =>
-        targets.Length == 0 ? [] : await database.Query<CoverageSample>(
-            $"select target, day, at, numerator, denominator from coverage_sample where target in {targets} order by target, day", cancellation);
+    internal async Task<IReadOnlyList<CoverageSample>> Samples(
+        string[] targets,
+        CancellationToken cancellation = default
+    ) =>
+        targets.Length == 0
+            ? []
+            : await database.Query<CoverageSample>(
+                $"select target, day, at, numerator, denominator from coverage_sample where target in {targets} order by target, day",
+                cancellation
+            );
 
     /// <summary>Demonstration units of the subtree that run, the latest first.</summary>
-    public async Task<DemonstrationList> Demonstrations(Actor by, NodeRow node, CancellationToken cancellation = default)
+    public async Task<DemonstrationList> Demonstrations(
+        Actor by,
+        NodeRow node,
+        CancellationToken cancellation = default
+    )
     {
         var now = clock.Now();
         Sql running = $"n.dissolved_at is null and d.ended_at is null and d.until > {now}";
-        Sql below = $"from demonstration d join node n on n.id = d.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)} and {running}";
-        var units = await database.Query<Demonstration>($"""
-            select d.id, d.node, n.name as node_name, d.title, d.reason, d.since, d.until, d.reviewed_at, d.review, d.programme
+        Sql below =
+            $"from demonstration d join node n on n.id = d.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)} and {running}";
+        var units = await database.Query<Demonstration>(
+            $"""
+            select d.id, d.node, n.name as node_name, d.title, d.reason, d.since, d.until, d.reviewed_at, d.review,
+                d.programme
             {below} order by d.since desc, d.id limit {Paging.Most}
-            """, cancellation);
-        var children = await database.Query<DemonstrationCount>($"""
+            """,
+            cancellation
+        );
+        var children = await database.Query<DemonstrationCount>(
+            $"""
             select c.id, count(*) as count
             from node c
                 join node n on n.path >= c.path and n.path < substr(c.path, 1, length(c.path) - 1) || '0'
                 join demonstration d on d.node = n.id
             where c.parent = {node.Id} and c.dissolved_at is null and {running}
             group by c.id order by c.id
-            """, cancellation);
+            """,
+            cancellation
+        );
         return new DemonstrationList(
-            node.Id, now.ToUnixTimeMilliseconds(), Rights.AskSuperior(by, node.Path) is null,
+            node.Id,
+            now.ToUnixTimeMilliseconds(),
+            Rights.AskSuperior(by, node.Path) is null,
             await database.First<long>($"select count(*) {below}", cancellation),
-            units.FirstOrDefault(it => it.Node == node.Id), units, children);
+            units.FirstOrDefault(it => it.Node == node.Id),
+            units,
+            children
+        );
     }
 
     /// <summary>A target from its start, as a demo tenant has it.</summary>
-    public static Sql Begun(CoverageTarget it) => $"""
-        insert into coverage_target (id, node, measure, goal, since, until, source, set_by, set_at, base_numerator, base_denominator, next_at)
-        values ({it.Id}, {it.Node}, {it.Measure}, {it.Goal}, {it.Since}, {it.Until}, {it.Source}, {it.SetBy}, {it.SetAt},
-            {it.BaseNumerator}, {it.BaseDenominator}, {it.NextAt})
-        """;
+    public static Sql Begun(CoverageTarget it) =>
+        $"""
+            insert into coverage_target (id, node, measure, goal, since, until, source, set_by, set_at, base_numerator,
+                base_denominator, next_at)
+            values ({it.Id}, {it.Node}, {it.Measure}, {it.Goal}, {it.Since}, {it.Until}, {it.Source}, {it.SetBy},
+                {it.SetAt},
+                {it.BaseNumerator}, {it.BaseDenominator}, {it.NextAt})
+            """;
 
-    public static Sql Measured(CoverageSample it) => $"""
-        insert into coverage_sample (target, day, at, numerator, denominator) values ({it.Target}, {it.Day}, {it.At}, {it.Numerator}, {it.Denominator})
-        on conflict (target, day) do update set at = excluded.at, numerator = excluded.numerator, denominator = excluded.denominator
-        """;
+    public static Sql Measured(CoverageSample it) =>
+        $"""
+            insert into coverage_sample (target, day, at, numerator, denominator)
+                values ({it.Target}, {it.Day}, {it.At}, {it.Numerator}, {it.Denominator})
+            on conflict (target, day) do update set at = excluded.at, numerator = excluded.numerator,
+                denominator = excluded.denominator
+            """;
 
-    public static Sql Awarded(string id, string node, string title, string reason, DateTimeOffset since, DateTimeOffset until, string by, string programme = "") => $"""
-        insert into demonstration (id, node, title, reason, since, until, version, awarded_by, programme)
-        values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {by}, {programme})
-        """;
+    public static Sql Awarded(
+        string id,
+        string node,
+        string title,
+        string reason,
+        DateTimeOffset since,
+        DateTimeOffset until,
+        string by,
+        string programme = ""
+    ) =>
+        $"""
+            insert into demonstration (id, node, title, reason, since, until, version, awarded_by, programme)
+            values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {by}, {programme})
+            """;
 
-    private static Sql Columns => $"""
-        select id, node, measure, goal, since, until, source, set_by, set_at, base_numerator, base_denominator, next_at, dropped_at, why from coverage_target
-        """;
+    private static Sql Columns =>
+        $"""
+            select id, node, measure, goal, since, until, source, set_by, set_at, base_numerator, base_denominator,
+                next_at, dropped_at, why from coverage_target
+            """;
 
     /// <summary>What all commands have in common: <paramref name="id"/> is that of the target or the unit.</summary>
     private Task<Refusal?> Run(
-        Actor by, string node, string? request, string? id, string command, string action, Func<NodeRow, DateTimeOffset, Task<Changes>> decide) =>
-        commands.Run(by.Member, request, $"{node}/{id}/{command}", async now =>
+        Actor by,
+        string node,
+        string? request,
+        string? id,
+        string command,
+        string action,
+        Func<NodeRow, DateTimeOffset, Task<Changes>> decide
+    ) => commands.Run(by.Member, request, $"{node}/{id}/{command}", async now =>
         {
             if (!RequestId.IsValid(id))
             {
@@ -263,20 +446,30 @@ public sealed class CoverageService(
             }
 
             var place = await organisation.Node(node, default);
-            return Ask(by, place, action) is { } refusal ? refusal
+            return Ask(by, place, action) is { } refusal
+                ? refusal
                 : (await decide(place!, now)).Audit(action, node, id!).Answer(id!).TellPage(node, "coverage", node);
         });
 
     // To a stranger the node is not there.
     private static Refusal? Ask(Actor by, NodeRow? node, string action) =>
         node?.Path.StartsWith("/b-", StringComparison.Ordinal) != true ? Rulebook.NotFound
-        : (action is CoverageActions.Target or CoverageActions.Drop ? Rights.AskPersonnel(by, node.Path) : Rights.AskSuperior(by, node.Path))
-            is not { } refusal ? null
+        : (
+            action is CoverageActions.Target or CoverageActions.Drop
+                ? Rights.AskPersonnel(by, node.Path)
+                : Rights.AskSuperior(by, node.Path)
+        )
+            is not { } refusal
+            ? null
         : Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? refusal
         : Rulebook.NotFound;
 
     private async Task<Refusal?> AskRunning(string node, string? id, string? text, DateTimeOffset now) =>
-        await database.First<long?>($"select coalesce(ended_at, until) from demonstration where id = {id} and node = {node}") is not { } end ? Rulebook.NotFound
+        await database.First<long?>(
+            $"select coalesce(ended_at, until) from demonstration where id = {id} and node = {node}"
+        )
+            is not { } end
+            ? Rulebook.NotFound
         : end <= now.Ms() ? CoverageRefusals.DemonstrationOver
         : PlainText.CodePoints(PlainText.Clean(text)) is 0 or > TextCodePoints ? CoverageRefusals.Text
         : null;
@@ -287,7 +480,9 @@ public sealed class CoverageService(
         return until <= today || until > today.AddYears(UnitYearsMost) ? CoverageRefusals.DemonstrationPeriod : null;
     }
 
-    /// <summary>The node's ratios that have something to divide by, and how old they are at most; null where it is not counted.</summary>
+    /// <summary>
+    /// The node's ratios that have something to divide by, and how old they are at most; null where it is not counted.
+    /// </summary>
     private async Task<(DateTimeOffset? AsOf, Ratio[] Ratios)> Ratios(NodeRow node)
     {
         if (await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Read(node.Id, Line.Territorial) is not { } counts)
@@ -295,11 +490,15 @@ public sealed class CoverageService(
             return (null, []);
         }
 
-        var ratios = Composition.Of(counts.Cells, counts.Kinds).Ratios().Concat((await statistics.Enterprises(node.Path, default))?.Ratios() ?? []);
+        var ratios = Composition
+            .Of(counts.Cells, counts.Kinds)
+            .Ratios()
+            .Concat((await statistics.Enterprises(node.Path, default))?.Ratios() ?? []);
         return (counts.Position.AsOf, [.. ratios.Where(static ratio => ratio.Denominator > 0)]);
     }
 
-    private DateTimeOffset Midnight(DateOnly day) => new DateTimeOffset(day.ToDateTime(TimeOnly.MinValue), calendar.Offset).ToUniversalTime();
+    private DateTimeOffset Midnight(DateOnly day) =>
+        new DateTimeOffset(day.ToDateTime(TimeOnly.MinValue), calendar.Offset).ToUniversalTime();
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -5,18 +5,37 @@ using Grains.Organisation;
 namespace Grains.Supervision;
 
 /// <summary>The gap lists A (no organisation) and B (no work), and the enterprises behind the other figures.</summary>
-public enum UnitList { A, B, Covered, Effective, Assigned }
+public enum UnitList
+{
+    A,
+    B,
+    Covered,
+    Effective,
+    Assigned,
+}
 
 /// <summary>What takes a line off its list, or brings that nearer. Words of the protocol.</summary>
 public enum NextStep
 {
-    FoundBranch, JoinBranch,
+    FoundBranch,
+    JoinBranch,
+
     /// <summary>A 工会, 共青团 or 妇联 first, where there is no Party member to build on.</summary>
     FoundMass,
-    AssignInstructor, Recruit, Visit, Gather, SettleDues, PlaceInBranch, AppointSecretary, Seek,
+    AssignInstructor,
+    Recruit,
+    Visit,
+    Gather,
+    SettleDues,
+    PlaceInBranch,
+    AppointSecretary,
+    Seek,
 }
 
-/// <summary>A line of a list. Its owner is whoever has to act for its organisation; empty where nobody up to the root holds a post.</summary>
+/// <summary>
+/// A line of a list. Its owner is whoever has to act for its organisation; empty where nobody up to the root holds a
+/// post.
+/// </summary>
 public abstract record GapLine(string Node, string NodeName, [property: JsonIgnore] string Path)
 {
     public string[] Owners { get; init; } = [];
@@ -29,8 +48,22 @@ public abstract record GapLine(string Node, string NodeName, [property: JsonIgno
 /// <param name="Party">Declared Party members; <paramref name="Full"/>: the full members among them.</param>
 [method: ExplicitConstructor]
 public sealed record UnitGap(
-    string Id, string Name, UnitKind Kind, bool Large, string Node, string NodeName, string Path, bool OnA, bool OnB, bool Gathered, bool Effective, bool HasMass,
-    int Party, int Full, DateOnly? LastVisit) : GapLine(Node, NodeName, Path)
+    string Id,
+    string Name,
+    UnitKind Kind,
+    bool Large,
+    string Node,
+    string NodeName,
+    string Path,
+    bool OnA,
+    bool OnB,
+    bool Gathered,
+    bool Effective,
+    bool HasMass,
+    int Party,
+    int Full,
+    DateOnly? LastVisit
+) : GapLine(Node, NodeName, Path)
 {
     /// <summary>The names of those who look after it.</summary>
     public string[] TiedTo { get; init; } = [];
@@ -41,12 +74,26 @@ public sealed record UnitGap(
 public sealed record BranchGap(string Node, string NodeName, string Path) : GapLine(Node, NodeName, Path);
 
 /// <summary>Why nobody is in charge of a member. The first that holds is given.</summary>
-public enum Neglect { NoBranch, NoSecretary, NotSeen }
+public enum Neglect
+{
+    NoBranch,
+    NoSecretary,
+    NotSeen,
+}
 
 /// <summary>A member on list C. Id and name are absent where the reader may not know who it is.</summary>
 /// <param name="Branch">The node, or the one above it where it is a group.</param>
 [method: ExplicitConstructor]
-public sealed record MemberGap(string? Member, string? Name, Relation Relation, string Node, string NodeName, string Path, string Branch, Neglect Why) : GapLine(Node, NodeName, Path);
+public sealed record MemberGap(
+    string? Member,
+    string? Name,
+    Relation Relation,
+    string Node,
+    string NodeName,
+    string Path,
+    string Branch,
+    Neglect Why
+) : GapLine(Node, NodeName, Path);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class GapActions

@@ -8,63 +8,162 @@ namespace Grains.Supervision;
 /// <param name="Missed">In the last three months.</param>
 /// <param name="Leaderless">It has neither a secretary nor a deputy.</param>
 /// <param name="Idle">It had no valid gathering in the last whole quarter, nor since.</param>
-public sealed record BranchStanding(string Id, string Name, string ParentName, Ratio Duties, int ToSign, int Missed, bool Leaderless, bool Idle, bool NeedsHelp);
+public sealed record BranchStanding(
+    string Id,
+    string Name,
+    string ParentName,
+    Ratio Duties,
+    int ToSign,
+    int Missed,
+    bool Leaderless,
+    bool Idle,
+    bool NeedsHelp
+);
 
 /// <param name="Next">The <c>after</c> of the next page.</param>
 public sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchStanding[] Items, string? Next);
 
 /// <summary>The branches below an organisation, in the order of the tree. Nothing sorts them by a figure.</summary>
 public sealed class BranchTable(
-    HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, DistrictTotals districts, HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
+    HubDatabase database,
+    DutyBooks books,
+    DutyQueries duties,
+    DutyPolicies policies,
+    DistrictTotals districts,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, ITallies
 {
     private const int Page = 50;
 
     /// <param name="help">Only those that missed a duty lately, sign late, have nobody in charge or don't meet.</param>
-    public async Task<BranchStandings> Below(NodeRow node, bool help, string? after, CancellationToken cancellation = default)
+    public async Task<BranchStandings> Below(
+        NodeRow node,
+        bool help,
+        string? after,
+        CancellationToken cancellation = default
+    )
     {
         var now = clock.Now();
-        var (year, (missed, unsigned, leaderless, idle, needsHelp)) = (Period.Of(Cycle.Year, calendar.DateOf(now)), await Terms(now, cancellation));
+        var (year, (missed, unsigned, leaderless, idle, needsHelp)) = (
+            Period.Of(Cycle.Year, calendar.DateOf(now)),
+            await Terms(now, cancellation)
+        );
         var last = await database.First<string>($"select path from node where id = {after ?? ""}", cancellation);
         var from = last ?? node.Path;
         // An office that has units only on the sector line, such as a grid, sees theirs.
-        var isSector = await database.First<string>($"select id from node where parent = {node.Id} and dissolved_at is null limit 1", cancellation) is null;
-        var page = isSector ? await database.Query<string>($"""
-                select n.id {Schemes.Attached(node.Id)} and n.kind in ('Branch', 'JointBranch') and n.path > {last ?? ""} and ({help} = 0 or {needsHelp}) order by n.path limit {Page + 1}
-                """, cancellation)
-            : help ? await districts.Page(node.Path, InNeed, static any => any, new ListMark(from, ""), stretch => Branches(stretch, from, needsHelp, cancellation), Page + 1, cancellation)
+        var isSector =
+            await database.First<string>(
+                $"select id from node where parent = {node.Id} and dissolved_at is null limit 1",
+                cancellation
+            )
+            is null;
+        var page =
+            isSector
+                ? await database.Query<string>(
+                    $"""
+                    select n.id {Schemes.Attached(node.Id)} and n.kind in ('Branch', 'JointBranch') and n.path > {last
+                        ?? ""} and ({help} = 0 or {needsHelp}) order by n.path limit {Page + 1}
+                    """,
+                    cancellation
+                )
+            : help
+                ? await districts.Page(
+                    node.Path,
+                    InNeed,
+                    static any => any,
+                    new ListMark(from, ""),
+                    stretch => Branches(stretch, from, needsHelp, cancellation),
+                    Page + 1,
+                    cancellation
+                )
             : await Branches(node.Path, from, $"1 = 1", cancellation);
         string[] shown = [.. page.Take(Page)];
         await books.Settle(shown);
-        var rows = await database.Query<(string Id, string Name, string Parent, int Done, int Owed, int ToSign, int Missed, bool Leaderless, bool Idle, bool NeedsHelp)>($"""
-            select n.id, n.name, p.name, (select count(*) from duty d where d.node = n.id and {duties.Ends(year)} and d.state = 'Done'),
-                (select count(*) from duty d where d.node = n.id and {duties.Ends(year)} and d.state not in ('NotOwed', 'Unmeasured')),
+        var rows = await database.Query<(
+            string Id,
+            string Name,
+            string Parent,
+            int Done,
+            int Owed,
+            int ToSign,
+            int Missed,
+            bool Leaderless,
+            bool Idle,
+            bool NeedsHelp
+        )>(
+            $"""
+            select n.id, n.name, p.name, (select count(*) from duty d where d.node = n.id and {duties.Ends(
+                year
+            )} and d.state = 'Done'),
+                (select count(*) from duty d where d.node = n.id and {duties.Ends(
+                year
+            )} and d.state not in ('NotOwed', 'Unmeasured')),
                 (select count(*) {unsigned}), (select count(*) {missed}),
-                case when {leaderless} then 1 else 0 end, case when {idle} then 1 else 0 end, case when {needsHelp} then 1 else 0 end
+                case when {leaderless} then 1 else 0 end, case when {idle} then 1 else 0 end, case when {needsHelp}
+                    then 1 else 0 end
             from node n join node p on p.id = n.parent where n.id in {shown} order by n.path
-            """, cancellation);
+            """,
+            cancellation
+        );
         return new BranchStandings(
-            node.Name, now,
-            [.. rows.Select(static it => new BranchStanding(it.Id, it.Name, it.Parent, new Ratio(DutyQueries.Duties, it.Done, it.Owed), it.ToSign, it.Missed, it.Leaderless, it.Idle, it.NeedsHelp))],
-            page.Count > Page ? shown[^1] : null);
+            node.Name,
+            now,
+            [
+                .. rows.Select(static it => new BranchStanding(
+                    it.Id,
+                    it.Name,
+                    it.Parent,
+                    new Ratio(DutyQueries.Duties, it.Done, it.Owed),
+                    it.ToSign,
+                    it.Missed,
+                    it.Leaderless,
+                    it.Idle,
+                    it.NeedsHelp
+                )),
+            ],
+            page.Count > Page ? shown[^1] : null
+        );
     }
 
     IEnumerable<Tally> ITallies.Ready(DateOnly today) => [InNeed];
 
-    private Tally<bool> InNeed => new("help", async (stretch, now) => (await Branches(stretch, "", (await Terms(now, default)).NeedsHelp, default)).Count > 0);
+    private Tally<bool> InNeed =>
+        new("help", async (stretch, now) =>
+            (await Branches(stretch, "", (await Terms(now, default)).NeedsHelp, default)).Count > 0
+        );
 
-    private Task<IReadOnlyList<string>> Branches(Stretch stretch, string after, Sql which, CancellationToken cancellation) => database.Query<string>($"""
-        select n.id from node n where {new ListMark(after, "").After(stretch, $"''")} and n.kind in ('Branch', 'JointBranch') and {which} order by n.path limit {Page + 1}
-        """, cancellation);
+    private Task<IReadOnlyList<string>> Branches(
+        Stretch stretch,
+        string after,
+        Sql which,
+        CancellationToken cancellation
+    ) =>
+        database.Query<string>(
+            $"""
+            select n.id from node n where {new ListMark(after, "").After(
+                stretch,
+                $"''"
+            )} and n.kind in ('Branch', 'JointBranch') and {which} order by n.path limit {Page + 1}
+            """,
+            cancellation
+        );
 
     /// <summary>Parts of statements about the branch <c>n</c>.</summary>
-    private async Task<(Sql Missed, Sql Unsigned, Sql Leaderless, Sql Idle, Sql NeedsHelp)> Terms(DateTimeOffset now, CancellationToken cancellation)
+    private async Task<(Sql Missed, Sql Unsigned, Sql Leaderless, Sql Idle, Sql NeedsHelp)> Terms(
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var today = calendar.DateOf(now);
         var quarter = Period.Of(Cycle.Quarter, today).Previous.Begins(calendar);
-        Sql missed = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'Missed' and d.ends_at > {now.AddMonths(-3)}";
-        Sql unsigned = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'ToSign' and d.ends_at > {now.AddYears(-1)}";
+        Sql missed =
+            $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'Missed' and d.ends_at > {now.AddMonths(-3)}";
+        Sql unsigned =
+            $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'ToSign' and d.ends_at > {now.AddYears(-1)}";
         Sql leaderless = $"not exists (select 1 from office o where o.node = n.id and {Responsible.Leads(now)})";
-        Sql idle = $"n.created_at <= {quarter} and not exists (select 1 from held h where h.node = n.id and h.opened_at >= {quarter} and h.valid = 1)";
+        Sql idle =
+            $"n.created_at <= {quarter} and not exists (select 1 from held h where h.node = n.id and h.opened_at >= {quarter} and h.valid = 1)";
         Sql needsHelp = $"""
             ({leaderless} or ({idle}) or exists (select 1 {missed}) or exists (select 1 {unsigned}
                 and d.at < {calendar.FirstMoment(now, (await policies.Versions(cancellation)).On(today).SignDays)}))

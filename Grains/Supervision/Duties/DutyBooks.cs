@@ -9,8 +9,16 @@ namespace Grains.Supervision;
 /// to no others. Each part is committed whole, so work that was cut off goes on where it stopped.
 /// </summary>
 public sealed partial class DutyBooks(
-    CommandRunner commands, HubDatabase database, DutyPolicies policies, DutyQueries duties, GatheringJudge judge, DutyReckoner reckoner, HubCalendar calendar,
-    TimeProvider clock, ILogger<DutyBooks> log) : IFeature, IDueSource, IDisposable
+    CommandRunner commands,
+    HubDatabase database,
+    DutyPolicies policies,
+    DutyQueries duties,
+    GatheringJudge judge,
+    DutyReckoner reckoner,
+    HubCalendar calendar,
+    TimeProvider clock,
+    ILogger<DutyBooks> log
+) : IFeature, IDueSource, IDisposable
 {
     private const int Part = 50;
     private const int ChangesAtOnce = 2_000;
@@ -28,25 +36,34 @@ public sealed partial class DutyBooks(
         return Task.CompletedTask;
     }
 
-    /// <summary>Works until nothing is left. Where nothing has changed and no period has ended, it only looks.</summary>
+    /// <summary>
+    /// Works until nothing is left. Where nothing has changed and no period has ended, it only looks.
+    /// </summary>
     public async Task Settle()
     {
-        while (await Alone(Step))
-        {
-        }
+        while (await Alone(Step)) { }
     }
 
-    /// <summary>Brings these organisations up to date ahead of their turn, for somebody who is about to look at them.</summary>
+    /// <summary>
+    /// Brings these organisations up to date ahead of their turn, for somebody who is about to look at them.
+    /// </summary>
     public async Task Settle(params string[] nodes)
     {
         Sql gatherings = $"select id, subject, year from duty_touch where turn = {DutyTouch.GatheringTurn}";
-        Sql touched = $"select id, subject, year from duty_touch where subject in (select id from node where id in {nodes} union select node from ({BranchPeople.Parts(nodes)}) p)";
-        Sql due = $"select n.id from node n left join duty_book b on b.node = n.id where n.id in {nodes} and {DutyReckoner.Owes} and coalesce(b.due_at, 0) <= {clock.Now()}";
+        Sql touched =
+            $"select id, subject, year from duty_touch where subject in (select id from node where id in {nodes} union select node from ({BranchPeople.Parts(nodes)}) p)";
+        Sql due =
+            $"select n.id from node n left join duty_book b on b.node = n.id where n.id in {nodes} and {DutyReckoner.Owes} and coalesce(b.due_at, 0) <= {clock.Now()}";
         // Mostly nothing is behind, and then readers don't wait for each other.
-        if (await database.First<bool>($"""
-            select case when exists ({gatherings}) or exists ({touched}) or exists ({due})
-                or exists (select 1 from organisation_change where seq > (select r.seq from duty_run r)) then 1 else 0 end
-            """))
+        if (
+            await database.First<bool>(
+                $"""
+                select case when exists ({gatherings}) or exists ({touched}) or exists ({due})
+                    or exists (select 1 from organisation_change where seq > (select r.seq from duty_run r)) then 1
+                        else 0 end
+                """
+            )
+        )
         {
             await Alone(async () =>
             {
@@ -66,7 +83,9 @@ public sealed partial class DutyBooks(
             // Rooms come first: this leaves them at least half of the time.
             for (var started = clock.GetTimestamp(); await Alone(Step); started = clock.GetTimestamp())
             {
-                await Task.Delay(TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond)));
+                await Task.Delay(
+                    TimeSpan.FromTicks(Math.Min(clock.GetElapsedTime(started).Ticks, TimeSpan.TicksPerSecond))
+                );
             }
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
@@ -98,29 +117,59 @@ public sealed partial class DutyBooks(
         }
 
         // Gatherings are judged before periods are closed, so a duty that was done is never reported as missed.
-        var touches = await database.Query<Touch>($"select id, subject, year from duty_touch order by turn limit {Part}");
-        return touches.Any(static it => it.IsGathering) ? await Judge([.. touches.Where(static it => it.IsGathering)])
-            : await Reckon(touches, touches.Count > 0 ? [] : await database.Query<string>($"select node from duty_book where due_at <= {clock.Now()} order by due_at limit {Part}"));
+        var touches = await database.Query<Touch>(
+            $"select id, subject, year from duty_touch order by turn limit {Part}"
+        );
+        return touches.Any(static it => it.IsGathering)
+            ? await Judge([.. touches.Where(static it => it.IsGathering)])
+            : await Reckon(
+                touches,
+                touches.Count > 0
+                    ? []
+                    : await database.Query<string>(
+                        $"select node from duty_book where due_at <= {clock.Now()} order by due_at limit {Part}"
+                    )
+            );
     }
 
-    /// <summary>Touches the nodes of the tree's changes. After an import, which says nothing of single nodes, all are due.</summary>
+    /// <summary>
+    /// Touches the nodes of the tree's changes. After an import, which says nothing of single nodes, all are due.
+    /// </summary>
     private async Task<bool> FollowTree()
     {
         var seq = await database.First<long>($"select seq from duty_run");
         var found = await database.Query<(long Seq, string Kind, string Subject, string? From, string? To)>(
-            $"select seq, kind, subject, from_node, to_node from organisation_change where seq > {seq} order by seq limit {ChangesAtOnce}");
+            $"select seq, kind, subject, from_node, to_node from organisation_change where seq > {seq} order by seq limit {ChangesAtOnce}"
+        );
         if (seq >= 0 && found.Count == 0)
         {
             return false;
         }
 
-        var last = seq < 0 ? await database.First<long>($"select coalesce(max(seq), 0) from organisation_change") : found[^1].Seq;
+        var last =
+            seq < 0
+                ? await database.First<long>($"select coalesce(max(seq), 0) from organisation_change")
+                : found[^1].Seq;
         var changes = new Changes().Must($"update duty_run set seq = {last} where seq = {seq}");
-        return await commands.Run(seq < 0 || found.Any(static it => it.Kind == "Recount")
-            ? changes.May($"update duty_book set due_at = 0, version = version + 1").May($"""
-                insert into duty_book (node, year, due_at, version) select n.id, 0, 0, 0 from node n where {DutyReckoner.Owes} and n.dissolved_at is null on conflict do nothing
-                """)
-            : changes.TouchDuties([.. found.SelectMany(static it => new[] { it.Kind == "Node" ? it.Subject : null, it.From, it.To }).OfType<string>().Distinct().Select(static it => (it, (int?)null))])) is null;
+        return await commands.Run(
+            seq < 0 || found.Any(static it => it.Kind == "Recount")
+                ? changes
+                    .May($"update duty_book set due_at = 0, version = version + 1")
+                    .May(
+                        $"""
+                        insert into duty_book (node, year, due_at, version) select n.id, 0, 0, 0 from node n
+                            where {DutyReckoner.Owes} and n.dissolved_at is null on conflict do nothing
+                        """
+                    )
+                : changes.TouchDuties([
+                    .. found
+                        .SelectMany(static it => new[] { it.Kind == "Node" ? it.Subject : null, it.From, it.To })
+                        .OfType<string>()
+                        .Distinct()
+                        .Select(static it => (it, (int?)null)),
+                ])
+        )
+            is null;
     }
 
     private async Task<bool> Judge(IReadOnlyList<Touch> touches)
@@ -131,26 +180,56 @@ public sealed partial class DutyBooks(
         }
 
         // Every touch of these gatherings is taken, so that of two processes only one writes, and from facts that are not older.
-        touches = await database.Query<Touch>($"select id, subject, year from duty_touch where subject in {touches.Select(static it => it.Subject).ToArray()}");
+        touches = await database.Query<Touch>(
+            $"select id, subject, year from duty_touch where subject in {touches.Select(static it => it.Subject).ToArray()}"
+        );
         var (versions, changes, nodes) = (await policies.Versions(), Take(touches), new HashSet<(string, int?)>());
         foreach (var id in touches.Select(static it => it.Subject).Distinct())
         {
             var rows = await judge.Find(id) is { } gathering ? await judge.Judge(gathering, versions) : [];
-            nodes.UnionWith(rows.Concat(await duties.Of(id)).Select(it => (it.Node, (int?)calendar.DateOf(it.OpenedAt).Year)));
-            changes.May($"delete from held where gathering = {id}").Insert(
-                $"held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)", rows,
-                static it => $"{it.Gathering}, {it.Node}, {it.Host}, {it.Kind}, {it.OpenedAt}, {it.ClosedAt}, {it.Signed}, {it.Valid}, {it.Duties}, {it.Expected}, {it.Present}, {it.Tallied}");
+            nodes.UnionWith(
+                rows.Concat(await duties.Of(id)).Select(it => (it.Node, (int?)calendar.DateOf(it.OpenedAt).Year))
+            );
+            changes
+                .May($"delete from held where gathering = {id}")
+                .Insert(
+                    $"held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)",
+                    rows,
+                    static it =>
+                        $"{it.Gathering}, {it.Node}, {it.Host}, {it.Kind}, {it.OpenedAt}, {it.ClosedAt}, {it.Signed}, {it.Valid}, {it.Duties}, {it.Expected}, {it.Present}, {it.Tallied}"
+                );
         }
 
         // Somebody who came may have been missing from another branch.
-        nodes.UnionWith((await database.Query<string>($"""
-            select distinct u.node from attendance_mark a join unseen u on u.member = a.member where a.gathering in {touches.Select(static it => it.Subject).ToArray()}
-            """)).Select(static it => (it, (int?)null)));
+        nodes.UnionWith(
+            (
+                await database.Query<string>(
+                    $"""
+                    select distinct u.node from attendance_mark a join unseen u on u.member = a.member where a.gathering in {touches.Select(
+                        static it => it.Subject
+                    ).ToArray()}
+                    """
+                )
+            ).Select(static it => (it, (int?)null))
+        );
         return await commands.Run(changes.TouchDuties(nodes, awaited: true)) is null;
     }
 
-    private async Task<bool> Reckon(IReadOnlyList<Touch> touches, IReadOnlyList<string> due) => touches.Count + due.Count > 0 && await commands.Run(Take(touches).Then(
-        await reckoner.Reckon([.. touches.Select(static it => (it.Subject, it.Year)), .. due.Select(static it => (it, (int?)null))], clock.Now()))) is null;
+    private async Task<bool> Reckon(IReadOnlyList<Touch> touches, IReadOnlyList<string> due) =>
+        touches.Count + due.Count > 0
+        && await commands.Run(
+            Take(touches)
+                .Then(
+                    await reckoner.Reckon(
+                        [
+                            .. touches.Select(static it => (it.Subject, it.Year)),
+                            .. due.Select(static it => (it, (int?)null)),
+                        ],
+                        clock.Now()
+                    )
+                )
+        )
+            is null;
 
     private static Changes Take(IEnumerable<Touch> touches) =>
         touches.Aggregate(new Changes(), static (changes, touch) => changes.Must(DutyTouch.Remove($"id = {touch.Id}")));

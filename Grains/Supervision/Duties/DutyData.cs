@@ -4,13 +4,33 @@ public sealed class DutyData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Talks, ActivistReviews, DutyNotices];
 
-    private static MyDataPart Talks => new("talks", "谈心谈话", ["talk"], """
-        select day, case when officer = @Member then 1 else 0 end as entered, denied_at from talk where member = @Member or officer = @Member order by at
-        """);
+    private static MyDataPart Talks =>
+        new(
+            "talks",
+            "谈心谈话",
+            ["talk"],
+            """
+            select day, case when officer = @Member then 1 else 0 end as entered, denied_at from talk
+                where member = @Member or officer = @Member order by at
+            """
+        );
 
-    private static MyDataPart ActivistReviews => new("activistReviews", "积极分子考察记录", ["activist_review"], "select day, text from activist_review where member = @Member order by day");
+    private static MyDataPart ActivistReviews =>
+        new(
+            "activistReviews",
+            "积极分子考察记录",
+            ["activist_review"],
+            "select day, text from activist_review where member = @Member order by day"
+        );
 
-    private static MyDataPart DutyNotices => new("dutyNotices", "任务未完成的通知", ["duty_notice"], """
-        select n.name as organisation, d.month from duty_notice d join node n on n.id = d.node where d.member = @Member order by d.month
-        """);
+    private static MyDataPart DutyNotices =>
+        new(
+            "dutyNotices",
+            "任务未完成的通知",
+            ["duty_notice"],
+            """
+            select n.name as organisation, d.month from duty_notice d join node n on n.id = d.node
+                where d.member = @Member order by d.month
+            """
+        );
 }

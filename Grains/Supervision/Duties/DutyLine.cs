@@ -6,24 +6,37 @@ namespace Grains.Supervision;
 public enum DutyState
 {
     Open,
+
     /// <summary>Never stored: it is read from the gatherings that are still to come.</summary>
     Planned,
     ToSign,
     Done,
     Missed,
     NotOwed,
+
     /// <summary>未计量: the hub does not hold it.</summary>
     Unmeasured,
 }
 
 /// <summary>One duty of one organisation in one period.</summary>
 /// <param name="Duty">One of <see cref="DutyIds"/>, or the id of one that was added.</param>
-/// <param name="Have">So many of <paramref name="Needs"/> groups, members or activists. Both are 0 where nothing is counted.</param>
+/// <param name="Have">
+/// So many of <paramref name="Needs"/> groups, members or activists. Both are 0 where nothing is counted.
+/// </param>
 /// <param name="Proof">The id of the gathering, evaluation, election or bulletin that does it.</param>
 /// <param name="At">When that took place.</param>
 [method: ExplicitConstructor]
 public sealed record DutyLine(
-    string Node, DateTimeOffset EndsAt, string Duty, string Period, DutyState State, int Have, int Needs, string? Proof, DateTimeOffset? At)
+    string Node,
+    DateTimeOffset EndsAt,
+    string Duty,
+    string Period,
+    DutyState State,
+    int Have,
+    int Needs,
+    string? Proof,
+    DateTimeOffset? At
+)
 {
     public bool IsOwed => State is not (DutyState.NotOwed or DutyState.Unmeasured);
 }
@@ -33,8 +46,19 @@ public sealed record DutyLine(
 /// <param name="Duties">What it does once it is signed, with spaces between.</param>
 [method: ExplicitConstructor]
 public sealed record HeldGathering(
-    string Gathering, string Node, string Host, GatheringType Kind, DateTimeOffset OpenedAt, DateTimeOffset ClosedAt, bool Signed, bool Valid, string Duties,
-    int Expected, int Present, bool Tallied)
+    string Gathering,
+    string Node,
+    string Host,
+    GatheringType Kind,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset ClosedAt,
+    bool Signed,
+    bool Valid,
+    string Duties,
+    int Expected,
+    int Present,
+    bool Tallied
+)
 {
     public bool Serves(string duty) => Duties.Split(' ').Contains(duty);
 }

@@ -8,7 +8,17 @@ namespace Grains.Supervision;
 /// <param name="Version">The last version that the officer has seen.</param>
 /// <param name="Duties">The whole list. A duty that is new has an empty id.</param>
 public sealed record SetDutyPolicy(
-    string? RequestId, int Version, DateOnly Since, string? Source, int ShortestMinutes, int SignDays, int DuesPercent, int LineMonths, int CaseMonths, DutyRule[]? Duties);
+    string? RequestId,
+    int Version,
+    DateOnly Since,
+    string? Source,
+    int ShortestMinutes,
+    int SignDays,
+    int DuesPercent,
+    int LineMonths,
+    int CaseMonths,
+    DutyRule[]? Duties
+);
 
 /// <summary>Keeps every version of the list of duties.</summary>
 public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
@@ -18,40 +28,83 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, H
     private const int SourceMost = 500;
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
-    public async Task<DutyVersions> Versions(CancellationToken cancellation = default) => new(
-    [
-        DutyPolicy.Default,
-        .. (await database.Query<string>($"select body from duty_policy order by version", cancellation)).Select(static body => JsonSerializer.Deserialize<DutyPolicy>(body, Json)!),
-    ]);
+    public async Task<DutyVersions> Versions(CancellationToken cancellation = default) =>
+        new([
+            DutyPolicy.Default,
+            .. (await database.Query<string>($"select body from duty_policy order by version", cancellation)).Select(
+                static body => JsonSerializer.Deserialize<DutyPolicy>(body, Json)!
+            ),
+        ]);
 
-    public Task<Refusal?> Set(Actor by, SetDutyPolicy asked) => commands.Run(by.Member, asked.RequestId, $"duty-policy {asked.Version}", async now =>
-    {
-        var (versions, today) = (await Versions(), calendar.DateOf(now));
-        var next = new DutyPolicy(
-            asked.Version + 1, asked.Since, PlainText.Clean(asked.Source), asked.ShortestMinutes, asked.SignDays, asked.DuesPercent, asked.LineMonths, asked.CaseMonths,
-            [.. (asked.Duties ?? []).OfType<DutyRule>().Select((it, place) => Clean(it, $"added-{asked.Version + 1}-{place}"))]);
-        return Rights.AskPolicy(by) is { } refusal ? refusal
-            : asked.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
-            : PlainText.CodePoints(next.Source) is 0 or > SourceMost ? DutyRefusals.PolicySource
-            : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2) ? DutyRefusals.PolicyStart
-            : next is not { ShortestMinutes: >= 5 and <= 240, SignDays: >= 1 and <= 30, DuesPercent: >= 1 and <= 100, LineMonths: >= 1, CaseMonths: <= 24 }
-                || next.CaseMonths < next.LineMonths ? DutyRefusals.PolicyFigures
-            : !IsList(next.Duties) || asked.Duties!.Any(it => it is { Id.Length: > 0 } && !versions.All.Any(old => old.Duties.Any(known => known.Id == it.Id))) ? DutyRefusals.PolicyList
-            : new Changes().Audit(DutyActions.Policy, "duty-policy", $"version {next.Version}")
-                .Must($"insert into duty_policy (version, body) values ({next.Version}, {JsonSerializer.Serialize(next, Json)})");
-    });
+    public Task<Refusal?> Set(Actor by, SetDutyPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"duty-policy {asked.Version}", async now =>
+        {
+            var (versions, today) = (await Versions(), calendar.DateOf(now));
+            var next = new DutyPolicy(
+                asked.Version + 1,
+                asked.Since,
+                PlainText.Clean(asked.Source),
+                asked.ShortestMinutes,
+                asked.SignDays,
+                asked.DuesPercent,
+                asked.LineMonths,
+                asked.CaseMonths,
+                [
+                    .. (asked.Duties ?? [])
+                        .OfType<DutyRule>()
+                        .Select((it, place) => Clean(it, $"added-{asked.Version + 1}-{place}")),
+                ]
+            );
+            return Rights.AskPolicy(by) is { } refusal ? refusal
+                : asked.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
+                : PlainText.CodePoints(next.Source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+                : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2)
+                    ? DutyRefusals.PolicyStart
+                : next
+                    is not {
+                        ShortestMinutes: >= 5 and <= 240,
+                        SignDays: >= 1 and <= 30,
+                        DuesPercent: >= 1 and <= 100,
+                        LineMonths: >= 1,
+                        CaseMonths: <= 24
+                    }
+                || next.CaseMonths < next.LineMonths
+                    ? DutyRefusals.PolicyFigures
+                : !IsList(next.Duties)
+                || asked.Duties!.Any(it =>
+                    it is { Id.Length: > 0 } && !versions.All.Any(old => old.Duties.Any(known => known.Id == it.Id))
+                )
+                    ? DutyRefusals.PolicyList
+                : new Changes()
+                    .Audit(DutyActions.Policy, "duty-policy", $"version {next.Version}")
+                    .Must(
+                        $"insert into duty_policy (version, body) values ({next.Version}, {JsonSerializer.Serialize(next, Json)})"
+                    );
+        });
 
     private static DutyRule Clean(DutyRule rule, string newId)
     {
         var (zh, en) = (PlainText.Clean(rule.Zh), PlainText.Clean(rule.En));
-        return rule with { Id = string.IsNullOrEmpty(rule.Id) ? newId : rule.Id, Zh = zh, En = en.Length > 0 ? en : zh };
+        return rule with
+        {
+            Id = string.IsNullOrEmpty(rule.Id) ? newId : rule.Id,
+            Zh = zh,
+            En = en.Length > 0 ? en : zh,
+        };
     }
 
     // Dues are billed by the month, and a term has its own end.
-    private static bool IsList(DutyRule[] duties) => duties.Length is > 0 and <= DutiesMost
-        && duties.DistinctBy(static it => it.Id).Count() == duties.Length && duties.DistinctBy(static it => it.Zh).Count() == duties.Length
-        && duties.All(static it => PlainText.CodePoints(it.Zh) is >= 2 and <= NameMost && PlainText.CodePoints(it.En) <= NameMost && Enum.IsDefined(it.Cycle)
-            && it is not ({ Id: DutyIds.Dues, Cycle: not Cycle.Month } or { Id: DutyIds.Election, Cycle: not Cycle.Year }));
+    private static bool IsList(DutyRule[] duties) =>
+        duties.Length is > 0 and <= DutiesMost
+        && duties.DistinctBy(static it => it.Id).Count() == duties.Length
+        && duties.DistinctBy(static it => it.Zh).Count() == duties.Length
+        && duties.All(static it =>
+            PlainText.CodePoints(it.Zh) is >= 2 and <= NameMost
+            && PlainText.CodePoints(it.En) <= NameMost
+            && Enum.IsDefined(it.Cycle)
+            && it
+                is not ({ Id: DutyIds.Dues, Cycle: not Cycle.Month } or { Id: DutyIds.Election, Cycle: not Cycle.Year })
+        );
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>

@@ -18,6 +18,7 @@ public static class DutyIds
     public const string Bulletin = "bulletin";
     public const string Election = "election";
     public const string Debrief = "debrief";
+
     /// <summary>The one duty of a committee.</summary>
     public const string SecretaryLesson = "secretaryLesson";
 }
@@ -36,10 +37,26 @@ public sealed record DutyRule(string Id, string Zh, string En, Cycle Cycle, bool
 /// <param name="SignDays">After so many days, minutes that wait for their signature are late.</param>
 /// <param name="LineMonths">After so many months without being seen a member gets a line; after <paramref name="CaseMonths"/>, a case.</param>
 public sealed record DutyPolicy(
-    int Version, DateOnly Since, string Source, int ShortestMinutes, int SignDays, int DuesPercent, int LineMonths, int CaseMonths, DutyRule[] Duties)
+    int Version,
+    DateOnly Since,
+    string Source,
+    int ShortestMinutes,
+    int SignDays,
+    int DuesPercent,
+    int LineMonths,
+    int CaseMonths,
+    DutyRule[] Duties
+)
 {
     public static readonly DutyPolicy Default = new(
-        0, new DateOnly(2018, 10, 28), "中国共产党支部工作条例（试行）", ShortestMinutes: 20, SignDays: 7, DuesPercent: 90, LineMonths: 3, CaseMonths: 6,
+        0,
+        new DateOnly(2018, 10, 28),
+        "中国共产党支部工作条例（试行）",
+        ShortestMinutes: 20,
+        SignDays: 7,
+        DuesPercent: 90,
+        LineMonths: 3,
+        CaseMonths: 6,
         [
             new(DutyIds.BranchMeeting, "党员大会", "Members' meeting", Cycle.Quarter),
             new(DutyIds.Lesson, "党课", "Party lesson", Cycle.Quarter),
@@ -55,7 +72,8 @@ public sealed record DutyPolicy(
             new(DutyIds.Election, "换届", "Election", Cycle.Year),
             new(DutyIds.Debrief, "书记述职", "Secretary's debrief", Cycle.Year),
             new(DutyIds.SecretaryLesson, "书记讲党课", "Lesson by the secretary", Cycle.Year),
-        ]);
+        ]
+    );
 }
 
 /// <summary>Every version of the policy, the oldest first.</summary>
@@ -73,17 +91,31 @@ public sealed record DutyVersions(DutyPolicy[] All)
 
     /// <summary>The duties whose running period holds this day.</summary>
     public DutyRule[] Running(DateOnly day) =>
-        [.. Schedule(Period.Of(Cycle.Year, day)).Where(it => it.Period.Holds(day)).Select(static it => it.Rule).DistinctBy(static it => it.Id)];
+        [
+            .. Schedule(Period.Of(Cycle.Year, day))
+                .Where(it => it.Period.Holds(day))
+                .Select(static it => it.Rule)
+                .DistinctBy(static it => it.Id),
+        ];
 
-    /// <summary>How long a gathering on this day must last: as when the running period of the duties that it serves began.</summary>
+    /// <summary>
+    /// How long a gathering on this day must last: as when the running period of the duties that it serves began.
+    /// </summary>
     public int ShortestMinutes(DateOnly day, Func<DutyRule[], IEnumerable<string>> serves)
     {
         var running = All.Length > 1 ? Running(day) : [];
-        var starts = running.IntersectBy(serves(running), static it => it.Id).Select(it => Period.Of(it.Cycle, day).First);
+        var starts = running
+            .IntersectBy(serves(running), static it => it.Id)
+            .Select(it => Period.Of(it.Cycle, day).First);
         return On(starts.Append(day).Min()).ShortestMinutes;
     }
 
     /// <summary>A longer period of the same duty, begun under an earlier version, is still running.</summary>
-    private bool CutsIn(DutyRule rule, Period period) => All.Length > 1 && Enum.GetValues<Cycle>().Any(longer =>
-        longer > rule.Cycle && On(Period.Of(longer, period.First).First).Duties.Any(it => it.Id == rule.Id && it.Cycle == longer));
+    private bool CutsIn(DutyRule rule, Period period) =>
+        All.Length > 1
+        && Enum.GetValues<Cycle>()
+            .Any(longer =>
+                longer > rule.Cycle
+                && On(Period.Of(longer, period.First).First).Duties.Any(it => it.Id == rule.Id && it.Cycle == longer)
+            );
 }

@@ -5,8 +5,17 @@ using static Grains.Core.GatheringType;
 
 namespace Grains.Supervision;
 
-/// <summary>Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can be confirmed.</summary>
-public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyPolicies policies, ProceedingsQueries proceedings, HubCalendar calendar) : IFeature, IMeetingDuties
+/// <summary>
+/// Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can
+/// be confirmed.
+/// </summary>
+public sealed class DutyProofs(
+    HubDatabase database,
+    GatheringJudge judge,
+    DutyPolicies policies,
+    ProceedingsQueries proceedings,
+    HubCalendar calendar
+) : IFeature, IMeetingDuties
 {
     public async Task<DutyProof> Of(Actor by, GatheringCharter charter)
     {
@@ -16,15 +25,38 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
         var rows = await judge.Judge(gathering with { Confirmed = string.Join(' ', offered) }, versions);
         var (chosen, turnout) = (gathering.Duties(rules), await judge.Turnout(gathering));
         return new DutyProof(
-            [.. offered.Select(id => rules.First(it => it.Id == id)).Select(it => new DutyClaim(it.Id, it.Zh, it.En, chosen.Contains(it.Id), rows.Exists(row => row.Serves(it.Id))))],
-            await database.First<int>($"select count(*) from gathering g where g.id = {charter.Id} and {Hours.KindOfGathering} = 'GroupStudy'") > 0,
-            gathering.State == GatheringState.Signed, judge.IsLongEnough(gathering, versions), charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
+            [
+                .. offered
+                    .Select(id => rules.First(it => it.Id == id))
+                    .Select(it => new DutyClaim(
+                        it.Id,
+                        it.Zh,
+                        it.En,
+                        chosen.Contains(it.Id),
+                        rows.Exists(row => row.Serves(it.Id))
+                    )),
+            ],
+            await database.First<int>(
+                $"select count(*) from gathering g where g.id = {charter.Id} and {Hours.KindOfGathering} = 'GroupStudy'"
+            ) > 0,
+            gathering.State == GatheringState.Signed,
+            judge.IsLongEnough(gathering, versions),
+            charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
             versions.ShortestMinutes(day, gathering.Duties),
-            gathering.Host is Hosted.Above or Hosted.Club, await Kinds(by, charter, gathering));
+            gathering.Host is Hosted.Above or Hosted.Club,
+            await Kinds(by, charter, gathering)
+        );
     }
 
-    /// <summary>Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.</summary>
-    public async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties)
+    /// <summary>
+    /// Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.
+    /// </summary>
+    public async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
+        Actor by,
+        GatheringCharter charter,
+        GatheringType? kind,
+        string[]? duties
+    )
     {
         var (gathering, versions) = ((await judge.Find(charter.Id))!, await policies.Versions());
         if (kind is { } other && other != gathering.Type)
@@ -37,19 +69,29 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
             gathering = gathering with { Type = other, Confirmed = null };
         }
 
-        string[] chosen = [.. (duties ?? gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt)))).Distinct()];
+        string[] chosen =
+        [
+            .. (duties ?? gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt)))).Distinct(),
+        ];
         return chosen.Length > Serving.Most ? (DutyRefusals.DutiesMost, null)
             : chosen.Except(await Offered(gathering, versions)).Any() ? (DutyRefusals.NotNamed, null)
             : (null, new ServedDuties(gathering.Type, chosen));
     }
 
+    public async Task<int> SignDays(DateOnly day, CancellationToken cancellation) =>
+        (await policies.Versions(cancellation)).On(day).SignDays;
 
-    public async Task<int> SignDays(DateOnly day, CancellationToken cancellation) => (await policies.Versions(cancellation)).On(day).SignDays;
-
-    private async Task<string[]> Offered(DutyGathering gathering, DutyVersions versions) => Serving.Named(
-        gathering.Host, gathering.Type,
-        [.. Proceedings.Parse(gathering.Plan).Agenda.Select(static it => it.Title), gathering.Topic, .. (await proceedings.Gists(gathering.Id)).Select(static it => it.Text)],
-        versions.Running(calendar.DateOf(gathering.OpensAt)));
+    private async Task<string[]> Offered(DutyGathering gathering, DutyVersions versions) =>
+        Serving.Named(
+            gathering.Host,
+            gathering.Type,
+            [
+                .. Proceedings.Parse(gathering.Plan).Agenda.Select(static it => it.Title),
+                gathering.Topic,
+                .. (await proceedings.Gists(gathering.Id)).Select(static it => it.Text),
+            ],
+            versions.Running(calendar.DateOf(gathering.OpensAt))
+        );
 
     /// <summary>
     /// Kinds with the same people expected. A vote belongs to its kind, and so does the secrecy of a 生活会's log, which only a late
@@ -58,11 +100,30 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
     private async Task<GatheringType[]> Kinds(Actor by, GatheringCharter charter, DutyGathering gathering)
     {
         var isLate = await database.First<int>($"select count(*) from late_entry where gathering = {charter.Id}") > 0;
-        GatheringType[] alike = [GatheringType.Lesson, ThemeDay, BranchMeeting, GroupMeeting, isLate ? OrganisationalLife : Flash];
-        return !alike.Contains(gathering.Type) || await database.First<int>($"select count(*) from vote where gathering = {charter.Id}") > 0 ? [gathering.Type] :
+        GatheringType[] alike =
         [
-            .. alike.Where(it => it == gathering.Type || (it.AskOffered(gathering.NodeKind, 0) is null && RosterScope.AskCall(charter with { Type = it }, by) is null
-                && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above))).Order(),
+            GatheringType.Lesson,
+            ThemeDay,
+            BranchMeeting,
+            GroupMeeting,
+            isLate ? OrganisationalLife : Flash,
         ];
+        return
+            !alike.Contains(gathering.Type)
+            || await database.First<int>($"select count(*) from vote where gathering = {charter.Id}") > 0
+            ? [gathering.Type]
+            :
+            [
+                .. alike
+                    .Where(it =>
+                        it == gathering.Type
+                        || (
+                            it.AskOffered(gathering.NodeKind, 0) is null
+                            && RosterScope.AskCall(charter with { Type = it }, by) is null
+                            && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above)
+                        )
+                    )
+                    .Order(),
+            ];
     }
 }

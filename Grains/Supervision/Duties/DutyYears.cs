@@ -5,7 +5,14 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Why a duty was missed. The names are stored; never rename one.</summary>
-public enum MissedReason { Busy, Away, NoOfficer, TooFew, Overlooked }
+public enum MissedReason
+{
+    Busy,
+    Away,
+    NoOfficer,
+    TooFew,
+    Overlooked,
+}
 
 /// <summary>One duty in one period.</summary>
 /// <param name="Runs">Its period is the running one.</param>
@@ -13,8 +20,20 @@ public enum MissedReason { Busy, Away, NoOfficer, TooFew, Overlooked }
 /// <param name="DaysLeft">In the last 7 days, if nothing is planned. Today is one of them.</param>
 /// <param name="Late">It has waited too long for its signature.</param>
 public sealed record DutyCell(
-    string Period, DateOnly First, DateOnly Last, bool Runs, DutyState State, int Have, int Needs, string? Proof, DateTimeOffset? At, int? DaysLeft, bool Late,
-    MissedReason? Reason, string? ReasonBy);
+    string Period,
+    DateOnly First,
+    DateOnly Last,
+    bool Runs,
+    DutyState State,
+    int Have,
+    int Needs,
+    string? Proof,
+    DateTimeOffset? At,
+    int? DaysLeft,
+    bool Late,
+    MissedReason? Reason,
+    string? ReasonBy
+);
 
 /// <param name="Kind">The kind of gathering to plan for it.</param>
 public sealed record DutyRow(string Id, string Zh, string En, Cycle Cycle, GatheringType? Kind, DutyCell[] Cells);
@@ -25,22 +44,52 @@ public sealed record DutyRow(string Id, string Zh, string En, Cycle Cycle, Gathe
 /// <param name="KeepsFiles">The reader may see its people by name.</param>
 /// <param name="FiguresOnly">The reader is on the sector line: no names, reasons or facts behind the cells.</param>
 public sealed record DutyYear(
-    string Node, string Name, NodeKind Kind, int Year, int FirstYear, DateTimeOffset AsOf, Ratio Done, Ratio Attendance, DutyRow[] Rows, bool Acts, bool KeepsFiles,
-    bool FiguresOnly);
+    string Node,
+    string Name,
+    NodeKind Kind,
+    int Year,
+    int FirstYear,
+    DateTimeOffset AsOf,
+    Ratio Done,
+    Ratio Attendance,
+    DutyRow[] Rows,
+    bool Acts,
+    bool KeepsFiles,
+    bool FiguresOnly
+);
 
 /// <summary>A gathering to summon for a duty.</summary>
 /// <param name="Node">The branch, or the first of its groups that has not met.</param>
 /// <param name="OpensAt">Absent where the period has no room left for it.</param>
 /// <param name="Last">When the one before it opened.</param>
 public sealed record DutyProposal(
-    string Node, string NodeName, GatheringType Type, string Topic, DateTimeOffset? OpensAt, int Minutes, string Place, AgendaItem[] Agenda, DateTimeOffset? Last, DateOnly Until);
+    string Node,
+    string NodeName,
+    GatheringType Type,
+    string Topic,
+    DateTimeOffset? OpensAt,
+    int Minutes,
+    string Place,
+    AgendaItem[] Agenda,
+    DateTimeOffset? Last,
+    DateOnly Until
+);
 
 public sealed record ExplainMissed(string? RequestId, string? Duty, string? Period, MissedReason? Reason);
 
 /// <summary>What officers see of one organisation's duties, and what they can do about them.</summary>
 public sealed class DutyYears(
-    CommandRunner commands, HubDatabase database, DutyBooks books, DutyPolicies policies, DutyQueries duties, DutyPlans plans, Responsible responsible,
-    WorkingDays workingDays, HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands,
+    HubDatabase database,
+    DutyBooks books,
+    DutyPolicies policies,
+    DutyQueries duties,
+    DutyPlans plans,
+    Responsible responsible,
+    WorkingDays workingDays,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int CountedDays = 7;
     private const int UsualMinutes = 60;
@@ -56,40 +105,103 @@ public sealed class DutyYears(
             return null;
         }
 
-        var (lines, planned) = (await duties.Lines([node.Id], year), await plans.Of([(node.Id, node.Path)], versions, now));
+        var (lines, planned) = (
+            await duties.Lines([node.Id], year),
+            await plans.Of([(node.Id, node.Path)], versions, now)
+        );
         var (held, figuresOnly) = (await duties.Gatherings([node.Id], year), !Rights.IsOfficerOf(by, node.Path));
-        var reasons = (figuresOnly ? [] : await database.Query<(string Duty, string Period, MissedReason Reason, string By)>($"""
-            select d.duty, d.period, d.reason, m.name from duty d join member m on m.id = d.reason_by where d.node = {node.Id} and {duties.Ends(year)} and d.state = 'Missed'
-            """)).ToDictionary(static it => (it.Duty, it.Period), static it => ((MissedReason?)it.Reason, it.By));
-        var rows = versions.Schedule(year).Where(it => lines.Any(line => line.Duty == it.Rule.Id) || Owes(node.Kind, it.Rule)).GroupBy(static it => (it.Rule.Id, it.Rule.Cycle))
-            .OrderBy(its => versions.All.Reverse().SelectMany(static it => it.Duties).TakeWhile(it => it.Id != its.Key.Id).Count())
+        var reasons = (
+            figuresOnly
+                ? []
+                : await database.Query<(string Duty, string Period, MissedReason Reason, string By)>(
+                    $"""
+                    select d.duty, d.period, d.reason, m.name from duty d join member m on m.id = d.reason_by where d.node = {node.Id} and {duties.Ends(
+                        year
+                    )} and d.state = 'Missed'
+                    """
+                )
+        ).ToDictionary(static it => (it.Duty, it.Period), static it => ((MissedReason?)it.Reason, it.By));
+        var rows = versions
+            .Schedule(year)
+            .Where(it => lines.Any(line => line.Duty == it.Rule.Id) || Owes(node.Kind, it.Rule))
+            .GroupBy(static it => (it.Rule.Id, it.Rule.Cycle))
+            .OrderBy(its =>
+                versions.All.Reverse().SelectMany(static it => it.Duties).TakeWhile(it => it.Id != its.Key.Id).Count()
+            )
             .Select(its => Row(its.Last().Rule, [.. its.Select(it => Cell(it.Rule, it.Period))]));
         var attended = held.Where(static it => it is { Signed: true, Tallied: true }).ToList();
         return new DutyYear(
-            node.Id, node.Name, node.Kind, year.First.Year, calendar.DateOf(await database.First<DateTimeOffset>($"select created_at from node where id = {node.Id}")).Year, now,
-            new Ratio(DutyQueries.Duties, lines.Count(static it => it.State == DutyState.Done), lines.Count(static it => it.IsOwed)),
-            new Ratio(DutyQueries.Attendance, attended.Sum(static it => it.Present), attended.Sum(static it => it.Expected)),
-            [.. rows], (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member), Rights.AskPersonnel(by, node.Path) is null, figuresOnly);
+            node.Id,
+            node.Name,
+            node.Kind,
+            year.First.Year,
+            calendar
+                .DateOf(await database.First<DateTimeOffset>($"select created_at from node where id = {node.Id}"))
+                .Year,
+            now,
+            new Ratio(
+                DutyQueries.Duties,
+                lines.Count(static it => it.State == DutyState.Done),
+                lines.Count(static it => it.IsOwed)
+            ),
+            new Ratio(
+                DutyQueries.Attendance,
+                attended.Sum(static it => it.Present),
+                attended.Sum(static it => it.Expected)
+            ),
+            [.. rows],
+            (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member),
+            Rights.AskPersonnel(by, node.Path) is null,
+            figuresOnly
+        );
 
-        static DutyRow Row(DutyRule rule, DutyCell[] cells) => new(rule.Id, rule.Zh, rule.En, rule.Cycle, Serving.KindFor(rule), cells);
+        static DutyRow Row(DutyRule rule, DutyCell[] cells) =>
+            new(rule.Id, rule.Zh, rule.En, rule.Cycle, Serving.KindFor(rule), cells);
 
         DutyCell Cell(DutyRule rule, Period period)
         {
             // A period that is still to come is expected to be like the running one.
             var running = lines.LastOrDefault(it => it.Duty == rule.Id)?.State;
-            var line = plans.WithPlan(lines.FirstOrDefault(it => it.Duty == rule.Id && it.Period == period.Id) ?? new DutyLine(
-                node.Id, period.Ends(calendar), rule.Id, period.Id,
-                period.First <= today ? DutyState.NotOwed : !rule.Measured || running == DutyState.Unmeasured ? DutyState.Unmeasured
-                : running is null or DutyState.NotOwed && rule.Id is DutyIds.CommitteeMeeting or DutyIds.GroupMeeting or DutyIds.Reviews ? DutyState.NotOwed : DutyState.Open,
-                0, 0, null, null), planned);
+            var line = plans.WithPlan(
+                lines.FirstOrDefault(it => it.Duty == rule.Id && it.Period == period.Id)
+                    ?? new DutyLine(
+                        node.Id,
+                        period.Ends(calendar),
+                        rule.Id,
+                        period.Id,
+                        period.First <= today ? DutyState.NotOwed
+                            : !rule.Measured || running == DutyState.Unmeasured ? DutyState.Unmeasured
+                            : running is null or DutyState.NotOwed
+                            && rule.Id is DutyIds.CommitteeMeeting or DutyIds.GroupMeeting or DutyIds.Reviews
+                                ? DutyState.NotOwed
+                            : DutyState.Open,
+                        0,
+                        0,
+                        null,
+                        null
+                    ),
+                planned
+            );
             var last = calendar.DateOf(line.EndsAt.AddMilliseconds(-1));
             var left = last.DayNumber - today.DayNumber + 1;
             var (reason, reasonBy) = reasons.GetValueOrDefault((rule.Id, period.Id));
             var closed = held.FirstOrDefault(it => it.Gathering == line.Proof)?.ClosedAt;
             return new DutyCell(
-                period.Id, period.First, last, period.Holds(today), line.State, line.Have, line.Needs, figuresOnly ? null : line.Proof, line.At,
+                period.Id,
+                period.First,
+                last,
+                period.Holds(today),
+                line.State,
+                line.Have,
+                line.Needs,
+                figuresOnly ? null : line.Proof,
+                line.At,
                 line.State == DutyState.Open && left <= CountedDays ? left : null,
-                line.State == DutyState.ToSign && closed < calendar.FirstMoment(now, versions.On(period.First).SignDays), reason, reasonBy);
+                line.State == DutyState.ToSign
+                    && closed < calendar.FirstMoment(now, versions.On(period.First).SignDays),
+                reason,
+                reasonBy
+            );
         }
     }
 
@@ -98,54 +210,100 @@ public sealed class DutyYears(
     {
         var (now, versions) = (clock.Now(), await policies.Versions());
         var today = calendar.DateOf(now);
-        if (versions.Running(today).FirstOrDefault(it => it.Id == duty && Owes(node.Kind, it)) is not { } rule || Serving.KindFor(rule) is not { } kind)
+        if (
+            versions.Running(today).FirstOrDefault(it => it.Id == duty && Owes(node.Kind, it)) is not { } rule
+            || Serving.KindFor(rule) is not { } kind
+        )
         {
             return null;
         }
 
         var period = Period.Of(rule.Cycle, today);
-        var (host, name) = duty != DutyIds.GroupMeeting ? (node.Id, node.Name) : await GroupToMeet(node, period, versions, now);
+        var (host, name) =
+            duty != DutyIds.GroupMeeting ? (node.Id, node.Name) : await GroupToMeet(node, period, versions, now);
         if (host is null)
         {
             return null;
         }
 
-        var last = await database.First<(DateTimeOffset OpensAt, DateTimeOffset ClosesAt, string Place)?>($"""
+        var last = await database.First<(DateTimeOffset OpensAt, DateTimeOffset ClosesAt, string Place)?>(
+            $"""
             select g.opens_at, g.closes_at, g.place from node n cross join gathering g
-            where n.id = {host} and g.node_path = n.path and g.type = {kind} and g.state in ('Closed', 'Signed') order by g.opens_at desc limit 1
-            """);
+            where n.id = {host} and g.node_path = n.path and g.type = {kind} and g.state in ('Closed', 'Signed')
+                order by g.opens_at desc limit 1
+            """
+        );
         var minutes = last is var (opened, closes, _) ? (int)Math.Round((closes - opened).TotalMinutes) : UsualMinutes;
         var agenda = kind.OfferedAgenda();
-        var isNamed = duty == DutyIds.SecretaryLesson || Serving.Named(Hosted.Branch, kind, agenda.Select(static it => it.Title), [rule]).Length > 0 || duty == DutyIds.GroupMeeting;
-        minutes = Math.Clamp(minutes, versions.ShortestMinutes(today, _ => [duty]), (int)kind.LongestLength().TotalMinutes);
+        var isNamed =
+            duty == DutyIds.SecretaryLesson
+            || Serving.Named(Hosted.Branch, kind, agenda.Select(static it => it.Title), [rule]).Length > 0
+            || duty == DutyIds.GroupMeeting;
+        minutes = Math.Clamp(
+            minutes,
+            versions.ShortestMinutes(today, _ => [duty]),
+            (int)kind.LongestLength().TotalMinutes
+        );
         // Where the hour is taken, this one follows.
         var opens = (await plans.Of([(node.Id, node.Path)], versions, now)).Aggregate(
-            AsBefore.Propose(last?.OpensAt, period, now, workingDays), (at, other) => at < other.ClosedAt && at?.AddMinutes(minutes) > other.OpenedAt ? other.ClosedAt : at);
+            AsBefore.Propose(last?.OpensAt, period, now, workingDays),
+            (at, other) => at < other.ClosedAt && at?.AddMinutes(minutes) > other.OpenedAt ? other.ClosedAt : at
+        );
         return new DutyProposal(
-            host, name, kind, $"{today.Year}年{(rule.Cycle == Cycle.Month ? $"{today.Month}月" : "")}{rule.Zh}", opens < period.Ends(calendar) ? opens : null,
-            minutes, last?.Place ?? "",
-            isNamed ? agenda : [.. agenda, new AgendaItem(rule.Zh)], last?.OpensAt, period.Last);
+            host,
+            name,
+            kind,
+            $"{today.Year}年{(rule.Cycle == Cycle.Month ? $"{today.Month}月" : "")}{rule.Zh}",
+            opens < period.Ends(calendar) ? opens : null,
+            minutes,
+            last?.Place ?? "",
+            isNamed ? agenda : [.. agenda, new AgendaItem(rule.Zh)],
+            last?.OpensAt,
+            period.Last
+        );
     }
 
     /// <summary>The duty stays missed. Its line leaves the desks.</summary>
-    public Task<Refusal?> Explain(Actor by, NodeRow node, ExplainMissed asked) => commands.Run(by.Member, asked.RequestId, $"reason {node.Id} {asked.Duty} {asked.Period}", async _ =>
-    {
-        Sql missed = $"node = {node.Id} and duty = {asked.Duty ?? ""} and period = {asked.Period ?? ""} and state = 'Missed'";
-        return Rights.AskPersonnel(by, node.Path) is { } refusal ? refusal
-            : asked.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
-            : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given ? DutyRefusals.NotMissed
-            : given.Length > 0 ? DutyRefusals.ReasonGiven
-            : new Changes().Must($"update duty set reason = {reason}, reason_by = {by.Member} where {missed} and reason is null")
-                .Audit(DutyActions.Reason, node.Id, $"{asked.Duty} {asked.Period} {reason}").TellPage(node.Id, DutyReckoner.Notice, node.Id).TellDesk(node.Id);
-    });
+    public Task<Refusal?> Explain(Actor by, NodeRow node, ExplainMissed asked) =>
+        commands.Run(by.Member, asked.RequestId, $"reason {node.Id} {asked.Duty} {asked.Period}", async _ =>
+        {
+            Sql missed =
+                $"node = {node.Id} and duty = {asked.Duty ?? ""} and period = {asked.Period ?? ""} and state = 'Missed'";
+            return Rights.AskPersonnel(by, node.Path) is { } refusal ? refusal
+                : asked.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
+                : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given
+                    ? DutyRefusals.NotMissed
+                : given.Length > 0 ? DutyRefusals.ReasonGiven
+                : new Changes()
+                    .Must(
+                        $"update duty set reason = {reason}, reason_by = {by.Member} where {missed} and reason is null"
+                    )
+                    .Audit(DutyActions.Reason, node.Id, $"{asked.Duty} {asked.Period} {reason}")
+                    .TellPage(node.Id, DutyReckoner.Notice, node.Id)
+                    .TellDesk(node.Id);
+        });
 
-    private static bool Owes(NodeKind kind, DutyRule rule) => rule.Id == DutyIds.SecretaryLesson ? kind == NodeKind.Committee : kind is NodeKind.Branch or NodeKind.JointBranch;
+    private static bool Owes(NodeKind kind, DutyRule rule) =>
+        rule.Id == DutyIds.SecretaryLesson
+            ? kind == NodeKind.Committee
+            : kind is NodeKind.Branch or NodeKind.JointBranch;
 
-    private async Task<(string? Id, string Name)> GroupToMeet(NodeRow branch, Period period, DutyVersions versions, DateTimeOffset now)
+    private async Task<(string? Id, string Name)> GroupToMeet(
+        NodeRow branch,
+        Period period,
+        DutyVersions versions,
+        DateTimeOffset now
+    )
     {
-        var met = (await duties.Gatherings([branch.Id], period)).Concat(await plans.Of([(branch.Id, branch.Path)], versions, now))
-            .Where(it => it.Serves(DutyIds.GroupMeeting) && period.Holds(calendar.DateOf(it.OpenedAt))).Select(static it => it.Host).ToHashSet();
-        return (await database.Query<(string? Id, string Name)>($"select id, name from node where parent = {branch.Id} and kind = 'Group' and dissolved_at is null order by name, id"))
-            .FirstOrDefault(it => !met.Contains(it.Id!));
+        var met = (await duties.Gatherings([branch.Id], period))
+            .Concat(await plans.Of([(branch.Id, branch.Path)], versions, now))
+            .Where(it => it.Serves(DutyIds.GroupMeeting) && period.Holds(calendar.DateOf(it.OpenedAt)))
+            .Select(static it => it.Host)
+            .ToHashSet();
+        return (
+            await database.Query<(string? Id, string Name)>(
+                $"select id, name from node where parent = {branch.Id} and kind = 'Group' and dissolved_at is null order by name, id"
+            )
+        ).FirstOrDefault(it => !met.Contains(it.Id!));
     }
 }

@@ -8,31 +8,52 @@ namespace Grains.Supervision;
 /// <param name="Confirmed">The duties that its signer confirmed, with spaces between.</param>
 [method: ExplicitConstructor]
 internal sealed record DutyGathering(
-    string Id, string Node, string Path, NodeKind NodeKind, string? Parent, bool Subtree, GatheringType Type, string Topic, string Summoner, GatheringState State,
-    DateTimeOffset OpensAt, DateTimeOffset EndsAt, string? Plan, string? Confirmed)
+    string Id,
+    string Node,
+    string Path,
+    NodeKind NodeKind,
+    string? Parent,
+    bool Subtree,
+    GatheringType Type,
+    string Topic,
+    string Summoner,
+    GatheringState State,
+    DateTimeOffset OpensAt,
+    DateTimeOffset EndsAt,
+    string? Plan,
+    string? Confirmed
+)
 {
-    public static Sql Select => $"""
-        select g.id, g.node, n.path, n.kind as node_kind, n.parent, g.subtree, g.type, g.topic, g.summoner, g.state, coalesce(g.opened_at, g.opens_at) as opens_at,
-            coalesce(g.closed_at, g.closes_at) as ends_at, g.proceedings as plan, g.duties as confirmed
-        from gathering g join node n on n.id = g.node
-        """;
+    public static Sql Select =>
+        $"""
+            select g.id, g.node, n.path, n.kind as node_kind, n.parent, g.subtree, g.type, g.topic, g.summoner, g.state,
+                coalesce(g.opened_at, g.opens_at) as opens_at,
+                coalesce(g.closed_at, g.closes_at) as ends_at, g.proceedings as plan, g.duties as confirmed
+            from gathering g join node n on n.id = g.node
+            """;
 
-    public Hosted Host => NodeKind switch
-    {
-        NodeKind.Branch or NodeKind.JointBranch => Hosted.Branch,
-        NodeKind.Group => Hosted.Group,
-        NodeKind.LifeGroup => Hosted.Club,
-        NodeKind.Virtual => Hosted.Virtual,
-        _ => Hosted.Above,
-    };
+    public Hosted Host =>
+        NodeKind switch
+        {
+            NodeKind.Branch or NodeKind.JointBranch => Hosted.Branch,
+            NodeKind.Group => Hosted.Group,
+            NodeKind.LifeGroup => Hosted.Club,
+            NodeKind.Virtual => Hosted.Virtual,
+            _ => Hosted.Above,
+        };
 
     /// <summary>The organisation whose gathering it is. A group's is its branch's.</summary>
     public string Owner => Host == Hosted.Group ? Parent! : Node;
 
     public string[] Proposed(DutyRule[] rules) =>
-        [.. Serving.Named(Host, Type, Proceedings.Parse(Plan).Agenda.Select(static it => it.Title), rules).Take(Serving.Most)];
+        [
+            .. Serving
+                .Named(Host, Type, Proceedings.Parse(Plan).Agenda.Select(static it => it.Title), rules)
+                .Take(Serving.Most),
+        ];
 
-    public string[] Duties(DutyRule[] rules) => Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);
+    public string[] Duties(DutyRule[] rules) =>
+        Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);
 }
 
 /// <summary>Works out what a gathering that is over means for each organisation that it concerns.</summary>
@@ -41,20 +62,24 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
     /// <summary>
     /// Whether the mark <c>a</c> counts. One of a trial never does, and who objects to a late entry is absent until that is decided.
     /// </summary>
-    internal static Sql Counts => $"""
-        a.inside = 1 and not exists (select 1 from gathering tried where tried.id = a.gathering and tried.trial = 1) and not exists (
-            select 1 from correction c join late_entry l on l.gathering = c.about
-            where c.member = a.member and c.about = a.gathering and c.state = 'Open' and c.was = 'Present')
-        """;
+    internal static Sql Counts =>
+        $"""
+            a.inside = 1 and not exists (select 1 from gathering tried where tried.id = a.gathering and tried.trial = 1)
+                and not exists (
+                select 1 from correction c join late_entry l on l.gathering = c.about
+                where c.member = a.member and c.about = a.gathering and c.state = 'Open' and c.was = 'Present')
+            """;
 
-    internal Task<DutyGathering?> Find(string id) => database.First<DutyGathering>($"{DutyGathering.Select} where g.id = {id}");
+    internal Task<DutyGathering?> Find(string id) =>
+        database.First<DutyGathering>($"{DutyGathering.Select} where g.id = {id}");
 
     internal bool IsLongEnough(DutyGathering gathering, DutyVersions versions) =>
         gathering.EndsAt - gathering.OpensAt
         >= TimeSpan.FromMinutes(versions.ShortestMinutes(calendar.DateOf(gathering.OpensAt), gathering.Duties));
 
     /// <summary>Of everybody who was expected.</summary>
-    internal async Task<MeetingTurnout> Turnout(DutyGathering gathering) => TurnoutOf(await Roster(gathering), await Came(gathering.Id));
+    internal async Task<MeetingTurnout> Turnout(DutyGathering gathering) =>
+        TurnoutOf(await Roster(gathering), await Came(gathering.Id));
 
     internal async Task<List<HeldGathering>> Judge(DutyGathering gathering, DutyVersions versions)
     {
@@ -64,14 +89,23 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         }
 
         var (came, roster) = (await Came(gathering.Id), await Roster(gathering));
-        var (duties, isLong) = (gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt))), IsLongEnough(gathering, versions));
-        var (isSigned, isTallied) = (gathering.State == GatheringState.Signed, gathering.Type != GatheringType.Flash && !gathering.Type.IsCommittee() && !gathering.Type.SpansUnits());
+        var (duties, isLong) = (
+            gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt))),
+            IsLongEnough(gathering, versions)
+        );
+        var (isSigned, isTallied) = (
+            gathering.State == GatheringState.Signed,
+            gathering.Type != GatheringType.Flash && !gathering.Type.IsCommittee() && !gathering.Type.SpansUnits()
+        );
         var rows = new Dictionary<string, HeldGathering>();
         var all = TurnoutOf(roster, came);
         var isOwn = gathering.Host is Hosted.Branch or Hosted.Group;
         if (gathering.Host != Hosted.Club)
         {
-            rows[gathering.Owner] = Row(gathering.Owner, all, isOwn ? duties : [], isOwn && isTallied) with { Valid = isSigned && isLong && all.IsEnough };
+            rows[gathering.Owner] = Row(gathering.Owner, all, isOwn ? duties : [], isOwn && isTallied) with
+            {
+                Valid = isSigned && isLong && all.IsEnough,
+            };
         }
 
         foreach (var (branch, turnout) in isOwn ? [] : await Branches(gathering, roster, came))
@@ -79,17 +113,36 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
             rows[branch] = Row(branch, turnout, duties, isTallied && gathering.Host == Hosted.Above);
         }
 
-        foreach (var post in duties.Contains(DutyIds.Debrief) || duties.Contains(DutyIds.Lesson) ? await Secretaries(gathering, came) : [])
+        foreach (
+            var post in duties.Contains(DutyIds.Debrief) || duties.Contains(DutyIds.Lesson)
+                ? await Secretaries(gathering, came)
+                : []
+        )
         {
-            var row = rows.GetValueOrDefault(post.Node) ?? Row(post.Node, new MeetingTurnout(0, 0, 0, 0), [], tallied: false);
+            var row = rows.GetValueOrDefault(post.Node)
+                ?? Row(post.Node, new MeetingTurnout(0, 0, 0, 0), [], tallied: false);
             // A committee's secretary who only sits in their own branch's lesson has not given it.
-            var teaches = post.Kind == NodeKind.Committee && duties.Contains(DutyIds.Lesson) && isLong && all.IsEnough && gathering.Path.StartsWith(post.Path, StringComparison.Ordinal)
-                && (post.Node == gathering.Node || post.Member == gathering.Summoner || !roster.Any(it => it.Member == post.Member));
-            var debriefs = post.Kind is NodeKind.Branch or NodeKind.JointBranch && duties.Contains(DutyIds.Debrief)
+            var teaches =
+                post.Kind == NodeKind.Committee
+                && duties.Contains(DutyIds.Lesson)
+                && isLong
+                && all.IsEnough
+                && gathering.Path.StartsWith(post.Path, StringComparison.Ordinal)
+                && (
+                    post.Node == gathering.Node
+                    || post.Member == gathering.Summoner
+                    || !roster.Any(it => it.Member == post.Member)
+                );
+            var debriefs =
+                post.Kind is NodeKind.Branch or NodeKind.JointBranch
+                && duties.Contains(DutyIds.Debrief)
                 && (post.Path.StartsWith(gathering.Path, StringComparison.Ordinal) || gathering.Type.SpansUnits());
             if (teaches || debriefs)
             {
-                rows[post.Node] = row with { Duties = $"{row.Duties} {(teaches ? DutyIds.SecretaryLesson : DutyIds.Debrief)}".Trim() };
+                rows[post.Node] = row with
+                {
+                    Duties = $"{row.Duties} {(teaches ? DutyIds.SecretaryLesson : DutyIds.Debrief)}".Trim(),
+                };
             }
         }
 
@@ -98,10 +151,24 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         // The debrief is added above, for the secretaries who were there.
         HeldGathering Row(string node, MeetingTurnout turnout, string[] serves, bool tallied)
         {
-            var done = string.Join(' ', serves.Where(it => it != DutyIds.Debrief && Serving.Proves(it, isLong, turnout)));
+            var done = string.Join(
+                ' ',
+                serves.Where(it => it != DutyIds.Debrief && Serving.Proves(it, isLong, turnout))
+            );
             return new HeldGathering(
-                gathering.Id, node, gathering.Node, gathering.Type, gathering.OpensAt, gathering.EndsAt, isSigned, isSigned && done.Length > 0, done,
-                turnout.Expected, turnout.Present, tallied);
+                gathering.Id,
+                node,
+                gathering.Node,
+                gathering.Type,
+                gathering.OpensAt,
+                gathering.EndsAt,
+                isSigned,
+                isSigned && done.Length > 0,
+                done,
+                turnout.Expected,
+                turnout.Present,
+                tallied
+            );
         }
     }
 
@@ -109,38 +176,80 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         MeetingTurnout.Of([.. roster.Select(it => (it.Relation == Relation.Registered, came.Contains(it.Member)))]);
 
     private async Task<HashSet<string>> Came(string gathering) =>
-        [.. await database.Query<string>($"select distinct a.member from attendance_mark a where a.gathering = {gathering} and {Counts}")];
+        [
+            .. await database.Query<string>(
+                $"select distinct a.member from attendance_mark a where a.gathering = {gathering} and {Counts}"
+            ),
+        ];
 
-    private Task<IReadOnlyList<Expected>> Roster(DutyGathering gathering) => database.Query<Expected>($"""
-        select r.member, r.relation, coalesce(({BranchPeople.BranchOf($"r.member", gathering.OpensAt)}), '') as branch
-        from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
-        """);
+    private Task<IReadOnlyList<Expected>> Roster(DutyGathering gathering) =>
+        database.Query<Expected>(
+            $"""
+            select r.member, r.relation, coalesce(({BranchPeople.BranchOf(
+                $"r.member",
+                gathering.OpensAt
+            )}), '') as branch
+            from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
+            """
+        );
 
-    /// <summary>The turnout of each branch's own people. A club and a joint activity expect nobody of a branch, so all its members count.</summary>
-    private async Task<List<(string Branch, MeetingTurnout Turnout)>> Branches(DutyGathering gathering, IReadOnlyList<Expected> roster, HashSet<string> came)
+    /// <summary>
+    /// The turnout of each branch's own people. A club and a joint activity expect nobody of a branch, so all its
+    /// members count.
+    /// </summary>
+    private async Task<List<(string Branch, MeetingTurnout Turnout)>> Branches(
+        DutyGathering gathering,
+        IReadOnlyList<Expected> roster,
+        HashSet<string> came
+    )
     {
         if (gathering.Host == Hosted.Above && gathering.Type != GatheringType.JointActivity)
         {
-            return gathering.Type.IsCommittee() || gathering.Type.SpansUnits() || !gathering.Subtree ? []
-                : [.. roster.Where(static it => it.Branch.Length > 0).GroupBy(static it => it.Branch).Select(its => (its.Key, TurnoutOf(its, came)))];
+            return gathering.Type.IsCommittee() || gathering.Type.SpansUnits() || !gathering.Subtree
+                ? []
+                :
+                [
+                    .. roster
+                        .Where(static it => it.Branch.Length > 0)
+                        .GroupBy(static it => it.Branch)
+                        .Select(its => (its.Key, TurnoutOf(its, came))),
+                ];
         }
 
-        Sql linked = $"select branch from club_link where club = {gathering.Node} and since <= {gathering.OpensAt} and (until is null or until > {gathering.OpensAt})";
-        Sql attending = $"select distinct ({BranchPeople.BranchOf($"m.id", gathering.OpensAt)}) from member m where m.id in {came.ToArray()}";
+        Sql linked =
+            $"select branch from club_link where club = {gathering.Node} and since <= {gathering.OpensAt} and (until is null or until > {gathering.OpensAt})";
+        Sql attending =
+            $"select distinct ({BranchPeople.BranchOf($"m.id", gathering.OpensAt)}) from member m where m.id in {came.ToArray()}";
         var branches = await database.Query<string?>(gathering.Host == Hosted.Club ? linked : attending);
         return
         [
-            .. (await people.At([.. branches.OfType<string>()], gathering.OpensAt)).Select(its => (its.Key, TurnoutOf(
-                its.Where(static it => Rights.IsPartyMember(it.Category)).Select(static it => new Expected(it.Member, it.Relation, it.Branch)), came))).Where(static it => it.Item2.Present > 0),
+            .. (await people.At([.. branches.OfType<string>()], gathering.OpensAt))
+                .Select(its =>
+                    (
+                        its.Key,
+                        TurnoutOf(
+                            its.Where(static it => Rights.IsPartyMember(it.Category))
+                                .Select(static it => new Expected(it.Member, it.Relation, it.Branch)),
+                            came
+                        )
+                    )
+                )
+                .Where(static it => it.Item2.Present > 0),
         ];
     }
 
     /// <summary>The secretaries of that day who were there. One who sat in from the console has no mark.</summary>
-    private Task<IReadOnlyList<SecretaryPost>> Secretaries(DutyGathering gathering, HashSet<string> came) => database.Query<SecretaryPost>($"""
-        select o.member, o.node, n.kind, n.path from office o join node n on n.id = o.node
-        where o.role = 'Secretary' and o.since <= {gathering.EndsAt} and (o.ended_at is null or o.ended_at > {gathering.OpensAt})
-            and (o.member in {came.Concat(Proceedings.Parse(gathering.Plan).Observers.Select(static it => it.Member)).ToArray()})
-        """);
+    private Task<IReadOnlyList<SecretaryPost>> Secretaries(DutyGathering gathering, HashSet<string> came) =>
+        database.Query<SecretaryPost>(
+            $"""
+            select o.member, o.node, n.kind, n.path from office o join node n on n.id = o.node
+            where o.role = 'Secretary' and o.since <= {gathering.EndsAt}
+                and (o.ended_at is null or o.ended_at > {gathering.OpensAt})
+                and (o.member in {came.Concat(
+                    Proceedings.Parse(gathering.Plan).Observers.Select(static it => it.Member)
+                ).ToArray()})
+            """
+        );
 
     [method: ExplicitConstructor]
     private sealed record Expected(string Member, Relation Relation, string Branch);

@@ -15,18 +15,37 @@ internal static class MissedNotices
 
     private const string Event = "missed/";
 
-    public static Changes Of(IReadOnlyList<DutyNode> nodes, List<(DutyLine? Was, DutyLine? Is)> changed, Leaders leaders, HubCalendar calendar, DateTimeOffset now)
+    public static Changes Of(
+        IReadOnlyList<DutyNode> nodes,
+        List<(DutyLine? Was, DutyLine? Is)> changed,
+        Leaders leaders,
+        HubCalendar calendar,
+        DateTimeOffset now
+    )
     {
         var (changes, paths) = (new Changes(), nodes.ToDictionary(static it => it.Id, static it => it.Path));
         // What was already over when the hub first looked is no news.
-        var told = changed.Where(static it => it is { Was.State: DutyState.Open or DutyState.ToSign, Is.State: DutyState.Missed })
-            .Select(it => (it.Is!.Node, Month: MonthOf(it.Is))).Distinct()
-            .SelectMany(it => leaders.Acting(paths[it.Node]).Union(leaders.Above(paths[it.Node])), static (it, member) => (it.Node, it.Month, Member: member)).ToList();
+        var told = changed
+            .Where(static it => it is { Was.State: DutyState.Open or DutyState.ToSign, Is.State: DutyState.Missed })
+            .Select(it => (it.Is!.Node, Month: MonthOf(it.Is)))
+            .Distinct()
+            .SelectMany(
+                it => leaders.Acting(paths[it.Node]).Union(leaders.Above(paths[it.Node])),
+                static (it, member) => (it.Node, it.Month, Member: member)
+            )
+            .ToList();
         Sql once = $"on conflict do nothing";
-        changes.Insert($"duty_notice (node, month, member)", told, static it => $"{it.Node}, {it.Month.Id}, {it.Member}", once);
+        changes.Insert(
+            $"duty_notice (node, month, member)",
+            told,
+            static it => $"{it.Node}, {it.Month.Id}, {it.Member}",
+            once
+        );
         foreach (var month in told.GroupBy(static notice => notice.Month.Id, static notice => notice.Member))
         {
-            changes.Then(InboxLines.AddForEach(month.Distinct(), Event + month.Key, Urgency.Digest, MorningDigest.Place, now));
+            changes.Then(
+                InboxLines.AddForEach(month.Distinct(), Event + month.Key, Urgency.Digest, MorningDigest.Place, now)
+            );
         }
 
         foreach (var (node, month, _) in told.DistinctBy(static it => it.Node))
@@ -34,7 +53,12 @@ internal static class MissedNotices
             changes.May($"delete from duty_notice where node = {node} and month < {month.Previous.Id}");
         }
 
-        foreach (var (node, month) in changed.Where(static it => it is { Was.State: DutyState.Missed, Is: not { State: DutyState.Missed } }).Select(it => (it.Was!.Node, MonthOf(it.Was))).Distinct())
+        foreach (
+            var (node, month) in changed
+                .Where(static it => it is { Was.State: DutyState.Missed, Is: not { State: DutyState.Missed } })
+                .Select(it => (it.Was!.Node, MonthOf(it.Was)))
+                .Distinct()
+        )
         {
             Withdraw(changes, node, month, calendar);
         }
@@ -49,12 +73,15 @@ internal static class MissedNotices
     {
         Sql cleared = $"""
             from duty_notice where node = {node} and month = {month.Id} and not exists (
-                select 1 from duty d where d.node = {node} and d.state = 'Missed' and d.ends_at > {month.Begins(calendar)} and d.ends_at <= {month.Ends(calendar)})
+                select 1 from duty d where d.node = {node} and d.state = 'Missed' and d.ends_at > {month.Begins(
+                calendar
+            )} and d.ends_at <= {month.Ends(calendar)})
             """;
         Sql obsolete = $"""
             event = {Event + month.Id} and member in (select member {cleared})
-                and not exists (select 1 from duty_notice o where o.member = inbox.member and o.month = {month.Id} and o.node <> {node})
+                and not exists (select 1 from duty_notice o where o.member = inbox.member and o.month = {month.Id}
+                    and o.node <> {node})
             """;
-            changes.May(InboxLines.Remove(obsolete)).May($"delete {cleared}");
+        changes.May(InboxLines.Remove(obsolete)).May($"delete {cleared}");
     }
 }

@@ -18,7 +18,14 @@ public sealed record ReviewActivist(string? RequestId, string? Member, string? T
 /// <param name="With">The other person's name.</param>
 /// <param name="Entered">The reader entered it, so it is the other who can deny it.</param>
 [method: ExplicitConstructor]
-public sealed record OwnTalk(string Id, string With, DateOnly Day, bool Entered, bool Denied, [property: JsonIgnore] DateTimeOffset At);
+public sealed record OwnTalk(
+    string Id,
+    string With,
+    DateOnly Day,
+    bool Entered,
+    bool Denied,
+    [property: JsonIgnore] DateTimeOffset At
+);
 
 [method: ExplicitConstructor]
 public sealed record ActivistReview([property: JsonIgnore] string Member, DateOnly Day, string Text, string By);
@@ -29,8 +36,15 @@ public sealed record DutyPerson(string Member, string Name, DateOnly? Day, Activ
 
 /// <summary>The two duties that are done person by person: talks with members, and the review of activists.</summary>
 public sealed class PersonalDuties(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, BranchPeople people, YearReader reader, DutyPolicies policies, HubCalendar calendar,
-    TimeProvider clock) : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    BranchPeople people,
+    YearReader reader,
+    DutyPolicies policies,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, INodeEnds
 {
     /// <summary>The kind of notice that a member's own page has changed.</summary>
     public const string Notice = NoticeKinds.Life;
@@ -41,63 +55,120 @@ public sealed class PersonalDuties(
     public async Task<DutyPerson[]> Of(NodeRow branch, string duty)
     {
         var (now, isTalk) = (clock.Now(), duty == DutyIds.Talks);
-        var period = Period.Of((await policies.Versions()).Running(calendar.DateOf(now)).FirstOrDefault(it => it.Id == duty)?.Cycle ?? Cycle.Year, calendar.DateOf(now));
-        var whom = (await people.At([branch.Id], now))[branch.Id].Where(it => isTalk ? Rights.IsPartyMember(it.Category) : it.Category == Category.Activist).ToList();
+        var period = Period.Of(
+            (await policies.Versions()).Running(calendar.DateOf(now)).FirstOrDefault(it => it.Id == duty)?.Cycle
+                ?? Cycle.Year,
+            calendar.DateOf(now)
+        );
+        var whom = (await people.At([branch.Id], now))[branch.Id]
+            .Where(it => isTalk ? Rights.IsPartyMember(it.Category) : it.Category == Category.Activist)
+            .ToList();
         string[] activists = isTalk ? [] : [.. whom.Select(static it => it.Member)];
-        var (days, reviews) = (isTalk ? await reader.Talks([branch.Id], period) : await reader.Entries(activists, period), (await Reviews(activists)).ToLookup(static it => it.Member));
+        var (days, reviews) = (
+            isTalk ? await reader.Talks([branch.Id], period) : await reader.Entries(activists, period),
+            (await Reviews(activists)).ToLookup(static it => it.Member)
+        );
         return
         [
-            .. whom.Select(it => new DutyPerson(it.Member, it.Name, days[it.Member].Max(static day => (DateOnly?)day), [.. reviews[it.Member]]))
-                .OrderBy(static it => it.Day is not null).ThenBy(static it => it.Name, StringComparer.Ordinal),
+            .. whom.Select(it => new DutyPerson(
+                    it.Member,
+                    it.Name,
+                    days[it.Member].Max(static day => (DateOnly?)day),
+                    [.. reviews[it.Member]]
+                ))
+                .OrderBy(static it => it.Day is not null)
+                .ThenBy(static it => it.Name, StringComparer.Ordinal),
         ];
     }
 
-    public Task<Refusal?> Talk(Actor by, NodeRow branch, RecordTalk asked) => commands.Run(by.Member, asked.RequestId, $"talk {asked.Member}", async now =>
-    {
-        var (today, member) = (calendar.DateOf(now), asked.Member ?? "");
-        var denied = await database.First<bool?>($"select case when denied_at is null then 0 else 1 end from talk where member = {member} and day = {today} and officer = {by.Member}");
-        return await Ask(by, branch, member, Rights.IsPartyMember) is { } refusal ? refusal
-            : denied is { } isDenied ? isDenied ? DutyRefusals.TalkDenied : new Changes()
-            : Changed(branch.Id, member).Audit(DutyActions.Talk, member).May(new Word(member, Urgency.Never, now).Line)
-                .Must($"insert into talk (id, node, officer, member, day, at) values ({Ids.New("tk-")}, {branch.Id}, {by.Member}, {member}, {today}, {now})");
-    });
+    public Task<Refusal?> Talk(Actor by, NodeRow branch, RecordTalk asked) =>
+        commands.Run(by.Member, asked.RequestId, $"talk {asked.Member}", async now =>
+        {
+            var (today, member) = (calendar.DateOf(now), asked.Member ?? "");
+            var denied = await database.First<bool?>(
+                $"select case when denied_at is null then 0 else 1 end from talk where member = {member} and day = {today} and officer = {by.Member}"
+            );
+            return await Ask(by, branch, member, Rights.IsPartyMember) is { } refusal ? refusal
+                : denied is { } isDenied
+                    ? isDenied ? DutyRefusals.TalkDenied
+                        : new Changes()
+                : Changed(branch.Id, member)
+                    .Audit(DutyActions.Talk, member)
+                    .May(new Word(member, Urgency.Never, now).Line)
+                    .Must(
+                        $"insert into talk (id, node, officer, member, day, at) values ({Ids.New("tk-")}, {branch.Id}, {by.Member}, {member}, {today}, {now})"
+                    );
+        });
 
-    public Task<Refusal?> Deny(Actor by, string id, DenyTalk asked) => commands.Run(by.Member, asked.RequestId, $"deny {id}", async now =>
-        await database.First<(string Node, string Officer, DateOnly Day)?>($"select node, officer, day from talk where id = {id} and member = {by.Member}") is var (node, officer, day)
-            ? Changed(node, by.Member, day.Year).Tell(officer, Notice, officer).Audit(DutyActions.Deny, by.Member).May($"update talk set denied_at = {now} where id = {id} and denied_at is null")
-            : Rulebook.NotFound);
+    public Task<Refusal?> Deny(Actor by, string id, DenyTalk asked) =>
+        commands.Run(by.Member, asked.RequestId, $"deny {id}", async now =>
+            await database.First<(string Node, string Officer, DateOnly Day)?>(
+                $"select node, officer, day from talk where id = {id} and member = {by.Member}"
+            )
+                is var (node, officer, day)
+                ? Changed(node, by.Member, day.Year)
+                    .Tell(officer, Notice, officer)
+                    .Audit(DutyActions.Deny, by.Member)
+                    .May($"update talk set denied_at = {now} where id = {id} and denied_at is null")
+                : Rulebook.NotFound
+        );
 
-    public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist asked) => commands.Run(by.Member, asked.RequestId, $"review {asked.Member}", async now =>
-    {
-        var (text, member) = (PlainText.Clean(asked.Text, lines: true), asked.Member ?? "");
-        return await Ask(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
-            : PlainText.CodePoints(text) is 0 or > TextMost ? DutyRefusals.ReviewText
-            : Changed(branch.Id, member).Audit(DutyActions.Review, member)
-                .Must($"insert into activist_review (id, member, day, text, officer) values ({Ids.New("ar-")}, {member}, {calendar.DateOf(now)}, {text}, {by.Member})");
-    });
+    public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist asked) =>
+        commands.Run(by.Member, asked.RequestId, $"review {asked.Member}", async now =>
+        {
+            var (text, member) = (PlainText.Clean(asked.Text, lines: true), asked.Member ?? "");
+            return await Ask(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
+                : PlainText.CodePoints(text) is 0 or > TextMost ? DutyRefusals.ReviewText
+                : Changed(branch.Id, member)
+                    .Audit(DutyActions.Review, member)
+                    .Must(
+                        $"insert into activist_review (id, member, day, text, officer) values ({Ids.New("ar-")}, {member}, {calendar.DateOf(now)}, {text}, {by.Member})"
+                    );
+        });
 
     /// <summary>The latest first.</summary>
-    public Task<IReadOnlyList<OwnTalk>> Talks(string member, CancellationToken cancellation = default) => database.Query<OwnTalk>($"""
-        select t.id, m.name as "with", t.day, t.entered, case when t.denied_at is null then 0 else 1 end as denied, t.at
-        from (
-            select id, officer as other, day, 0 as entered, denied_at, at from talk where member = {member}
-            union all select id, member, day, 1, denied_at, at from talk where officer = {member}) t
-        join member m on m.id = t.other order by t.entered, t.at desc, t.id limit {Paging.Most}
-        """, cancellation);
+    public Task<IReadOnlyList<OwnTalk>> Talks(string member, CancellationToken cancellation = default) =>
+        database.Query<OwnTalk>(
+            $"""
+            select t.id, m.name as "with", t.day, t.entered, case when t.denied_at is null then 0 else 1 end as denied,
+                t.at
+            from (
+                select id, officer as other, day, 0 as entered, denied_at, at from talk where member = {member}
+                union all select id, member, day, 1, denied_at, at from talk where officer = {member}) t
+            join member m on m.id = t.other order by t.entered, t.at desc, t.id limit {Paging.Most}
+            """,
+            cancellation
+        );
 
-    public Task<IReadOnlyList<ActivistReview>> Reviews(params string[] members) => database.Query<ActivistReview>($"""
-        select r.member, r.day, r.text, m.name as "by" from activist_review r join member m on m.id = r.officer where r.member in {members} order by r.day desc, r.id
-        """);
+    public Task<IReadOnlyList<ActivistReview>> Reviews(params string[] members) =>
+        database.Query<ActivistReview>(
+            $"""
+            select r.member, r.day, r.text, m.name as "by" from activist_review r join member m on m.id = r.officer
+                where r.member in {members} order by r.day desc, r.id
+            """
+        );
 
     // The year's talks go with the people.
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
-        changes.May($"update talk set node = {into} where node = {node} and day >= {Period.Of(Cycle.Year, calendar.DateOf(change.At)).First}");
+        changes.May(
+            $"update talk set node = {into} where node = {node} and day >= {Period.Of(Cycle.Year, calendar.DateOf(change.At)).First}"
+        );
 
     private static Changes Changed(string branch, string member, int? year = null) =>
-        new Changes().TouchDuties(branch, year).Tell(member, Notice, member).TellPage(branch, DutyReckoner.Notice, branch);
+        new Changes()
+            .TouchDuties(branch, year)
+            .Tell(member, Notice, member)
+            .TellPage(branch, DutyReckoner.Notice, branch);
 
-    private async Task<Refusal?> Ask(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) => Rights.AskPersonnel(by, branch.Path)
-        ?? (member == by.Member ? DutyRefusals.Self
-            : branch.Kind is NodeKind.Branch or NodeKind.JointBranch && await organisation.Actor(member, default) is { } person && isMeant(person.Category)
-                && person.Path.StartsWith(branch.Path, StringComparison.Ordinal) ? null : Rulebook.NotFound);
+    private async Task<Refusal?> Ask(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) =>
+        Rights.AskPersonnel(by, branch.Path)
+        ?? (
+            member == by.Member ? DutyRefusals.Self
+            : branch.Kind is NodeKind.Branch or NodeKind.JointBranch
+            && await organisation.Actor(member, default) is { } person
+            && isMeant(person.Category)
+            && person.Path.StartsWith(branch.Path, StringComparison.Ordinal)
+                ? null
+            : Rulebook.NotFound
+        );
 }

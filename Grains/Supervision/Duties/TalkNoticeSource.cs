@@ -6,7 +6,8 @@ public sealed class TalkNoticeSource(PersonalDuties duties) : IFeature, INoticeS
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var talks = await duties.Talks(request.Member, cancellation);
-        return talks.Where(talk => talk is { Entered: false, Denied: false } && talk.At > request.Since).Select(static talk =>
-                new NoticeView(NoticeKind.Talk, talk.Id, "", "", talk.At) { Name = talk.With });
+        return talks
+            .Where(talk => talk is { Entered: false, Denied: false } && talk.At > request.Since)
+            .Select(static talk => new NoticeView(NoticeKind.Talk, talk.Id, "", "", talk.At) { Name = talk.With });
     }
 }

@@ -3,81 +3,172 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>Reads the facts of one year for some organisations at once, with the same few statements however many they are.</summary>
-public sealed class YearReader(HubDatabase database, DutyQueries duties, BranchPeople people, DutyPlans plans, HubCalendar calendar) : IFeature
+/// <summary>
+/// Reads the facts of one year for some organisations at once, with the same few statements however many they are.
+/// </summary>
+public sealed class YearReader(
+    HubDatabase database,
+    DutyQueries duties,
+    BranchPeople people,
+    DutyPlans plans,
+    HubCalendar calendar
+) : IFeature
 {
-    internal async Task<IEnumerable<BranchYear>> Read(DutyNode[] nodes, Period year, DutyVersions versions, DateTimeOffset now)
+    internal async Task<IEnumerable<BranchYear>> Read(
+        DutyNode[] nodes,
+        Period year,
+        DutyVersions versions,
+        DateTimeOffset now
+    )
     {
         string[] ids = [.. nodes.Select(static it => it.Id)];
         var begins = year.Begins(calendar);
-        var running = (await plans.Of(nodes.Select(static it => (it.Id, it.Path)), versions, now)).Where(it => it.OpenedAt < Period.Of(Cycle.Month, calendar.DateOf(now)).Begins(calendar));
+        var running = (await plans.Of(nodes.Select(static it => (it.Id, it.Path)), versions, now)).Where(it =>
+            it.OpenedAt < Period.Of(Cycle.Month, calendar.DateOf(now)).Begins(calendar)
+        );
         var held = (await duties.Gatherings(ids, year)).Concat(running).ToLookup(static it => it.Node);
-        var kinds = ByNode(await database.Query<Spell>($"""select node, kind as "of", since, until from node_history where node in {ids} and until > {begins}"""));
-        var posts = ByNode(await database.Query<Spell>($"""
-            select o.node, o.member as "of", o.since, coalesce(o.ended_at, o.until) as until from office o where o.node in {ids} and {Rosters.CommitteePost}
-            """));
-        var groups = ByNode(await database.Query<Spell>($"""select parent as node, id as "of", created_at as since, dissolved_at as until from node where parent in {ids} and kind = 'Group'"""));
-        var terms = ByNode(await database.Query<Spell>($"""
-            select node, coalesce(election, '') as "of", since, until from office
-            where node in {ids} and role = 'Secretary' and until is not null and (ended_at is null or ended_why in ('expired', 'succeeded'))
-            """));
+        var kinds = ByNode(
+            await database.Query<Spell>(
+                $"""select node, kind as "of", since, until from node_history where node in {ids} and until > {begins}"""
+            )
+        );
+        var posts = ByNode(
+            await database.Query<Spell>(
+                $"""
+                select o.node, o.member as "of", o.since, coalesce(o.ended_at, o.until) as until from office o
+                    where o.node in {ids} and {Rosters.CommitteePost}
+                """
+            )
+        );
+        var groups = ByNode(
+            await database.Query<Spell>(
+                $"""select parent as node, id as "of", created_at as since, dissolved_at as until from node where parent in {ids} and kind = 'Group'"""
+            )
+        );
+        var terms = ByNode(
+            await database.Query<Spell>(
+                $"""
+                select node, coalesce(election, '') as "of", since, until from office
+                where node in {ids} and role = 'Secretary' and until is not null
+                    and (ended_at is null or ended_why in ('expired', 'succeeded'))
+                """
+            )
+        );
         // An election took place with its last ballot. The confirmation from above stands for the signature.
-        var elections = ByNode(await database.Query<Deed>($"""
-            select e.node, e.id, coalesce(max(g.opened_at), e.since) as at,
-                case when e.stage = 'Confirmed' or count(case when g.state <> 'Signed' then 1 end) = 0 then 1 else 0 end as signed
-            from election e left join vote v on v.subject = e.id and v.state <> 'Void' left join gathering g on g.id = v.gathering
-            where e.node in {ids} and e.stage in ('Elected', 'Confirmed') group by e.node, e.id, e.stage, e.since
-            """));
+        var elections = ByNode(
+            await database.Query<Deed>(
+                $"""
+                select e.node, e.id, coalesce(max(g.opened_at), e.since) as at,
+                    case when e.stage = 'Confirmed' or count(case when g.state <> 'Signed' then 1 end) = 0 then 1
+                        else 0 end as signed
+                from election e left join vote v on v.subject = e.id and v.state <> 'Void'
+                    left join gathering g on g.id = v.gathering
+                where e.node in {ids} and e.stage in ('Elected', 'Confirmed') group by e.node, e.id, e.stage, e.since
+                """
+            )
+        );
         // An evaluation belongs to the period in which it began, and waits for its signature until the grades are released.
-        var evaluations = ByNode(await database.Query<Deed>($"""
-            select node, id, at, case when stage in ('Rating', 'Grading') then 0 else 1 end as signed from evaluation where node in {ids} and abandoned = 0
-            """));
-        var bulletins = ByNode(await database.Query<Deed>($"select node, id, published_at as at, 1 as signed from bulletin where node in {ids} and published_at >= {begins} and withdrawn_at is null"));
+        var evaluations = ByNode(
+            await database.Query<Deed>(
+                $"""
+                select node, id, at, case when stage in ('Rating', 'Grading') then 0 else 1 end as signed
+                    from evaluation where node in {ids} and abandoned = 0
+                """
+            )
+        );
+        var bulletins = ByNode(
+            await database.Query<Deed>(
+                $"select node, id, published_at as at, 1 as signed from bulletin where node in {ids} and published_at >= {begins} and withdrawn_at is null"
+            )
+        );
         var dues = await Dues(ids, year, now);
 
         var rosters = new Dictionary<DateTimeOffset, ILookup<string, BranchPerson>>();
-        foreach (var moment in versions.Schedule(year).Where(it => it.Rule.Id is DutyIds.Talks or DutyIds.Reviews && it.Period.Begins(calendar) <= now)
-            .Select(it => BranchYear.Moment(it.Period, calendar, now)).Distinct())
+        foreach (
+            var moment in versions
+                .Schedule(year)
+                .Where(it => it.Rule.Id is DutyIds.Talks or DutyIds.Reviews && it.Period.Begins(calendar) <= now)
+                .Select(it => BranchYear.Moment(it.Period, calendar, now))
+                .Distinct()
+        )
         {
             rosters[moment] = await people.At(ids, moment);
         }
 
-        var (talks, entries) = (await Talks(ids, year), await Entries(
-            [.. rosters.Values.SelectMany(static it => it).SelectMany(static it => it).Where(static it => it.Category == Category.Activist).Select(static it => it.Member)], year));
+        var (talks, entries) = (
+            await Talks(ids, year),
+            await Entries(
+                [
+                    .. rosters
+                        .Values.SelectMany(static it => it)
+                        .SelectMany(static it => it)
+                        .Where(static it => it.Category == Category.Activist)
+                        .Select(static it => it.Member),
+                ],
+                year
+            )
+        );
         return nodes.Select(node => new BranchYear(node, year, versions, calendar, now)
         {
-            Kinds = [.. kinds[node.Id]], Held = [.. held[node.Id]], CommitteePosts = [.. posts[node.Id]], Groups = [.. groups[node.Id]], Terms = [.. terms[node.Id]],
-            Elections = [.. elections[node.Id]], Evaluations = [.. evaluations[node.Id]], Bulletins = [.. bulletins[node.Id]],
+            Kinds = [.. kinds[node.Id]],
+            Held = [.. held[node.Id]],
+            CommitteePosts = [.. posts[node.Id]],
+            Groups = [.. groups[node.Id]],
+            Terms = [.. terms[node.Id]],
+            Elections = [.. elections[node.Id]],
+            Evaluations = [.. evaluations[node.Id]],
+            Bulletins = [.. bulletins[node.Id]],
             Dues = dues[node.Id].ToDictionary(static it => it.Month, static it => (it.Members, it.Settled)),
-            People = moment => rosters[moment][node.Id], Talks = talks, Entries = entries,
+            People = moment => rosters[moment][node.Id],
+            Talks = talks,
+            Entries = entries,
         });
     }
 
     /// <summary>A talk counts for both who held it.</summary>
     internal async Task<ILookup<string, DateOnly>> Talks(string[] branches, Period period)
     {
-        Sql held = $"from talk where node in {branches} and day >= {period.First} and day <= {period.Last} and denied_at is null";
-        return ByMember(await database.Query<(string, DateOnly)>($"select member, day {held} union select officer, day {held}"));
+        Sql held =
+            $"from talk where node in {branches} and day >= {period.First} and day <= {period.Last} and denied_at is null";
+        return ByMember(
+            await database.Query<(string, DateOnly)>($"select member, day {held} union select officer, day {held}")
+        );
     }
 
     internal async Task<ILookup<string, DateOnly>> Entries(string[] activists, Period period)
     {
         Sql own = $"where member in {activists} and day >= {period.First} and day <= {period.Last}";
-        return ByMember(await database.Query<(string, DateOnly)>($"select member, day from activist_review {own} union select member, day from development_step {own}"));
+        return ByMember(
+            await database.Query<(string, DateOnly)>(
+                $"select member, day from activist_review {own} union select member, day from development_step {own}"
+            )
+        );
     }
 
-    private static ILookup<string, DateOnly> ByMember(IEnumerable<(string Member, DateOnly Day)> days) => days.ToLookup(static it => it.Member, static it => it.Day);
+    private static ILookup<string, DateOnly> ByMember(IEnumerable<(string Member, DateOnly Day)> days) =>
+        days.ToLookup(static it => it.Member, static it => it.Day);
 
     // The running month is judged as it would stand on the day after its last. Until then nobody is overdue, and every branch would be done.
-    private async Task<ILookup<string, (string Branch, DateOnly Month, int Members, int Settled)>> Dues(string[] ids, Period year, DateTimeOffset now)
+    private async Task<ILookup<string, (string Branch, DateOnly Month, int Members, int Settled)>> Dues(
+        string[] ids,
+        Period year,
+        DateTimeOffset now
+    )
     {
         var (today, month) = (calendar.DateOf(now), Period.Of(Cycle.Month, calendar.DateOf(now)));
-        return (await database.Query<(string Branch, DateOnly Month, int Members, int Settled)>($"""
-            select p.branch, d.month, count(*), count(*) - count(case when d.receipt is null and d.due < case when d.month = {month.First} then {month.Next.First} else {today} end then 1 end)
-            from ({BranchPeople.Parts(ids)}) p cross join dues_month d
-            where d.node = p.node and d.month in {year.Parts(Cycle.Month).Where(it => it.First <= today).Select(static it => it.First.Text()).ToArray()}
-            group by p.branch, d.month
-            """)).ToLookup(static it => it.Branch);
+        return (
+            await database.Query<(string Branch, DateOnly Month, int Members, int Settled)>(
+                $"""
+                select p.branch, d.month, count(*), count(*) - count(case when d.receipt is null and d.due < case
+                    when d.month = {month.First} then {month.Next.First} else {today} end then 1 end)
+                from ({BranchPeople.Parts(ids)}) p cross join dues_month d
+                where d.node = p.node and d.month in {year.Parts(Cycle.Month).Where(it => it.First <= today).Select(
+                    static it => it.First.Text()
+                ).ToArray()}
+                group by p.branch, d.month
+                """
+            )
+        ).ToLookup(static it => it.Branch);
     }
 
     private static ILookup<string, Spell> ByNode(IEnumerable<Spell> spells) => spells.ToLookup(static it => it.Node);

@@ -6,7 +6,16 @@ public sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INo
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await contacts.Of(request.Member, request.Since, cancellation);
-        return news.Select(static notice =>
-                new NoticeView(NoticeKind.Contact, $"{notice.Id}/{notice.News}", "", "", notice.At) { Title = notice.Title, Contact = notice.News });
+        return news.Select(static notice => new NoticeView(
+            NoticeKind.Contact,
+            $"{notice.Id}/{notice.News}",
+            "",
+            "",
+            notice.At
+        )
+        {
+            Title = notice.Title,
+            Contact = notice.News,
+        });
     }
 }

@@ -7,11 +7,26 @@ namespace Grains.Supervision;
 /// <param name="Version">0 for the defaults.</param>
 /// <param name="AnswerDays">Working days in which the level above answers a filing.</param>
 [method: ExplicitConstructor]
-public sealed record ContactPolicy(long Version, int PassMark, int AnswerDays, string Reason, string Source, DateOnly Since);
+public sealed record ContactPolicy(
+    long Version,
+    int PassMark,
+    int AnswerDays,
+    string Reason,
+    string Source,
+    DateOnly Since
+);
 
 /// <summary>Changes the policy from a day on. A selection or filing that is under way keeps the figures it began with.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
-public sealed record SetContactPolicy(string? RequestId, long Version, int PassMark, int AnswerDays, string? Reason, string? Source, DateOnly Since);
+public sealed record SetContactPolicy(
+    string? RequestId,
+    long Version,
+    int PassMark,
+    int AnswerDays,
+    string? Reason,
+    string? Source,
+    DateOnly Since
+);
 
 /// <summary>Keeps every version of the policy.</summary>
 public sealed class ContactPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
@@ -19,18 +34,31 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
     private const int AnswerDaysMost = 60;
     private static readonly ContactPolicy Default = new(0, PassMark: 60, AnswerDays: 10, "", "", DateOnly.MinValue);
 
-    public async Task<ContactPolicy> At(DateTimeOffset now) => (await Versions()).First(it => it.Since <= calendar.DateOf(now));
+    public async Task<ContactPolicy> At(DateTimeOffset now) =>
+        (await Versions()).First(it => it.Since <= calendar.DateOf(now));
 
     /// <summary>The latest first, which may not apply yet.</summary>
-    public async Task<ContactPolicy[]> Versions() => [.. await database.Query<ContactPolicy>($"select * from contact_policy order by version desc"), Default];
+    public async Task<ContactPolicy[]> Versions() =>
+        [.. await database.Query<ContactPolicy>($"select * from contact_policy order by version desc"), Default];
 
-    public Task<Refusal?> Set(Actor by, SetContactPolicy asked) => commands.Run(by.Member, asked.RequestId, $"contact-policy {asked.Version}", async now =>
-        Rights.AskPolicy(by) is { } refusal ? refusal
-        : Typed.Line(asked.Reason) is not { } reason || Typed.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.PassMark is < 1 or > 100 || asked.AnswerDays is < 1 or > AnswerDaysMost || asked.Since < calendar.DateOf(now) ? ContactRefusals.Policy
-        : asked.Version != (await Versions())[0].Version ? SettingRefusals.Changed
-        : new Changes().Audit(ContactActions.Policy, by.Node, $"version {asked.Version + 1}").Must($"""
-            insert into contact_policy (version, pass_mark, answer_days, reason, source, since)
-            values ({asked.Version + 1}, {asked.PassMark}, {asked.AnswerDays}, {reason}, {source}, {asked.Since})
-            """));
+    public Task<Refusal?> Set(Actor by, SetContactPolicy asked) =>
+        commands.Run(by.Member, asked.RequestId, $"contact-policy {asked.Version}", async now => Rights.AskPolicy(by)
+                is { } refusal
+                ? refusal
+            : Typed.Line(asked.Reason) is not { } reason || Typed.Line(asked.Source) is not { } source
+                ? Rulebook.PolicyReason
+            : asked.PassMark is < 1 or > 100
+            || asked.AnswerDays is < 1 or > AnswerDaysMost
+            || asked.Since < calendar.DateOf(now)
+                ? ContactRefusals.Policy
+            : asked.Version != (await Versions())[0].Version ? SettingRefusals.Changed
+            : new Changes()
+                .Audit(ContactActions.Policy, by.Node, $"version {asked.Version + 1}")
+                .Must(
+                    $"""
+                    insert into contact_policy (version, pass_mark, answer_days, reason, source, since)
+                    values ({asked.Version
+                        + 1}, {asked.PassMark}, {asked.AnswerDays}, {reason}, {source}, {asked.Since})
+                    """
+                ));
 }

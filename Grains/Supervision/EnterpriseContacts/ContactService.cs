@@ -13,67 +13,133 @@ public sealed record RevokeContactLink(string? RequestId, string? Contact);
 
 /// <summary>A link that was given.</summary>
 [method: ExplicitConstructor]
-public sealed record GivenLink(string Id, string Name, string GivenBy, DateTimeOffset GivenAt, DateTimeOffset Until, DateTimeOffset? RevokedAt, bool IsValid);
+public sealed record GivenLink(
+    string Id,
+    string Name,
+    string GivenBy,
+    DateTimeOffset GivenAt,
+    DateTimeOffset Until,
+    DateTimeOffset? RevokedAt,
+    bool IsValid
+);
 
 /// <summary>Whoever holds a valid link.</summary>
 [method: ExplicitConstructor]
 public sealed record EnterpriseContact(
-    string Id, string Name, DateTimeOffset Until, string Enterprise, string EnterpriseName, UnitCover Cover, string Node, string NodeName, string Path);
+    string Id,
+    string Name,
+    DateTimeOffset Until,
+    string Enterprise,
+    string EnterpriseName,
+    UnitCover Cover,
+    string Node,
+    string NodeName,
+    string Path
+);
 
 /// <summary>An enterprise has one contact at a time: a named person with a personal link and no account.</summary>
-public sealed class ContactService(CommandRunner commands, HubDatabase database, EnterpriseRegistry registry, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class ContactService(
+    CommandRunner commands,
+    HubDatabase database,
+    EnterpriseRegistry registry,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     private const int LinesMost = 20;
 
     /// <summary>Null alike for a link that is unknown, revoked or expired, or whose enterprise has ended.</summary>
-    public Task<EnterpriseContact?> Holder(string? link, CancellationToken cancellation = default) => database.First<EnterpriseContact>($"""
-        select c.id, c.name, c.until, e.id as enterprise, e.name as enterprise_name, e.cover, n.id as node, n.name as node_name, n.path
-        from enterprise_contact c join enterprise e on e.id = c.enterprise join node n on n.id = e.node
-        where c.link = {PersonalLink.Hash(link)} and c.ended_at is null and c.until > {clock.Now()} and e.state = 'Active'
-        """, cancellation);
+    public Task<EnterpriseContact?> Holder(string? link, CancellationToken cancellation = default) =>
+        database.First<EnterpriseContact>(
+            $"""
+            select c.id, c.name, c.until, e.id as enterprise, e.name as enterprise_name, e.cover, n.id as node,
+                n.name as node_name, n.path
+            from enterprise_contact c join enterprise e on e.id = c.enterprise join node n on n.id = e.node
+            where c.link = {PersonalLink.Hash(
+                link
+            )} and c.ended_at is null and c.until > {clock.Now()} and e.state = 'Active'
+            """,
+            cancellation
+        );
 
     /// <summary>A contact's command. It is committed only while the link is not revoked.</summary>
-    internal async Task<Refusal?> Run(ByLink asked, string? request, string subject, Func<EnterpriseContact, DateTimeOffset, Task<Changes>> decide) =>
-        await Holder(asked.Link) is not { } known ? ContactRefusals.LinkInvalid : await commands.Run(known.Id, request, subject, async now =>
-            await Holder(asked.Link) is not { } contact ? ContactRefusals.LinkInvalid
-            : new Changes().Must($"update enterprise_contact set until = until where id = {contact.Id} and ended_at is null").Then(await decide(contact, now)));
+    internal async Task<Refusal?> Run(
+        ByLink asked,
+        string? request,
+        string subject,
+        Func<EnterpriseContact, DateTimeOffset, Task<Changes>> decide
+    ) =>
+        await Holder(asked.Link) is not { } known
+            ? ContactRefusals.LinkInvalid
+            : await commands.Run(known.Id, request, subject, async now =>
+                await Holder(asked.Link) is not { } contact
+                    ? ContactRefusals.LinkInvalid
+                    : new Changes()
+                        .Must(
+                            $"update enterprise_contact set until = until where id = {contact.Id} and ended_at is null"
+                        )
+                        .Then(await decide(contact, now))
+            );
 
     /// <summary>The latest first; null for whoever does not keep the files there.</summary>
-    public async Task<IReadOnlyList<GivenLink>?> Of(Actor by, string enterprise) => await Kept(by, enterprise) is null ? null : await Lines(enterprise);
+    public async Task<IReadOnlyList<GivenLink>?> Of(Actor by, string enterprise) =>
+        await Kept(by, enterprise) is null ? null : await Lines(enterprise);
 
-    public Task<Refusal?> Give(Actor by, string id, GiveContactLink asked) => commands.Run(by.Member, asked.RequestId, $"give-link {id} {PersonalLink.Hash(asked.Link)}", async now =>
-    {
-        var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(asked.Link));
-        return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
-            : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
-            : Typed.Line(asked.Name, Typed.NameMost) is not { } name ? ContactRefusals.Name
-            : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
-            : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
-            : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null ? Rulebook.Conflict
-            : Change(ContactActions.Give, enterprise, contact)
-                .May($"update enterprise_contact set ended_at = until where enterprise = {id} and ended_at is null and until <= {now}")
-                .Must($"""
-                    insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until)
-                    values ({contact}, {id}, {name}, {link}, {by.Member}, {now}, {calendar.At(last.AddDays(1), TimeOnly.MinValue)})
-                    """);
-    });
+    public Task<Refusal?> Give(Actor by, string id, GiveContactLink asked) =>
+        commands.Run(by.Member, asked.RequestId, $"give-link {id} {PersonalLink.Hash(asked.Link)}", async now =>
+        {
+            var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(asked.Link));
+            return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
+                : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+                : !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
+                : Typed.Line(asked.Name, Typed.NameMost) is not { } name ? ContactRefusals.Name
+                : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
+                : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
+                : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null
+                    ? Rulebook.Conflict
+                : Change(ContactActions.Give, enterprise, contact)
+                    .May(
+                        $"update enterprise_contact set ended_at = until where enterprise = {id} and ended_at is null and until <= {now}"
+                    )
+                    .Must(
+                        $"""
+                        insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until)
+                        values ({contact}, {id}, {name}, {link}, {by.Member}, {now}, {calendar.At(
+                            last.AddDays(1),
+                            TimeOnly.MinValue
+                        )})
+                        """
+                    );
+        });
 
-    public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink asked) => commands.Run(by.Member, asked.RequestId, $"revoke-link {id}", async now =>
-        await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
-        : !(await Lines(id)).Any(it => it.IsValid && it.Id == asked.Contact) ? ContactRefusals.Gone
-        : Change(ContactActions.Revoke, enterprise, asked.Contact!).Must($"update enterprise_contact set ended_at = {now} where id = {asked.Contact} and ended_at is null"));
+    public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink asked) =>
+        commands.Run(by.Member, asked.RequestId, $"revoke-link {id}", async now => await Kept(by, id)
+                is not { } enterprise
+                ? Rulebook.NotFound
+            : !(await Lines(id)).Any(it => it.IsValid && it.Id == asked.Contact) ? ContactRefusals.Gone
+            : Change(ContactActions.Revoke, enterprise, asked.Contact!)
+                .Must(
+                    $"update enterprise_contact set ended_at = {now} where id = {asked.Contact} and ended_at is null"
+                ));
 
-    private async Task<Enterprise?> Kept(Actor by, string id) => await registry.One(id) is { } it && Rights.AskPersonnel(by, it.NodePath) is null ? it : null;
+    private async Task<Enterprise?> Kept(Actor by, string id) =>
+        await registry.One(id) is { } it && Rights.AskPersonnel(by, it.NodePath) is null ? it : null;
 
-    private Task<IReadOnlyList<GivenLink>> Lines(string enterprise) => database.Query<GivenLink>($"""
-        select c.id, c.name, m.name as given_by, c.given_at, c.until, case when c.ended_at < c.until then c.ended_at end as revoked_at,
-            case when c.ended_at is null and c.until > {clock.Now()} and e.state = 'Active' then 1 else 0 end as is_valid
-        from enterprise_contact c join member m on m.id = c.given_by join enterprise e on e.id = c.enterprise
-        where c.enterprise = {enterprise} order by case when c.ended_at is null then 0 else 1 end, c.given_at desc, c.id limit {LinesMost}
-        """);
+    private Task<IReadOnlyList<GivenLink>> Lines(string enterprise) =>
+        database.Query<GivenLink>(
+            $"""
+            select c.id, c.name, m.name as given_by, c.given_at, c.until, case when c.ended_at < c.until
+                then c.ended_at end as revoked_at,
+                case when c.ended_at is null and c.until > {clock.Now()} and e.state = 'Active' then 1
+                    else 0 end as is_valid
+            from enterprise_contact c join member m on m.id = c.given_by join enterprise e on e.id = c.enterprise
+            where c.enterprise = {enterprise} order by case when c.ended_at is null then 0 else 1 end, c.given_at desc,
+                c.id limit {LinesMost}
+            """
+        );
 
-    private static Changes Change(string action, Enterprise enterprise, string contact) => new Changes().Audit(action, enterprise.Id, contact).TellDesk(enterprise.Node);
+    private static Changes Change(string action, Enterprise enterprise, string contact) =>
+        new Changes().Audit(action, enterprise.Id, contact).TellDesk(enterprise.Node);
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>

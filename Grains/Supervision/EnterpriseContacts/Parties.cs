@@ -10,30 +10,60 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
     public const string Notice = "contact";
 
     /// <summary>Whoever appoints the node's secretary: the level above, or the root's own officers.</summary>
-    public static bool IsAbove(Actor by, string path) => (Rights.IsRoot(path) ? Rights.AskPersonnel(by, path) : Rights.AskSuperior(by, path)) is null;
+    public static bool IsAbove(Actor by, string path) =>
+        (Rights.IsRoot(path) ? Rights.AskPersonnel(by, path) : Rights.AskSuperior(by, path)) is null;
 
     /// <summary>For a node <c>n</c>: the officer keeps its files.</summary>
     internal static Sql Kept(Actor by) =>
-        DeskScope.PathsOf(by).Aggregate((Sql)$"1 = 0", static (others, path) => $"{others} or (n.path >= {path} and n.path < {Paths.End(path)})");
+        DeskScope
+            .PathsOf(by)
+            .Aggregate((Sql)$"1 = 0", static (others, path) =>
+                $"{others} or (n.path >= {path} and n.path < {Paths.End(path)})"
+            );
 
     /// <summary>Tells a member's open pages, and writes a line into their inbox.</summary>
-    internal static Changes Call(string member, string id, DateTimeOffset now) => new Changes().Tell(member, Notice, id).May(new Word(member, Urgency.Soon, now).Line);
+    internal static Changes Call(string member, string id, DateTimeOffset now) =>
+        new Changes().Tell(member, Notice, id).May(new Word(member, Urgency.Soon, now).Line);
 
     /// <summary>Tells open pages and desks.</summary>
     internal static Changes Tell(IEnumerable<string?> members, string id) =>
-        members.OfType<string>().Distinct().Aggregate(new Changes(), (changes, member) => changes.Tell(member, Notice, id));
+        members
+            .OfType<string>()
+            .Distinct()
+            .Aggregate(new Changes(), (changes, member) => changes.Tell(member, Notice, id));
 
     /// <summary>Who acts as the node's secretary: the secretary, else the deputies, else the level above.</summary>
-    public async Task<string[]> Secretaries(string path, DateTimeOffset now) => (await responsible.Along([path], now)).Acting(path);
+    public async Task<string[]> Secretaries(string path, DateTimeOffset now) =>
+        (await responsible.Along([path], now)).Acting(path);
 
     /// <summary>The nearest level above at which somebody else than the person concerned keeps the files.</summary>
     internal async Task<string[]> Above(string path, string? concerned, DateTimeOffset now) =>
-        [.. KeeperLine.Nearest(NodePaths.Upwards(path), above: true, await offices.Keepers(NodePaths.Upwards(path), now, default), concerned ?? "")];
+        [
+            .. KeeperLine.Nearest(
+                NodePaths.Upwards(path),
+                above: true,
+                await offices.Keepers(NodePaths.Upwards(path), now, default),
+                concerned ?? ""
+            ),
+        ];
 
     /// <summary>Those of the matters for which the officer is the nearest level above.</summary>
-    internal async Task<IEnumerable<T>> NearestFor<T>(Actor officer, IReadOnlyList<T> matters, Func<T, (string Path, string? Concerned)> of, DateTimeOffset now)
+    internal async Task<IEnumerable<T>> NearestFor<T>(
+        Actor officer,
+        IReadOnlyList<T> matters,
+        Func<T, (string Path, string? Concerned)> of,
+        DateTimeOffset now
+    )
     {
-        var keepers = await offices.Keepers([.. matters.SelectMany(it => NodePaths.Upwards(of(it).Path)).Distinct()], now, default);
-        return matters.Where(it => KeeperLine.Nearest(NodePaths.Upwards(of(it).Path), above: true, keepers, of(it).Concerned ?? "").Contains(officer.Member));
+        var keepers = await offices.Keepers(
+            [.. matters.SelectMany(it => NodePaths.Upwards(of(it).Path)).Distinct()],
+            now,
+            default
+        );
+        return matters.Where(it =>
+            KeeperLine
+                .Nearest(NodePaths.Upwards(of(it).Path), above: true, keepers, of(it).Concerned ?? "")
+                .Contains(officer.Member)
+        );
     }
 }

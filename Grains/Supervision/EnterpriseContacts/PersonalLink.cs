@@ -21,13 +21,17 @@ public record ByLink(string? Link)
 internal static class PersonalLink
 {
     private const int Length = 22;
+
     /// <summary>Fewer different characters were typed by hand: chance gives them once in billions.</summary>
     private const int DifferentLeast = 9;
 
     public static bool IsSound(string? link) =>
-        link is { Length: Length } && link.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_') && link.Distinct().Count() >= DifferentLeast;
+        link is { Length: Length }
+        && link.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_')
+        && link.Distinct().Count() >= DifferentLeast;
 
-    public static string Hash(string? link) => Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(link ?? "")));
+    public static string Hash(string? link) =>
+        Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(link ?? "")));
 }
 
 /// <summary>What people type around an enterprise's contact.</summary>
@@ -38,9 +42,12 @@ internal static class Typed
     private const int TextMost = 500;
 
     /// <summary>Cleaned; null if it is too long, or missing although it is required.</summary>
-    public static string? Text(string? typed, bool required = true) => Within(PlainText.Clean(typed, lines: true), TextMost, required);
+    public static string? Text(string? typed, bool required = true) =>
+        Within(PlainText.Clean(typed, lines: true), TextMost, required);
 
-    public static string? Line(string? typed, int most = LineMost, bool required = true) => Within(PlainText.Clean(typed), most, required);
+    public static string? Line(string? typed, int most = LineMost, bool required = true) =>
+        Within(PlainText.Clean(typed), most, required);
 
-    private static string? Within(string text, int most, bool required) => PlainText.CodePoints(text) > most || (required && text.Length == 0) ? null : text;
+    private static string? Within(string text, int most, bool required) =>
+        PlainText.CodePoints(text) > most || (required && text.Length == 0) ? null : text;
 }

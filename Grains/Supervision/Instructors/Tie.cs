@@ -6,7 +6,11 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>By virtue of which post somebody looks after an enterprise. The names are stored; never rename one.</summary>
-public enum TieKind { Instructor, Committee }
+public enum TieKind
+{
+    Instructor,
+    Committee,
+}
 
 /// <summary>Ties an enterprise to the holder of a post on <paramref name="Node"/>. Ties of that kind whose post has ended are handed on by it.</summary>
 public sealed record TieEnterprise(string? RequestId, string? Member, TieKind? Kind, string? Node);
@@ -21,15 +25,39 @@ public sealed record RecordVisit(string? RequestId, [Optional] DateOnly? Withdra
 /// <param name="LastVisit">By anybody; <paramref name="OwnVisit"/>: by this person.</param>
 [method: ExplicitConstructor]
 public sealed record Tie(
-    string Id, string Enterprise, string EnterpriseName, UnitKind UnitKind, bool Large, [property: JsonIgnore] string EnterprisePath, string Member, string Name,
-    TieKind Kind, string Node, [property: JsonIgnore] string Path, DateTimeOffset Since, bool Held, DateOnly? LastVisit, DateOnly? OwnVisit,
-    [property: JsonIgnore] DateTimeOffset? PostEndedAt);
+    string Id,
+    string Enterprise,
+    string EnterpriseName,
+    UnitKind UnitKind,
+    bool Large,
+    [property: JsonIgnore] string EnterprisePath,
+    string Member,
+    string Name,
+    TieKind Kind,
+    string Node,
+    [property: JsonIgnore] string Path,
+    DateTimeOffset Since,
+    bool Held,
+    DateOnly? LastVisit,
+    DateOnly? OwnVisit,
+    [property: JsonIgnore] DateTimeOffset? PostEndedAt
+);
 
 /// <summary>The holder of a post who can look after enterprises, with how many they have by all their posts.</summary>
 /// <param name="Visited">In the running period.</param>
 [method: ExplicitConstructor]
 public sealed record TieHolder(
-    string Member, string Name, TieKind Kind, string Node, string NodeName, [property: JsonIgnore] string Path, int Enterprises, int Visited, int Large, int Social)
+    string Member,
+    string Name,
+    TieKind Kind,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    int Enterprises,
+    int Visited,
+    int Large,
+    int Social
+)
 {
     /// <summary>Has more enterprises than the policy wants.</summary>
     public bool Overloaded { get; init; }
@@ -46,16 +74,25 @@ public sealed record Handover(Tie Tie, TieHolder[] OfferedTo);
 /// <summary>Parts of statements about a tie <c>t</c> and a post <c>o</c>.</summary>
 internal static class TieSql
 {
-    public static readonly string[] Roles = [.. Rights.CommitteeRoles.Append(Role.Instructor).Select(static role => role.ToString())];
+    public static readonly string[] Roles =
+    [
+        .. Rights.CommitteeRoles.Append(Role.Instructor).Select(static role => role.ToString()),
+    ];
 
     public static Sql KindOfPost => $"case when o.role = 'Instructor' then 'Instructor' else 'Committee' end";
 
     public static Sql Post(DateTimeOffset at) => $"o.role in {Roles} and (o.until is null or o.until > {at})";
 
-    /// <summary>A post carries the tie at that moment or later. So an election that confirms its holder changes nothing.</summary>
-    public static Sql Held(DateTimeOffset at) => $"exists (select 1 from office o where o.member = t.member and o.node = t.node and {Post(at)} and {KindOfPost} = t.kind)";
+    /// <summary>
+    /// A post carries the tie at that moment or later. So an election that confirms its holder changes nothing.
+    /// </summary>
+    public static Sql Held(DateTimeOffset at) =>
+        $"exists (select 1 from office o where o.member = t.member and o.node = t.node and {Post(at)} and {KindOfPost} = t.kind)";
 
-    public static TieKind? KindOf(Role role) => role == Role.Instructor ? TieKind.Instructor : Rights.CommitteeRoles.Contains(role) ? TieKind.Committee : null;
+    public static TieKind? KindOf(Role role) =>
+        role == Role.Instructor ? TieKind.Instructor
+        : Rights.CommitteeRoles.Contains(role) ? TieKind.Committee
+        : null;
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

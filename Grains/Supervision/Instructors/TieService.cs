@@ -5,76 +5,141 @@ namespace Grains.Supervision;
 
 /// <summary>Ties enterprises to instructors and committee members, and records their visits.</summary>
 public sealed class TieService(
-    CommandRunner commands, TieQueries ties, EnterpriseRegistry enterprises, IOrganisationStore organisation, CoveragePolicies policies, HubCalendar calendar)
-    : IFeature, INodeEnds
+    CommandRunner commands,
+    TieQueries ties,
+    EnterpriseRegistry enterprises,
+    IOrganisationStore organisation,
+    CoveragePolicies policies,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     public const string Notice = "coverage";
-    /// <summary>What <see cref="Tie"/> answers where the person now has more enterprises than the policy wants.</summary>
+
+    /// <summary>
+    /// What <see cref="Tie"/> answers where the person now has more enterprises than the policy wants.
+    /// </summary>
     public const string Overloaded = "overloaded";
 
-    /// <summary>By who keeps the files of both the enterprise's node and the post's; or by the holder, where the enterprise is offered to them.</summary>
-    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise asked) => commands.RunFor(by.Member, asked.RequestId, $"tie {id} {asked.Member}", async now =>
-    {
-        if (await enterprises.One(id) is not { } enterprise)
+    /// <summary>
+    /// By who keeps the files of both the enterprise's node and the post's; or by the holder, where the enterprise is
+    /// offered to them.
+    /// </summary>
+    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"tie {id} {asked.Member}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await enterprises.One(id) is not { } enterprise)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(asked.Node ?? "", default));
-        var orphans = running.Where(it => !it.Held && (it.Kind == asked.Kind || it.Member == asked.Member)).ToList();
-        var keeps = Keeps(by, enterprise.NodePath) || orphans.Exists(it => Keeps(by, it.Path));
-        var isOffered = by.Member == asked.Member && orphans.Count > 0 && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == asked.Kind);
-        if (!keeps && !isOffered)
+            var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(asked.Node ?? "", default));
+            var orphans = running
+                .Where(it => !it.Held && (it.Kind == asked.Kind || it.Member == asked.Member))
+                .ToList();
+            var keeps = Keeps(by, enterprise.NodePath) || orphans.Exists(it => Keeps(by, it.Path));
+            var isOffered =
+                by.Member == asked.Member
+                && orphans.Count > 0
+                && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == asked.Kind);
+            if (!keeps && !isOffered)
+            {
+                return
+                    by.Member == asked.Member
+                    && by.Offices.Any(it => it.Node == asked.Node)
+                    && Rights.IsOfficerOf(by, enterprise.NodePath)
+                    ? InstructorRefusals.TieOffer
+                    : Rulebook.NotFound;
+            }
+
+            if (
+                asked.Kind is not { } kind
+                || post is null
+                || await organisation.Actor(asked.Member ?? "", default) is not { } holder
+                || !holder.Offices.Any(it => it.Node == post.Id && TieSql.KindOf(it.Role) == kind)
+                || !(isOffered || Keeps(by, post.Path))
+            )
+            {
+                return InstructorRefusals.TiePost;
+            }
+
+            var refusal =
+                enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+                : running.Any(it => it.Member == holder.Member && it.Held) ? InstructorRefusals.TieHeld
+                : null;
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var changes = new Changes();
+            orphans.ForEach(it => changes.Must(Ended(it.Id, now)).TellPage(it.Node, Notice, id).TellDesk(it.Node));
+            var most = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
+            return changes
+                .Must(Tied(id, holder.Member, kind, post.Id, now, by.Member))
+                .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}")
+                .Tell(holder.Member, Notice, id)
+                .Tell(holder.Member, DeskGrain.Notice, post.Id)
+                .TellPage(enterprise.Node, Notice, id)
+                .Answer((await ties.OfMember(holder.Member)).Length >= most ? Overloaded : "");
+        });
+
+    public Task<Refusal?> End(Actor by, string id, EndTie asked) =>
+        commands.Run(by.Member, asked.RequestId, $"untie {id}", async now =>
+            await ties.One(id) is not { } tie || !(Keeps(by, tie.Path) || Keeps(by, tie.EnterprisePath))
+                ? Rulebook.NotFound
+                : new Changes()
+                    .Must(Ended(id, now))
+                    .Audit(InstructorActions.Untie, tie.Member, tie.Enterprise)
+                    .Tell(tie.Member, Notice, tie.Enterprise)
+                    .TellPage(tie.Node, Notice, tie.Enterprise)
+                    .TellDesk(tie.Node)
+        );
+
+    /// <summary>
+    /// By who is tied to the enterprise, or keeps the files of its node. One person's visits count once a day.
+    /// </summary>
+    public Task<Refusal?> Visit(Actor by, string id, RecordVisit asked) =>
+        commands.Run(by.Member, asked.RequestId, $"visit {id} {asked.Withdraw:O}", async now =>
         {
-            return by.Member == asked.Member && by.Offices.Any(it => it.Node == asked.Node) && Rights.IsOfficerOf(by, enterprise.NodePath) ? InstructorRefusals.TieOffer : Rulebook.NotFound;
-        }
+            if (
+                await enterprises.One(id) is not { } enterprise
+                || !(
+                    Keeps(by, enterprise.NodePath)
+                    || (await ties.OfEnterprises([id])).Any(it => it.Member == by.Member && it.Held)
+                )
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        if (asked.Kind is not { } kind || post is null || await organisation.Actor(asked.Member ?? "", default) is not { } holder
-            || !holder.Offices.Any(it => it.Node == post.Id && TieSql.KindOf(it.Role) == kind) || !(isOffered || Keeps(by, post.Path)))
-        {
-            return InstructorRefusals.TiePost;
-        }
+            var changes = new Changes()
+                .Tell(by.Member, Notice, id)
+                .Tell(by.Member, DeskGrain.Notice, enterprise.Node)
+                .TellPage(enterprise.Node, Notice, id);
+            return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+                : asked.Withdraw is not { } day
+                    ? changes.May(Visited(id, by.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
+                : day < (await ties.Round(enterprise.NodePath)).First ? InstructorRefusals.VisitOver
+                : changes
+                    .May(
+                        $"delete from enterprise_visit where enterprise = {id} and day = {day} and member = {by.Member}"
+                    )
+                    .Audit(InstructorActions.Unvisit, id);
+        });
 
-        var refusal = enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : running.Any(it => it.Member == holder.Member && it.Held) ? InstructorRefusals.TieHeld
-            : null;
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var changes = new Changes();
-        orphans.ForEach(it => changes.Must(Ended(it.Id, now)).TellPage(it.Node, Notice, id).TellDesk(it.Node));
-        var most = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
-        return changes.Must(Tied(id, holder.Member, kind, post.Id, now, by.Member))
-            .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}").Tell(holder.Member, Notice, id).Tell(holder.Member, DeskGrain.Notice, post.Id).TellPage(enterprise.Node, Notice, id)
-            .Answer((await ties.OfMember(holder.Member)).Length >= most ? Overloaded : "");
-    });
-
-    public Task<Refusal?> End(Actor by, string id, EndTie asked) => commands.Run(by.Member, asked.RequestId, $"untie {id}", async now =>
-        await ties.One(id) is not { } tie || !(Keeps(by, tie.Path) || Keeps(by, tie.EnterprisePath)) ? Rulebook.NotFound
-        : new Changes().Must(Ended(id, now)).Audit(InstructorActions.Untie, tie.Member, tie.Enterprise)
-            .Tell(tie.Member, Notice, tie.Enterprise).TellPage(tie.Node, Notice, tie.Enterprise).TellDesk(tie.Node));
-
-    /// <summary>By who is tied to the enterprise, or keeps the files of its node. One person's visits count once a day.</summary>
-    public Task<Refusal?> Visit(Actor by, string id, RecordVisit asked) => commands.Run(by.Member, asked.RequestId, $"visit {id} {asked.Withdraw:O}", async now =>
-    {
-        if (await enterprises.One(id) is not { } enterprise
-            || !(Keeps(by, enterprise.NodePath) || (await ties.OfEnterprises([id])).Any(it => it.Member == by.Member && it.Held)))
-        {
-            return Rulebook.NotFound;
-        }
-
-        var changes = new Changes().Tell(by.Member, Notice, id).Tell(by.Member, DeskGrain.Notice, enterprise.Node).TellPage(enterprise.Node, Notice, id);
-        return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : asked.Withdraw is not { } day ? changes.May(Visited(id, by.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
-            : day < (await ties.Round(enterprise.NodePath)).First ? InstructorRefusals.VisitOver
-            : changes.May($"delete from enterprise_visit where enterprise = {id} and day = {day} and member = {by.Member}").Audit(InstructorActions.Unvisit, id);
-    });
-
-    public static Sql Tied(string enterprise, string member, TieKind kind, string node, DateTimeOffset since, string by) => $"""
-        insert into enterprise_tie (id, enterprise, member, kind, node, since, tied_by) values ({Ids.New("i-")}, {enterprise}, {member}, {kind}, {node}, {since}, {by})
-        """;
+    public static Sql Tied(
+        string enterprise,
+        string member,
+        TieKind kind,
+        string node,
+        DateTimeOffset since,
+        string by
+    ) =>
+        $"""
+            insert into enterprise_tie (id, enterprise, member, kind, node, since, tied_by) values ({Ids.New(
+                "i-"
+            )}, {enterprise}, {member}, {kind}, {node}, {since}, {by})
+            """;
 
     public static Sql Visited(string enterprise, string member, DateOnly day) =>
         $"insert into enterprise_visit (enterprise, day, member) values ({enterprise}, {day}, {member}) on conflict do nothing";
@@ -84,9 +149,12 @@ public sealed class TieService(
 
     // The posts end with the node, so the level above hands their enterprises on.
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
-        changes.May($"update enterprise_tie set node = coalesce((select parent from node where id = {node}), node) where node = {node} and until is null");
+        changes.May(
+            $"update enterprise_tie set node = coalesce((select parent from node where id = {node}), node) where node = {node} and until is null"
+        );
 
-    private static Sql Ended(string id, DateTimeOffset now) => $"update enterprise_tie set until = {now} where id = {id} and until is null";
+    private static Sql Ended(string id, DateTimeOffset now) =>
+        $"update enterprise_tie set until = {now} where id = {id} and until is null";
 
     private static bool Keeps(Actor by, string path) => Rights.AskPersonnel(by, path) is null;
 }

@@ -5,15 +5,29 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.</summary>
+/// <summary>
+/// Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.
+/// </summary>
 public sealed class LedgerQueries(
-    HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, GatheringQueries gatherings, MinutesService minutes, DuesDesk dues, ResultService results,
-    DistrictTotals districts, BranchAuditQueries audits, HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
+    HubDatabase database,
+    DutyBooks books,
+    DutyQueries duties,
+    DutyPolicies policies,
+    GatheringQueries gatherings,
+    MinutesService minutes,
+    DuesDesk dues,
+    ResultService results,
+    DistrictTotals districts,
+    BranchAuditQueries audits,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, ITallies
 {
     private const int YearsOffered = 5;
 
     /// <summary>Those who keep the files, and an auditor until the last finding is closed.</summary>
-    public async Task<bool> MayRead(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) is null || await audits.Conducts(by, node.Id);
+    public async Task<bool> MayRead(Actor by, NodeRow node) =>
+        Rights.AskPersonnel(by, node.Path) is null || await audits.Conducts(by, node.Id);
 
     public async Task<YearLedger> Read(Actor by, NodeRow node, Period year)
     {
@@ -23,60 +37,119 @@ public sealed class LedgerQueries(
         Sql own = $"select id from node where id = {node.Id} or (parent = {node.Id} and kind = 'Group')";
         Sql inYear = $"between {year.First} and {year.Last}";
         return new YearLedger(
-            node.Id, node.Name, year.First.Year, clock.Now(), all, await Duties(node, year, lines),
-            [.. all.Where((_, at) => held[at].Kind == GatheringType.Lesson || held[at].Serves(DutyIds.Lesson) || held[at].Serves(DutyIds.SecretaryLesson))],
+            node.Id,
+            node.Name,
+            year.First.Year,
+            clock.Now(),
+            all,
+            await Duties(node, year, lines),
+            [
+                .. all.Where(
+                    (_, at) =>
+                        held[at].Kind == GatheringType.Lesson
+                        || held[at].Serves(DutyIds.Lesson)
+                        || held[at].Serves(DutyIds.SecretaryLesson)
+                ),
+            ],
             await Dues(by, node, year, lines),
             // A step stays with the branch on whose roster the person stood when it was entered.
-            [.. await database.Query<LedgerStep>($"""
-                select d.day, m.id as member, m.name, d.step
-                from membership s join development_step d on d.member = s.member join member m on m.id = s.member
-                where s.node in ({own}) and s.kind = 'Home' and d.day {inYear} and d.step <> 'Recorded' and (s.until is null or s.until > d.at)
-                    and not exists (select 1 from membership e where e.member = s.member and e.kind = 'Home' and e.since < s.since and e.until > d.at)
-                order by d.day, m.name, d.version
-                """)],
-            [.. await database.Query<LedgerTransfer>($"""
-                select t.accepted_at as at, coalesce(t.member, '') as member, t.member_name as name, case when t.target in ({own}) then 1 else 0 end as came,
-                    t.source_name as "from", t.target_name as "to"
-                from transfer t where t.id in (select id from transfer where source in ({own}) union select id from transfer where target in ({own}))
-                    and t.accepted_at >= {year.Begins(calendar)} and t.accepted_at < {year.Ends(calendar)}
-                order by t.accepted_at, t.id
-                """)],
-            [.. await database.Query<LedgerAudit>($"""
-                select a.day, m.name as auditor, a.summary, count(case when f.major = 1 then 1 end) as major, count(case when f.major = 0 then 1 end) as minor, count(f.closed_at) as closed
-                from branch_audit a join member m on m.id = a.auditor left join finding f on f.audit = a.id
-                where a.node = {node.Id} and a.reported_at is not null and a.day {inYear} group by a.id, a.day, m.name, a.summary order by a.day, a.id
-                """)],
+            [
+                .. await database.Query<LedgerStep>(
+                    $"""
+                    select d.day, m.id as member, m.name, d.step
+                    from membership s join development_step d on d.member = s.member join member m on m.id = s.member
+                    where s.node in ({own}) and s.kind = 'Home' and d.day {inYear} and d.step <> 'Recorded'
+                        and (s.until is null or s.until > d.at)
+                        and not exists (select 1 from membership e where e.member = s.member and e.kind = 'Home'
+                            and e.since < s.since and e.until > d.at)
+                    order by d.day, m.name, d.version
+                    """
+                ),
+            ],
+            [
+                .. await database.Query<LedgerTransfer>(
+                    $"""
+                    select t.accepted_at as at, coalesce(t.member, '') as member, t.member_name as name, case
+                        when t.target in ({own}) then 1 else 0 end as came,
+                        t.source_name as "from", t.target_name as "to"
+                    from transfer t where t.id in (select id from transfer where source in ({own}) union select id
+                        from transfer where target in ({own}))
+                        and t.accepted_at >= {year.Begins(calendar)} and t.accepted_at < {year.Ends(calendar)}
+                    order by t.accepted_at, t.id
+                    """
+                ),
+            ],
+            [
+                .. await database.Query<LedgerAudit>(
+                    $"""
+                    select a.day, m.name as auditor, a.summary, count(case when f.major = 1 then 1 end) as major,
+                        count(case when f.major = 0 then 1 end) as minor, count(f.closed_at) as closed
+                    from branch_audit a join member m on m.id = a.auditor left join finding f on f.audit = a.id
+                    where a.node = {node.Id} and a.reported_at is not null and a.day {inYear}
+                        group by a.id, a.day, m.name, a.summary order by a.day, a.id
+                    """
+                ),
+            ],
             await results.Confirmed(node.Id, year),
-            [.. (await districts.Read(node.Path, ResultsOf(year))).Counts.SelectMany(static it => it)]);
+            [.. (await districts.Read(node.Path, ResultsOf(year))).Counts.SelectMany(static it => it)]
+        );
     }
 
-    IEnumerable<Tally> ITallies.Ready(DateOnly today) => Period.Of(Cycle.Year, today).AndBefore().Take(YearsOffered).Select(ResultsOf);
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) =>
+        Period.Of(Cycle.Year, today).AndBefore().Take(YearsOffered).Select(ResultsOf);
 
-    private Tally<IReadOnlyList<ResultCount>> ResultsOf(Period year) => new($"results {year.Id}", (stretch, _) => database.Query<ResultCount>($"""
-        select n.id as node, n.name, count(*) as count from node n join result r on r.node = n.id
-        where {stretch.Holds} and r.state = 'Confirmed' and r.day between {year.First} and {year.Last} group by n.path, n.id, n.name order by n.path
-        """))
-    {
-        Settled = year.IsLongPast(calendar.DateOf(clock.Now())),
-    };
+    private Tally<IReadOnlyList<ResultCount>> ResultsOf(Period year) =>
+        new($"results {year.Id}", (stretch, _) => database.Query<ResultCount>(
+                $"""
+                select n.id as node, n.name, count(*) as count from node n join result r on r.node = n.id
+                where {stretch.Holds} and r.state = 'Confirmed' and r.day between {year.First} and {year.Last}
+                    group by n.path, n.id, n.name order by n.path
+                """
+            )) { Settled = year.IsLongPast(calendar.DateOf(clock.Now())) };
 
     private async Task<LedgerGathering[]> Gatherings(NodeRow node, IReadOnlyList<HeldGathering> held)
     {
         // What another organisation decided is for its own ledger.
-        var facts = (await database.Query<(string Id, string Topic, string Host, bool Late, bool Decided)>($"""
-            select g.id, g.topic, g.node_name, case when exists (select 1 from late_entry l where l.gathering = g.id) then 1 else 0 end,
-                case when g.node_path >= {node.Path} and g.node_path < {Paths.End(node.Path)} and (exists (select 1 from vote v where v.gathering = g.id)
-                    or exists (select 1 from message m where m.gathering = g.id and m.kind = 'Decision')) then 1 else 0 end
-            from gathering g where g.id in {held.Select(static it => it.Gathering).ToArray()}
-            """)).ToDictionary(static it => it.Id);
+        var facts = (
+            await database.Query<(string Id, string Topic, string Host, bool Late, bool Decided)>(
+                $"""
+                select g.id, g.topic, g.node_name, case when exists (select 1 from late_entry l
+                    where l.gathering = g.id) then 1 else 0 end,
+                    case when g.node_path >= {node.Path} and g.node_path < {Paths.End(
+                    node.Path
+                )} and (exists (select 1 from vote v where v.gathering = g.id)
+                        or exists (select 1 from message m where m.gathering = g.id and m.kind = 'Decision')) then 1
+                            else 0 end
+                from gathering g where g.id in {held.Select(static it => it.Gathering).ToArray()}
+                """
+            )
+        ).ToDictionary(static it => it.Id);
         var lines = new List<LedgerGathering>();
         foreach (var one in held)
         {
             var about = facts[one.Gathering];
-            var items = about.Decided && await gatherings.One(one.Gathering) is { } meeting ? await minutes.Items(meeting) : [];
-            lines.Add(new LedgerGathering(
-                one.Gathering, one.OpenedAt, one.Kind, about.Topic, about.Host, one.Present, one.Expected, one.Signed, one.Valid, about.Late,
-                [.. items.SelectMany(static item => item.Decisions.Select(static it => it.Text).Concat(item.Votes.Where(static it => it.Passed == true).Select(static it => it.Title)))]));
+            var items =
+                about.Decided && await gatherings.One(one.Gathering) is { } meeting ? await minutes.Items(meeting) : [];
+            lines.Add(
+                new LedgerGathering(
+                    one.Gathering,
+                    one.OpenedAt,
+                    one.Kind,
+                    about.Topic,
+                    about.Host,
+                    one.Present,
+                    one.Expected,
+                    one.Signed,
+                    one.Valid,
+                    about.Late,
+                    [
+                        .. items.SelectMany(static item =>
+                            item.Decisions.Select(static it => it.Text)
+                                .Concat(item.Votes.Where(static it => it.Passed == true).Select(static it => it.Title))
+                        ),
+                    ]
+                )
+            );
         }
 
         return [.. lines];
@@ -84,12 +157,34 @@ public sealed class LedgerQueries(
 
     private async Task<LedgerDuty[]> Duties(NodeRow node, Period year, IReadOnlyList<DutyLine> lines)
     {
-        var rules = (await policies.Versions()).Schedule(year).Select(static it => it.Rule).DistinctBy(static it => it.Id).ToList();
-        var reasons = (await database.Query<(string Duty, string Period, MissedReason Reason)>(
-            $"select d.duty, d.period, d.reason from duty d where d.node = {node.Id} and {duties.Ends(year)} and d.state = 'Missed' and d.reason is not null"))
-            .ToDictionary(static it => (it.Duty, it.Period), static it => (MissedReason?)it.Reason);
-        return [.. rules.SelectMany(rule => lines.Where(it => it.Duty == rule.Id && it.State != DutyState.NotOwed).Select(it =>
-            new LedgerDuty(it.Duty, rule.Zh, rule.En, it.Period, it.State, it.Have, it.Needs, it.At, reasons.GetValueOrDefault((it.Duty, it.Period)))))];
+        var rules = (await policies.Versions())
+            .Schedule(year)
+            .Select(static it => it.Rule)
+            .DistinctBy(static it => it.Id)
+            .ToList();
+        var reasons = (
+            await database.Query<(string Duty, string Period, MissedReason Reason)>(
+                $"select d.duty, d.period, d.reason from duty d where d.node = {node.Id} and {duties.Ends(year)} and d.state = 'Missed' and d.reason is not null"
+            )
+        ).ToDictionary(static it => (it.Duty, it.Period), static it => (MissedReason?)it.Reason);
+        return
+        [
+            .. rules.SelectMany(rule =>
+                lines
+                    .Where(it => it.Duty == rule.Id && it.State != DutyState.NotOwed)
+                    .Select(it => new LedgerDuty(
+                        it.Duty,
+                        rule.Zh,
+                        rule.En,
+                        it.Period,
+                        it.State,
+                        it.Have,
+                        it.Needs,
+                        it.At,
+                        reasons.GetValueOrDefault((it.Duty, it.Period))
+                    ))
+            ),
+        ];
     }
 
     private async Task<LedgerDues[]> Dues(Actor by, NodeRow node, Period year, IReadOnlyList<DutyLine> lines)
@@ -97,10 +192,21 @@ public sealed class LedgerQueries(
         var months = new List<LedgerDues>();
         foreach (var month in year.Parts(Cycle.Month).Where(it => it.First <= calendar.DateOf(clock.Now())))
         {
-            var (sum, duty) = (await dues.Sum(by, node.Id, month.First), lines.FirstOrDefault(it => it.Duty == DutyIds.Dues && it.Period == month.Id && it.Needs > 0));
+            var (sum, duty) = (
+                await dues.Sum(by, node.Id, month.First),
+                lines.FirstOrDefault(it => it.Duty == DutyIds.Dues && it.Period == month.Id && it.Needs > 0)
+            );
             if (duty is not null || sum is { Members: > 0 })
             {
-                months.Add(new LedgerDues(month.Id, duty?.Have ?? sum!.Settled, duty?.Needs ?? sum!.Members, sum?.Fen, sum?.Rounded ?? false));
+                months.Add(
+                    new LedgerDues(
+                        month.Id,
+                        duty?.Have ?? sum!.Settled,
+                        duty?.Needs ?? sum!.Members,
+                        sum?.Fen,
+                        sum?.Rounded ?? false
+                    )
+                );
             }
         }
 

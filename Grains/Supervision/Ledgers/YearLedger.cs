@@ -7,17 +7,50 @@ namespace Grains.Supervision;
 /// <summary>台账: one organisation's year, read from its facts. Nothing in it is entered for its sake.</summary>
 /// <param name="ResultCounts">Of the organisation and those below it, in tree order.</param>
 public sealed record YearLedger(
-    string Node, string Name, int Year, DateTimeOffset AsOf, LedgerGathering[] Gatherings, LedgerDuty[] Duties, LedgerGathering[] Lessons, LedgerDues[] Dues, LedgerStep[] Development,
-    LedgerTransfer[] Transfers, LedgerAudit[] Audits, ResultLine[] Results, ResultCount[] ResultCounts);
+    string Node,
+    string Name,
+    int Year,
+    DateTimeOffset AsOf,
+    LedgerGathering[] Gatherings,
+    LedgerDuty[] Duties,
+    LedgerGathering[] Lessons,
+    LedgerDues[] Dues,
+    LedgerStep[] Development,
+    LedgerTransfer[] Transfers,
+    LedgerAudit[] Audits,
+    ResultLine[] Results,
+    ResultCount[] ResultCounts
+);
 
 /// <param name="Host">The name of who held it.</param>
 /// <param name="Present">Of this organisation's own people.</param>
 /// <param name="EnteredLate">事后录入</param>
 public sealed record LedgerGathering(
-    string Id, DateTimeOffset At, GatheringType Kind, string Topic, string Host, int Present, int Expected, bool Signed, bool Valid, bool EnteredLate, string[] Decisions);
+    string Id,
+    DateTimeOffset At,
+    GatheringType Kind,
+    string Topic,
+    string Host,
+    int Present,
+    int Expected,
+    bool Signed,
+    bool Valid,
+    bool EnteredLate,
+    string[] Decisions
+);
 
 /// <param name="Reason">Why it was missed.</param>
-public sealed record LedgerDuty(string Duty, string Zh, string En, string Period, DutyState State, int Have, int Needs, DateTimeOffset? At, MissedReason? Reason);
+public sealed record LedgerDuty(
+    string Duty,
+    string Zh,
+    string En,
+    string Period,
+    DutyState State,
+    int Have,
+    int Needs,
+    DateTimeOffset? At,
+    MissedReason? Reason
+);
 
 /// <param name="Fen">Absent where the rules of dues keep the sum from this reader.</param>
 public sealed record LedgerDues(string Month, int Settled, int Members, long? Fen, bool Rounded);
@@ -28,7 +61,14 @@ public sealed record LedgerStep(DateOnly Day, [property: JsonIgnore] string Memb
 
 /// <param name="Name">Empty where it is withheld from the reader.</param>
 [method: ExplicitConstructor]
-public sealed record LedgerTransfer(DateTimeOffset At, [property: JsonIgnore] string Member, string Name, bool Came, string From, string To);
+public sealed record LedgerTransfer(
+    DateTimeOffset At,
+    [property: JsonIgnore] string Member,
+    string Name,
+    bool Came,
+    string From,
+    string To
+);
 
 [method: ExplicitConstructor]
 public sealed record LedgerAudit(DateOnly Day, string Auditor, string Summary, int Major, int Minor, int Closed);

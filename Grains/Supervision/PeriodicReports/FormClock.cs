@@ -7,8 +7,15 @@ namespace Grains.Supervision;
 /// Shows a form when its time has come. At its deadline, it sends the reports that ask nothing and opens the next period's form.
 /// Each step is committed whole, so one that was cut off goes on where it stopped.
 /// </summary>
-public sealed class FormClock(CommandRunner commands, HubDatabase database, FormService forms, ReportBook book, DutyBooks duties, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IDueSource, IDisposable
+public sealed class FormClock(
+    CommandRunner commands,
+    HubDatabase database,
+    FormService forms,
+    ReportBook book,
+    DutyBooks duties,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDueSource, IDisposable
 {
     private const int Some = 100;
 
@@ -40,15 +47,25 @@ public sealed class FormClock(CommandRunner commands, HubDatabase database, Form
 
     private async Task Pass(DateTimeOffset now)
     {
-        foreach (var form in await book.Forms($"f.passed_at is null and (f.due_at <= {now} or (f.told = 0 and f.shown_at <= {now}))"))
+        foreach (
+            var form in await book.Forms(
+                $"f.passed_at is null and (f.due_at <= {now} or (f.told = 0 and f.shown_at <= {now}))"
+            )
+        )
         {
             if (form.DueAt > now)
             {
-                await commands.Run((await forms.TellBranches(form)).Must($"update report_form set told = 1 where id = {form.Id} and told = 0"));
+                await commands.Run(
+                    (await forms.TellBranches(form)).Must(
+                        $"update report_form set told = 1 where id = {form.Id} and told = 0"
+                    )
+                );
             }
             else if (await SendAll(form, now) is null)
             {
-                var passed = new Changes().Must($"update report_form set passed_at = {now} where id = {form.Id} and passed_at is null");
+                var passed = new Changes().Must(
+                    $"update report_form set passed_at = {now} where id = {form.Id} and passed_at is null"
+                );
                 await commands.Run(form.Repeats ? passed.Then(await forms.Open(await Next(form), now)) : passed);
             }
         }
@@ -56,10 +73,13 @@ public sealed class FormClock(CommandRunner commands, HubDatabase database, Form
 
     private async Task<Refusal?> SendAll(ReportForm form, DateTimeOffset now)
     {
-        var branches = await database.Query<NodeRow>($"""
-            select n.id, n.parent, n.kind, n.name, n.path from report_form f join report r on r.form = f.id join node n on n.id = r.node
+        var branches = await database.Query<NodeRow>(
+            $"""
+            select n.id, n.parent, n.kind, n.name, n.path from report_form f join report r on r.form = f.id
+                join node n on n.id = r.node
             where f.id = {form.Id} and r.sent_at is null and not {ReportBook.Asks}
-            """);
+            """
+        );
         if (branches.Count == 0)
         {
             return null;
@@ -70,7 +90,10 @@ public sealed class FormClock(CommandRunner commands, HubDatabase database, Form
         var fill = await book.Filler(form, form.Path);
         foreach (var some in branches.Chunk(Some))
         {
-            var (filed, changes) = ((await book.Filed(form, [.. some.Select(static it => it.Id)])).ToLookup(static it => it.Node), new Changes());
+            var (filed, changes) = (
+                (await book.Filed(form, [.. some.Select(static it => it.Id)])).ToLookup(static it => it.Node),
+                new Changes()
+            );
             foreach (var branch in some)
             {
                 changes.Then(ReportBook.Send(form, branch.Id, await fill(branch, filed[branch.Id]), null, now));
@@ -91,6 +114,12 @@ public sealed class FormClock(CommandRunner commands, HubDatabase database, Form
         var period = Period.Parse(form.Period)!.Value;
         var due = period.Next.Ends(calendar) + (form.DueAt - period.Ends(calendar));
         var asks = (await book.Questions(form)).Count > 0;
-        return form with { Id = Ids.New("rf-"), Period = period.Next.Id, DueAt = due, ShownAt = due - (asks ? ToAnswer : FormService.Notice) };
+        return form with
+        {
+            Id = Ids.New("rf-"),
+            Period = period.Next.Id,
+            DueAt = due,
+            ShownAt = due - (asks ? ToAnswer : FormService.Notice),
+        };
     }
 }

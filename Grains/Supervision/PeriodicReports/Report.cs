@@ -5,7 +5,12 @@ using Grains.Organisation;
 namespace Grains.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum QuestionKind { YesNo, Number, Text }
+public enum QuestionKind
+{
+    YesNo,
+    Number,
+    Text,
+}
 
 public sealed record AskedQuestion(string? Text, QuestionKind? Kind);
 
@@ -16,7 +21,16 @@ public sealed record AskedQuestion(string? Text, QuestionKind? Kind);
 /// <param name="Figures">Ids of the catalogue.</param>
 /// <param name="Repeats">It comes again for each following period.</param>
 public sealed record IssueForm(
-    string? RequestId, string? Title, string? Basis, string? Purpose, string? Period, DateOnly? Deadline, string[]? Figures, [Optional] AskedQuestion[]? Questions, bool Repeats);
+    string? RequestId,
+    string? Title,
+    string? Basis,
+    string? Purpose,
+    string? Period,
+    DateOnly? Deadline,
+    string[]? Figures,
+    [Optional] AskedQuestion[]? Questions,
+    bool Repeats
+);
 
 public sealed record WithdrawForm(string? RequestId);
 
@@ -27,8 +41,21 @@ public sealed record SendReport(string? RequestId, [Optional] string?[]? Answers
 
 [method: ExplicitConstructor]
 public sealed record ReportForm(
-    string Id, [property: JsonIgnore] string Series, string Node, string NodeName, [property: JsonIgnore] string Path, string Title, string Basis, string Purpose, string Period,
-    [property: JsonIgnore] string Figures, bool Repeats, DateTimeOffset ShownAt, DateTimeOffset DueAt, DateTimeOffset? WithdrawnAt);
+    string Id,
+    [property: JsonIgnore] string Series,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    string Title,
+    string Basis,
+    string Purpose,
+    string Period,
+    [property: JsonIgnore] string Figures,
+    bool Repeats,
+    DateTimeOffset ShownAt,
+    DateTimeOffset DueAt,
+    DateTimeOffset? WithdrawnAt
+);
 
 /// <param name="Answer">What the branch has answered for this period, in whichever form.</param>
 public sealed record ReportQuestion(string Text, QuestionKind Kind, string? Answer);
@@ -41,19 +68,48 @@ public sealed record Adjustment(string Period, Ratio Was, Ratio Now);
 /// <param name="Changed">What has changed since this one was sent.</param>
 /// <param name="SentBy">A name; absent where the report sent itself.</param>
 public sealed record ReportView(
-    ReportForm Form, string Node, string NodeName, DateTimeOffset AsOf, Ratio[] Figures, Adjustment[] Adjustments, Adjustment[] Changed, ReportQuestion[] Questions,
-    DateTimeOffset? SentAt, string? SentBy, bool MaySend, string Stamp);
+    ReportForm Form,
+    string Node,
+    string NodeName,
+    DateTimeOffset AsOf,
+    Ratio[] Figures,
+    Adjustment[] Adjustments,
+    Adjustment[] Changed,
+    ReportQuestion[] Questions,
+    DateTimeOffset? SentAt,
+    string? SentBy,
+    bool MaySend,
+    string Stamp
+);
 
 /// <summary>A form as its issuer sees it: the sums of what was sent, and a page of the branches in tree order.</summary>
 /// <param name="Adjusted">The same sums with the adjustments that later reports brought.</param>
 public sealed record FormView(
-    ReportForm Form, DateTimeOffset AsOf, int Sent, int Branches, Ratio[] Figures, Adjustment[] Adjusted, ReportQuestion[] Questions, FormBranch[] Lines, bool More);
+    ReportForm Form,
+    DateTimeOffset AsOf,
+    int Sent,
+    int Branches,
+    Ratio[] Figures,
+    Adjustment[] Adjusted,
+    ReportQuestion[] Questions,
+    FormBranch[] Lines,
+    bool More
+);
 
 public sealed record FormBranch(string Node, string Name, DateTimeOffset? SentAt, string?[] Answers);
 
 /// <summary>A line of a list: a report of the organisation itself, or a form that it issued.</summary>
 [method: ExplicitConstructor]
-public sealed record FormLine(string Id, string Title, string Period, DateTimeOffset DueAt, bool Issued, int Sent, int Branches, DateTimeOffset? WithdrawnAt);
+public sealed record FormLine(
+    string Id,
+    string Title,
+    string Period,
+    DateTimeOffset DueAt,
+    bool Issued,
+    int Sent,
+    int Branches,
+    DateTimeOffset? WithdrawnAt
+);
 
 public sealed record FormList(FormLine[] Lines, bool More, bool MayIssue);
 

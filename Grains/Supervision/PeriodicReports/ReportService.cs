@@ -5,7 +5,14 @@ using Storage.Queries;
 namespace Grains.Supervision;
 
 /// <summary>A branch's reports: they fill themselves, and an officer says that they are true.</summary>
-public sealed class ReportService(CommandRunner commands, HubDatabase database, ReportBook book, DutyBooks duties, Catalogue catalogue, TimeProvider clock) : IFeature, IDesk
+public sealed class ReportService(
+    CommandRunner commands,
+    HubDatabase database,
+    ReportBook book,
+    DutyBooks duties,
+    Catalogue catalogue,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     public async Task<ReportView?> Read(Actor by, string id, string branch)
     {
@@ -17,71 +24,169 @@ public sealed class ReportService(CommandRunner commands, HubDatabase database, 
         await duties.Settle(branch);
         var (filed, answers) = (await book.Filed(form, [branch]), await book.Answers(form, branch));
         var filling = sentAt is null ? await (await book.Filler(form, node.Path))(node, filed) : Frozen(form, filed);
-        var now = sentAt is null ? [] : await catalogue.Count(Array.FindAll(book.FiguresOf(form), catalogue.HasHistory), node, Period.Parse(form.Period)!.Value);
+        var now = sentAt is null
+            ? []
+            : await catalogue.Count(
+                Array.FindAll(book.FiguresOf(form), catalogue.HasHistory),
+                node,
+                Period.Parse(form.Period)!.Value
+            );
         return new ReportView(
-            form, branch, node.Name, sentAt ?? clock.Now(), Array.ConvertAll(filling.Figures, Catalogue.Shown), filling.Adjustments,
+            form,
+            branch,
+            node.Name,
+            sentAt ?? clock.Now(),
+            Array.ConvertAll(filling.Figures, Catalogue.Shown),
+            filling.Adjustments,
             [.. ReportBook.Differences(form.Period, filed.Where(it => it.Form == id), now)],
-            [.. (await book.Questions(form)).Select(it => new ReportQuestion(it.Text, it.Kind, answers.GetValueOrDefault((branch, it.Gist))))],
-            sentAt, sentBy, sentAt is null && await Speaks(by, branch), filling.Stamp);
+            [
+                .. (await book.Questions(form)).Select(it => new ReportQuestion(
+                    it.Text,
+                    it.Kind,
+                    answers.GetValueOrDefault((branch, it.Gist))
+                )),
+            ],
+            sentAt,
+            sentBy,
+            sentAt is null && await Speaks(by, branch),
+            filling.Stamp
+        );
     }
 
-    public Task<Refusal?> Send(Actor by, string id, string branch, SendReport asked) => commands.Run(by.Member, asked.RequestId, $"report {id} {branch}", async now =>
-    {
-        if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
+    public Task<Refusal?> Send(Actor by, string id, string branch, SendReport asked) =>
+        commands.Run(by.Member, asked.RequestId, $"report {id} {branch}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
+            {
+                return Rulebook.NotFound;
+            }
 
-        if ((sentAt is not null ? ReportRefusals.Sent.After(sentBy) : !await Speaks(by, branch) ? ReportRefusals.Own : null) is { } refusal)
-        {
-            return refusal;
-        }
+            if (
+                (
+                    sentAt is not null ? ReportRefusals.Sent.After(sentBy)
+                    : !await Speaks(by, branch) ? ReportRefusals.Own
+                    : null
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        await duties.Settle(branch);
-        var (filling, known) = (await (await book.Filler(form, node.Path))(node, await book.Filed(form, [branch])), await book.Answers(form, branch));
-        var answers = (await book.Questions(form)).Index().Where(it => !known.ContainsKey((branch, it.Item.Gist)))
-            .Select(it => (it.Item.Gist, Text: QuestionRules.Answer(it.Item.Kind, asked.Answers?.ElementAtOrDefault(it.Index)))).ToArray();
-        return answers.Any(static it => it.Text is null) ? ReportRefusals.Answer
-            : asked.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
-            : answers.Aggregate(ReportBook.Send(form, branch, filling, by.Member, now).Audit(ReportActions.Send, branch, id), (changes, it) => changes.Must($"""
-                insert into report_answer (node, period, gist, answer) values ({branch}, {form.Period}, {it.Gist}, {it.Text}) on conflict do nothing
-                """));
-    });
+            await duties.Settle(branch);
+            var (filling, known) = (
+                await (await book.Filler(form, node.Path))(node, await book.Filed(form, [branch])),
+                await book.Answers(form, branch)
+            );
+            var answers = (await book.Questions(form))
+                .Index()
+                .Where(it => !known.ContainsKey((branch, it.Item.Gist)))
+                .Select(it =>
+                    (
+                        it.Item.Gist,
+                        Text: QuestionRules.Answer(it.Item.Kind, asked.Answers?.ElementAtOrDefault(it.Index))
+                    )
+                )
+                .ToArray();
+            return answers.Any(static it => it.Text is null) ? ReportRefusals.Answer
+                : asked.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
+                : answers.Aggregate(
+                    ReportBook.Send(form, branch, filling, by.Member, now).Audit(ReportActions.Send, branch, id),
+                    (changes, it) =>
+                        changes.Must(
+                            $"""
+                            insert into report_answer (node, period, gist, answer)
+                                values ({branch}, {form.Period}, {it.Gist}, {it.Text}) on conflict do nothing
+                            """
+                        )
+                );
+        });
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var own = DeskScope.NodesOf(officer);
-        var waiting = own.Length == 0 ? [] : await database.Query<(string Form, string Node, string Title, DateTimeOffset Due, bool Asks, bool Acts)>($"""
-            select f.id, r.node, f.title, f.due_at, case when {ReportBook.Asks} then 1 else 0 end, case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
-            from report r join report_form f on f.id = r.form
-            where r.sent_at is null and f.shown_at <= {now} and r.node in ({DeskScope.Answered(own)})
-            order by f.due_at, r.node limit {Paging.Most}
-            """, cancellation);
+        var waiting =
+            own.Length == 0
+                ? []
+                : await database.Query<(
+                    string Form,
+                    string Node,
+                    string Title,
+                    DateTimeOffset Due,
+                    bool Asks,
+                    bool Acts
+                )>(
+                    $"""
+                    select f.id, r.node, f.title, f.due_at, case when {ReportBook.Asks} then 1 else 0 end, case when r.node in ({Responsible.Nodes(
+                        officer,
+                        now
+                    )}) then 1 else 0 end
+                    from report r join report_form f on f.id = r.form
+                    where r.sent_at is null and f.shown_at <= {now} and r.node in ({DeskScope.Answered(own)})
+                    order by f.due_at, r.node limit {Paging.Most}
+                    """,
+                    cancellation
+                );
         // What sends itself is nobody's fault in the moments after its deadline.
-        return waiting.Where(it => it.Asks || it.Due > now).Select(static it => new Matter(MatterKind.Form, $"{it.Form}/{it.Node}", it.Title, null, it.Due)
-        {
-            Theirs = !it.Acts,
-            Variant = it.Asks ? "asks" : null,
-            To = $"/org/forms/{it.Form}/{it.Node}",
-        });
+        return waiting
+            .Where(it => it.Asks || it.Due > now)
+            .Select(static it => new Matter(MatterKind.Form, $"{it.Form}/{it.Node}", it.Title, null, it.Due)
+            {
+                Theirs = !it.Acts,
+                Variant = it.Asks ? "asks" : null,
+                To = $"/org/forms/{it.Form}/{it.Node}",
+            });
     }
 
     private Filling Frozen(ReportForm form, IReadOnlyList<FiledFigure> filed)
     {
-        var (own, before) = (filed.Where(it => it.Form == form.Id).ToLookup(static it => it.Period), filed.TakeWhile(it => it.Form != form.Id).ToArray());
-        Ratio[] Of(string period) => Array.ConvertAll(book.FiguresOf(form), figure => ReportBook.RatioOf(figure, own[period].FirstOrDefault(it => it.Figure == figure.Id)));
-        return new Filling(Of(form.Period), [.. own.Where(it => it.Key != form.Period).SelectMany(sent =>
-            ReportBook.Differences(sent.Key, before, Of(sent.Key).Where(it => sent.Any(row => row.Figure == it.Id))))]);
+        var (own, before) = (
+            filed.Where(it => it.Form == form.Id).ToLookup(static it => it.Period),
+            filed.TakeWhile(it => it.Form != form.Id).ToArray()
+        );
+        Ratio[] Of(string period) =>
+            Array.ConvertAll(book.FiguresOf(form), figure =>
+                ReportBook.RatioOf(figure, own[period].FirstOrDefault(it => it.Figure == figure.Id))
+            );
+        return new Filling(
+            Of(form.Period),
+            [
+                .. own.Where(it => it.Key != form.Period)
+                    .SelectMany(sent =>
+                        ReportBook.Differences(
+                            sent.Key,
+                            before,
+                            Of(sent.Key).Where(it => sent.Any(row => row.Figure == it.Id))
+                        )
+                    ),
+            ]
+        );
     }
 
-    /// <summary>Null unless the reader keeps the files of the branch, or of the issuer once the report is sent.</summary>
-    private async Task<(ReportForm Form, NodeRow Node, DateTimeOffset? SentAt, string? SentBy)?> Find(Actor by, string id, string branch) =>
+    /// <summary>
+    /// Null unless the reader keeps the files of the branch, or of the issuer once the report is sent.
+    /// </summary>
+    private async Task<(ReportForm Form, NodeRow Node, DateTimeOffset? SentAt, string? SentBy)?> Find(
+        Actor by,
+        string id,
+        string branch
+    ) =>
         await book.Form(id) is { } form
-        && await database.Query<(DateTimeOffset? At, string? By)>($"select r.sent_at, m.name from report r left join member m on m.id = r.sent_by where r.form = {id} and r.node = {branch}") is [var sent]
-        && await database.First<NodeRow>($"select id, parent, kind, name, path from node where id = {branch}") is { } node
-        && (Rights.AskPersonnel(by, node.Path) is null || (sent.At is not null && Rights.AskPersonnel(by, form.Path) is null))
-            ? (form, node, sent.At, sent.By) : null;
+        && await database.Query<(DateTimeOffset? At, string? By)>(
+            $"select r.sent_at, m.name from report r left join member m on m.id = r.sent_by where r.form = {id} and r.node = {branch}"
+        )
+            is [var sent]
+        && await database.First<NodeRow>($"select id, parent, kind, name, path from node where id = {branch}")
+            is { } node
+        && (
+            Rights.AskPersonnel(by, node.Path) is null
+            || (sent.At is not null && Rights.AskPersonnel(by, form.Path) is null)
+        )
+            ? (form, node, sent.At, sent.By)
+            : null;
 
     private async Task<bool> Speaks(Actor by, string branch) =>
-        await database.First<int>($"select count(*) from node where id = {branch} and id in ({DeskScope.Answered(DeskScope.NodesOf(by))})") > 0;
+        await database.First<int>(
+            $"select count(*) from node where id = {branch} and id in ({DeskScope.Answered(DeskScope.NodesOf(by))})"
+        ) > 0;
 }

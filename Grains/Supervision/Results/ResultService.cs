@@ -8,23 +8,52 @@ using Storage.Queries;
 namespace Grains.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ResultState { Waiting, Confirmed, Returned }
+public enum ResultState
+{
+    Waiting,
+    Confirmed,
+    Returned,
+}
 
 /// <param name="Node">The unit in whose name an officer enters it; left out, it goes to the member's own branch.</param>
 /// <param name="People">Ids of members of that organisation.</param>
-public sealed record EnterResult(string? RequestId, [Optional] string? Node, string? Title, DateOnly? Day, [Optional] string[]? People, [Optional] string? Link);
+public sealed record EnterResult(
+    string? RequestId,
+    [Optional] string? Node,
+    string? Title,
+    DateOnly? Day,
+    [Optional] string[]? People,
+    [Optional] string? Link
+);
 
 /// <summary>Confirms a result, or returns it with a reason. One that was confirmed by mistake can still be returned.</summary>
 public sealed record DecideResult(string? RequestId, ResultState? State, [Optional] string? Reason);
 
 [method: ExplicitConstructor]
-public sealed record ResultPerson([property: JsonIgnore] string Result, string Member, string Name, [property: JsonIgnore] string Path);
+public sealed record ResultPerson(
+    [property: JsonIgnore] string Result,
+    string Member,
+    string Name,
+    [property: JsonIgnore] string Path
+);
 
 /// <summary>成果</summary>
 [method: ExplicitConstructor]
 public sealed record ResultLine(
-    string Id, string Node, string NodeName, [property: JsonIgnore] string Path, string Title, DateOnly Day, string Link, [property: JsonIgnore] string EnteredBy, DateTimeOffset At,
-    DateTimeOffset DueAt, ResultState State, string? DecidedBy, string Reason)
+    string Id,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    string Title,
+    DateOnly Day,
+    string Link,
+    [property: JsonIgnore] string EnteredBy,
+    DateTimeOffset At,
+    DateTimeOffset DueAt,
+    ResultState State,
+    string? DecidedBy,
+    string Reason
+)
 {
     public ResultPerson[] People { get; init; } = [];
 }
@@ -32,7 +61,13 @@ public sealed record ResultLine(
 public sealed record ResultList(ResultLine[] Lines, bool More);
 
 /// <summary>Results that members and units enter, and that the secretary confirms. They earn no points.</summary>
-public sealed class ResultService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, WorkingDays workingDays) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+public sealed class ResultService(
+    CommandRunner commands,
+    HubDatabase database,
+    IOrganisationStore organisation,
+    HubCalendar calendar,
+    WorkingDays workingDays
+) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     public const string Notice = "result";
     internal const int ConfirmDays = 5;
@@ -41,75 +76,172 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
     private const int WaitingMost = 20;
     private static readonly DateOnly Earliest = new(2000, 1, 1);
 
-    public Task<CommandOutcome> Enter(Actor by, EnterResult asked) => commands.RunFor(by.Member, asked.RequestId, $"result {asked.Node} {asked.Day:O}", async now =>
-    {
-        if (await Unit(by, asked.Node) is not { } node)
+    public Task<CommandOutcome> Enter(Actor by, EnterResult asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"result {asked.Node} {asked.Day:O}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            if (await Unit(by, asked.Node) is not { } node)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (id, title, link, people) = (Ids.New("rs-"), PlainText.Clean(asked.Title), asked.Link?.Trim() ?? "", (asked.People ?? []).Distinct().ToArray());
-        Sql waiting = $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
-        var refusal = PlainText.CodePoints(title) is 0 or > TextMost ? ResultRefusals.Title
-            : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
-            : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link)) ? ResultRefusals.Link
-            : people.Length > PeopleMost || people.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
-                || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}") < people.Length ? ResultRefusals.People
-            : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= WaitingMost ? ResultRefusals.ResultsWaiting
-            : null;
-        return refusal ?? people.Aggregate(
-            new Changes().Answer(id).TellDesk(node.Id).Tell(by.Member, Notice, id).Must($"""
-                insert into result (id, node, title, day, link, entered_by, at, due_at, state)
-                values ({id}, {node.Id}, {title}, {asked.Day}, {link}, {by.Member}, {now}, {workingDays.EndOf(now, ConfirmDays)}, {ResultState.Waiting})
-                """),
-            (changes, member) => changes.Tell(member, Notice, id).Must($"insert into result_person (result, member) values ({id}, {member})"));
-    });
+            var (id, title, link, people) = (
+                Ids.New("rs-"),
+                PlainText.Clean(asked.Title),
+                asked.Link?.Trim() ?? "",
+                (asked.People ?? []).Distinct().ToArray()
+            );
+            Sql waiting =
+                $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
+            var refusal =
+                PlainText.CodePoints(title) is 0 or > TextMost ? ResultRefusals.Title
+                : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
+                : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link))
+                    ? ResultRefusals.Link
+                : people.Length > PeopleMost
+                || people.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
+                || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}")
+                    < people.Length
+                    ? ResultRefusals.People
+                : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= WaitingMost
+                    ? ResultRefusals.ResultsWaiting
+                : null;
+            return refusal
+                ?? people.Aggregate(
+                    new Changes()
+                        .Answer(id)
+                        .TellDesk(node.Id)
+                        .Tell(by.Member, Notice, id)
+                        .Must(
+                            $"""
+                            insert into result (id, node, title, day, link, entered_by, at, due_at, state)
+                            values ({id}, {node.Id}, {title}, {asked.Day}, {link}, {by.Member}, {now}, {workingDays.EndOf(
+                                now,
+                                ConfirmDays
+                            )}, {ResultState.Waiting})
+                            """
+                        ),
+                    (changes, member) =>
+                        changes
+                            .Tell(member, Notice, id)
+                            .Must($"insert into result_person (result, member) values ({id}, {member})")
+                );
+        });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideResult asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.State}", async now =>
-    {
-        var reason = asked.State == ResultState.Returned ? PlainText.Clean(asked.Reason, lines: true) : "";
-        return await Read($"r.id = {id}", 0) is not { Lines: [var result] } || Rights.AskPersonnel(by, result.Path) is not null ? Rulebook.NotFound
-            : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0 ? ResultRefusals.Secretary
-            : asked.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
-            : result.State == asked.State || result.State == ResultState.Returned ? ResultRefusals.Decided
-            : asked.State == ResultState.Returned && PlainText.CodePoints(reason) is 0 or > TextMost ? ResultRefusals.Reason
-            : new Changes().Audit(asked.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return, result.Node, id).TellDesk(result.Node).Tell(result.EnteredBy, Notice, id)
-                .Must($"update result set state = {asked.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}");
-    });
+    public Task<Refusal?> Decide(Actor by, string id, DecideResult asked) =>
+        commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.State}", async now =>
+        {
+            var reason = asked.State == ResultState.Returned ? PlainText.Clean(asked.Reason, lines: true) : "";
+            return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
+                || Rights.AskPersonnel(by, result.Path) is not null
+                    ? Rulebook.NotFound
+                : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0
+                    ? ResultRefusals.Secretary
+                : asked.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
+                : result.State == asked.State || result.State == ResultState.Returned ? ResultRefusals.Decided
+                : asked.State == ResultState.Returned && PlainText.CodePoints(reason) is 0 or > TextMost
+                    ? ResultRefusals.Reason
+                : new Changes()
+                    .Audit(
+                        asked.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return,
+                        result.Node,
+                        id
+                    )
+                    .TellDesk(result.Node)
+                    .Tell(result.EnteredBy, Notice, id)
+                    .Must(
+                        $"update result set state = {asked.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}"
+                    );
+        });
 
     /// <summary>有误: somebody who had no part in a result takes their own name off it.</summary>
     public async Task<Refusal?> Leave(Actor by, string id) =>
-        await database.First<int>($"select count(*) from result_person where result = {id} and member = {by.Member}") == 0 ? Rulebook.NotFound
-        : await commands.Run(new Changes().Tell(by.Member, Notice, id).May($"delete from result_person where result = {id} and member = {by.Member}"), by.Member);
+        await database.First<int>($"select count(*) from result_person where result = {id} and member = {by.Member}")
+        == 0
+            ? Rulebook.NotFound
+            : await commands.Run(
+                new Changes()
+                    .Tell(by.Member, Notice, id)
+                    .May($"delete from result_person where result = {id} and member = {by.Member}"),
+                by.Member
+            );
 
     /// <summary>What the member entered or is named in.</summary>
     public Task<ResultList> OfMember(string member, int offset) => Read(EnteredByOrNaming(member), offset);
 
     /// <summary>The organisation's own results, and those below it that wait for the reader.</summary>
     public Task<ResultList> OfNode(Actor by, NodeRow node, int offset) =>
-        Read($"r.node in ({DeskScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(by)}))", offset);
+        Read(
+            $"r.node in ({DeskScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(by)}))",
+            offset
+        );
 
     /// <summary>All of a year, the earliest first.</summary>
     public async Task<ResultLine[]> Confirmed(string node, Period year) =>
-        [.. Enumerable.Reverse((await Read($"r.node = {node} and r.state = {ResultState.Confirmed} and r.day >= {year.First} and r.day <= {year.Last}", 0, int.MaxValue)).Lines)];
+        [
+            .. Enumerable.Reverse(
+                (
+                    await Read(
+                        $"r.node = {node} and r.state = {ResultState.Confirmed} and r.day >= {year.First} and r.day <= {year.Last}",
+                        0,
+                        int.MaxValue
+                    )
+                ).Lines
+            ),
+        ];
 
     /// <summary>Whom a result of this unit can name; null where the caller cannot enter one for it.</summary>
-    public async Task<(NodeRow Node, IReadOnlyList<ResultPerson> People)?> People(Actor by, string? unit, string name) => await Unit(by, unit) is not { } node ? null
-        : (node, await database.Query<ResultPerson>($"""
-            select '' as result, m.id as member, m.name, n.path from {Roster(node)} and replace(m.name, {name}, '') <> m.name order by m.name, m.id limit {Paging.Default}
-            """));
+    public async Task<(NodeRow Node, IReadOnlyList<ResultPerson> People)?> People(
+        Actor by,
+        string? unit,
+        string name
+    ) =>
+        await Unit(by, unit) is not { } node
+            ? null
+            : (
+                node,
+                await database.Query<ResultPerson>(
+                    $"""
+                    select '' as result, m.id as member, m.name, n.path from {Roster(
+                        node
+                    )} and replace(m.name, {name}, '') <> m.name order by m.name, m.id limit {Paging.Default}
+                    """
+                )
+            );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => DeskScope.NodesOf(officer) is [] ? [] :
-        (await database.Query<(string Id, string Node, string Title, DateTimeOffset At, DateTimeOffset Due, bool Acts)>($"""
-            select r.id, r.node, r.title, r.at, r.due_at, case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
-            from result r where r.state = 'Waiting' and {Decides(officer)} order by r.due_at limit {Paging.Most}
-            """, cancellation)).Select(static it => new Matter(MatterKind.Result, it.Id, it.Title, it.At, it.Due) { Theirs = !it.Acts, To = $"/org/results?node={it.Node}" });
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        DeskScope.NodesOf(officer) is []
+            ? []
+            : (
+                await database.Query<(
+                    string Id,
+                    string Node,
+                    string Title,
+                    DateTimeOffset At,
+                    DateTimeOffset Due,
+                    bool Acts
+                )>(
+                    $"""
+                    select r.id, r.node, r.title, r.at, r.due_at, case when r.node in ({Responsible.Nodes(
+                        officer,
+                        now
+                    )}) then 1 else 0 end
+                    from result r where r.state = 'Waiting' and {Decides(officer)} order by r.due_at limit {Paging.Most}
+                    """,
+                    cancellation
+                )
+            ).Select(static it => new Matter(MatterKind.Result, it.Id, it.Title, it.At, it.Due)
+            {
+                Theirs = !it.Acts,
+                To = $"/org/results?node={it.Node}",
+            });
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update result set node = {into} where node = {node}");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes.May($"update result set node = {into} where node = {node}");
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
-        changes.May($"update result set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = {ResultState.Waiting}");
-
+        changes.May(
+            $"update result set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = {ResultState.Waiting}"
+        );
 
     Task IDeskDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"result", $"due_at", $"at", $"state = 'Waiting'").Recount(database, calendar, ConfirmDays);
@@ -121,28 +253,42 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
     private static Sql EnteredByOrNaming(string member) =>
         $"r.id in (select id from result where entered_by = {member} union select result from result_person where member = {member})";
 
-    private static Sql Roster(NodeRow node) => $"node n join member m on m.node = n.id where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
+    private static Sql Roster(NodeRow node) =>
+        $"node n join member m on m.node = n.id where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
 
     /// <summary>A group's results are its branch's.</summary>
-    private async Task<NodeRow?> Unit(Actor by, string? id) => await organisation.Node(id ?? by.Node, default) switch
-    {
-        { } node when id is not null && Rights.AskPersonnel(by, node.Path) is not null => null,
-        { Kind: NodeKind.Group, Parent: { } branch } => await organisation.Node(branch, default),
-        var node => node,
-    };
+    private async Task<NodeRow?> Unit(Actor by, string? id) =>
+        await organisation.Node(id ?? by.Node, default) switch
+        {
+            { } node when id is not null && Rights.AskPersonnel(by, node.Path) is not null => null,
+            { Kind: NodeKind.Group, Parent: { } branch } => await organisation.Node(branch, default),
+            var node => node,
+        };
 
     private async Task<ResultList> Read(Sql which, int offset, int most = Paging.Default)
     {
-        var lines = await database.Query<ResultLine>($"""
-            select r.id, r.node, n.name as node_name, n.path, r.title, r.day, r.link, r.entered_by, r.at, r.due_at, r.state, m.name as decided_by, r.reason
+        var lines = await database.Query<ResultLine>(
+            $"""
+            select r.id, r.node, n.name as node_name, n.path, r.title, r.day, r.link, r.entered_by, r.at, r.due_at,
+                r.state, m.name as decided_by, r.reason
             from result r join node n on n.id = r.node left join member m on m.id = r.decided_by
-            where {which} order by case when r.state = 'Waiting' then 0 else 1 end, r.day desc, r.id limit {most + 1L} offset {offset}
-            """);
-        var people = (await database.Query<ResultPerson>($"""
-            select p.result, p.member, m.name, n.path from result_person p join member m on m.id = p.member join node n on n.id = m.node
-            where p.result in {lines.Select(static it => it.Id).ToArray()} order by m.name, m.id
-            """)).ToLookup(static it => it.Result);
-        return new ResultList([.. lines.Take(most).Select(it => it with { People = [.. people[it.Id]] })], lines.Count > most);
+            where {which} order by case when r.state = 'Waiting' then 0 else 1 end, r.day desc, r.id limit {most
+                + 1L} offset {offset}
+            """
+        );
+        var people = (
+            await database.Query<ResultPerson>(
+                $"""
+                select p.result, p.member, m.name, n.path from result_person p join member m on m.id = p.member
+                    join node n on n.id = m.node
+                where p.result in {lines.Select(static it => it.Id).ToArray()} order by m.name, m.id
+                """
+            )
+        ).ToLookup(static it => it.Result);
+        return new ResultList(
+            [.. lines.Take(most).Select(it => it with { People = [.. people[it.Id]] })],
+            lines.Count > most
+        );
     }
 }
 

@@ -9,15 +9,29 @@ namespace Grains.Supervision;
 /// <param name="Until">When it ended or will end; absent where nothing says.</param>
 [method: ExplicitConstructor]
 public sealed record FileTerm(
-    string Member, string Name, string Node, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] bool IsBranch, Role Role, DateTimeOffset Since,
-    DateTimeOffset? Until)
+    string Member,
+    string Name,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    [property: JsonIgnore] bool IsBranch,
+    Role Role,
+    DateTimeOffset Since,
+    DateTimeOffset? Until
+)
 {
     /// <summary>The day of a handover belongs to the successor.</summary>
-    public bool Holds(DateOnly day, HubCalendar calendar) => calendar.DateOf(Since) <= day && (Until is not { } end || day < calendar.DateOf(end));
+    public bool Holds(DateOnly day, HubCalendar calendar) =>
+        calendar.DateOf(Since) <= day && (Until is not { } end || day < calendar.DateOf(end));
 
-    /// <summary>An instructor of a committee or cluster answers to that organisation. Everybody else answers to one above their own.</summary>
+    /// <summary>
+    /// An instructor of a committee or cluster answers to that organisation. Everybody else answers to one above their
+    /// own.
+    /// </summary>
     public bool IsUnder(Actor actor) =>
-        actor.Member != Member && (Role == Role.Instructor && !IsBranch ? Rights.AskPersonnel(actor, Path) : Rights.AskSuperior(actor, Path)) is null;
+        actor.Member != Member
+        && (Role == Role.Instructor && !IsBranch ? Rights.AskPersonnel(actor, Path) : Rights.AskSuperior(actor, Path))
+            is null;
 }
 
 /// <summary>Decides who reads a file: the person, and the level above for the terms that were held under it.</summary>
@@ -25,31 +39,49 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
 {
     /// <summary>None where the file is not there for the reader.</summary>
     public async Task<FileTerm[]> Of(Actor by, string member) =>
-        [.. (await database.Query<FileTerm>($"{Select} and o.member = {member} order by o.since, n.name")).Where(it => member == by.Member || it.IsUnder(by))];
+        [
+            .. (await database.Query<FileTerm>($"{Select} and o.member = {member} order by o.since, n.name")).Where(
+                it => member == by.Member || it.IsUnder(by)
+            ),
+        ];
 
-    /// <summary>The reader's own terms, and those of the last two years under them: right below, or anywhere below if a name is looked for.</summary>
+    /// <summary>
+    /// The reader's own terms, and those of the last two years under them: right below, or anywhere below if a name is
+    /// looked for.
+    /// </summary>
     public async Task<FileTerm[]> List(Actor by, string name, int from, CancellationToken cancellation)
     {
-        var below = DeskScope.PathsOf(by).Aggregate((Sql)$"1 = 0", static (any, path) => $"{any} or (n.path >= {path} and n.path < {Paths.End(path)})");
+        var below = DeskScope
+            .PathsOf(by)
+            .Aggregate((Sql)$"1 = 0", static (any, path) =>
+                $"{any} or (n.path >= {path} and n.path < {Paths.End(path)})"
+            );
         Sql near = $"o.node in ({DeskScope.Near(DeskScope.NodesOf(by))})";
         var since = clock.Now().AddYears(-2);
-        return
-        [
-            .. (await database.Query<FileTerm>($"""
-                {Select} and coalesce(o.ended_at, {long.MaxValue}) > {since} and (m.name like {Like.Word(name)} escape '!' or n.name like {Like.Word(name)} escape '!')
-                    and (o.member = {by.Member} or ({(name.Length == 0 ? near : below)}))
-                order by case when o.member = {by.Member} then 0 else 1 end, n.name, n.id, o.since desc, o.member
-                """, cancellation)).Where(it => it.Member == by.Member || it.IsUnder(by)).Skip(from).Take(Paging.Default),
-        ];
+        return [.. (
+                await database.Query<FileTerm>(
+                    $"""
+                    {Select} and coalesce(o.ended_at, {long.MaxValue}) > {since} and (m.name like {Like.Word(
+                        name
+                    )} escape '!' or n.name like {Like.Word(name)} escape '!')
+                        and (o.member = {by.Member} or ({(name.Length == 0 ? near : below)}))
+                    order by case when o.member = {by.Member} then 0 else 1 end, n.name, n.id, o.since desc, o.member
+                    """,
+                    cancellation
+                )
+            ).Where(it => it.Member == by.Member || it.IsUnder(by)).Skip(from).Take(Paging.Default)];
     }
 
     /// <summary>Whoever may read them: the caller decides that.</summary>
-    internal Task<IReadOnlyList<FileTerm>> Where(Sql which, CancellationToken cancellation = default) => database.Query<FileTerm>($"{Select} and {which}", cancellation);
+    internal Task<IReadOnlyList<FileTerm>> Where(Sql which, CancellationToken cancellation = default) =>
+        database.Query<FileTerm>($"{Select} and {which}", cancellation);
 
-    private static Sql Select => $"""
-        select o.member, m.name, o.node, n.name as node_name, n.path, case when n.kind in ('Branch', 'JointBranch') then 1 else 0 end as is_branch, o.role, o.since,
-            coalesce(o.ended_at, o.until) as until
-        from office o join node n on n.id = o.node join member m on m.id = o.member
-        where o.role in ('Secretary', 'Instructor') and substr(n.path, 1, 3) = '/b-'
-        """;
+    private static Sql Select =>
+        $"""
+            select o.member, m.name, o.node, n.name as node_name, n.path, case when n.kind in ('Branch', 'JointBranch')
+                then 1 else 0 end as is_branch, o.role, o.since,
+                coalesce(o.ended_at, o.until) as until
+            from office o join node n on n.id = o.node join member m on m.id = o.member
+            where o.role in ('Secretary', 'Instructor') and substr(n.path, 1, 3) = '/b-'
+            """;
 }

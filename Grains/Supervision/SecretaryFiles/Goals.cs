@@ -5,95 +5,213 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum GoalMark { Reached, Partly, Missed }
+public enum GoalMark
+{
+    Reached,
+    Partly,
+    Missed,
+}
 
 /// <summary>A goal that is not agreed yet can be withdrawn by either side.</summary>
-public enum GoalStep { Agree, Withdraw, Mark, Reply }
+public enum GoalStep
+{
+    Agree,
+    Withdraw,
+    Mark,
+    Reply,
+}
 
 /// <summary>Proposes a goal for a post that the person holds, with the fact that will prove it. By the person or by the level above.</summary>
 public sealed record ProposeGoal(string? RequestId, string? Node, int Year, string? Text, ProofPlan? Proof);
 
 /// <param name="Text">The reason for a mark, or the reply to it.</param>
-public sealed record StepGoal(string? RequestId, long Version, GoalStep? Step, string? Text = null, GoalMark? Mark = null);
+public sealed record StepGoal(
+    string? RequestId,
+    long Version,
+    GoalStep? Step,
+    string? Text = null,
+    GoalMark? Mark = null
+);
 
 /// <param name="AgreedBy">Names, like <paramref name="ProposedBy"/> and <paramref name="MarkedBy"/>.</param>
 public sealed record GoalView(
-    string Id, string Node, string Text, Evidence Evidence, long Version, string ProposedBy, string? AgreedBy, GoalMark? Mark, string? Reason, string? MarkedBy, string? Reply,
-    GoalStep[] Steps);
+    string Id,
+    string Node,
+    string Text,
+    Evidence Evidence,
+    long Version,
+    string ProposedBy,
+    string? AgreedBy,
+    GoalMark? Mark,
+    string? Reason,
+    string? MarkedBy,
+    string? Reply,
+    GoalStep[] Steps
+);
 
 [method: ExplicitConstructor]
 internal sealed record Goal(
-    string Id, string Member, string Node, Role Role, int Year, string Text, ProofKind Proof, string Subject, int Origin, int Target, long Version, string ProposedBy,
-    DateTimeOffset At, string ProposerName, string? AgreedBy, GoalMark? Mark, string? Reason, string? MarkedBy, string? Reply);
+    string Id,
+    string Member,
+    string Node,
+    Role Role,
+    int Year,
+    string Text,
+    ProofKind Proof,
+    string Subject,
+    int Origin,
+    int Target,
+    long Version,
+    string ProposedBy,
+    DateTimeOffset At,
+    string ProposerName,
+    string? AgreedBy,
+    GoalMark? Mark,
+    string? Reason,
+    string? MarkedBy,
+    string? Reply
+);
 
-/// <summary>The goals of secretaries and instructors. The facts are shown beside each, and the level above decides what they amount to.</summary>
-public sealed class Goals(CommandRunner commands, HubDatabase database, FileTerms terms, Proofs proofs, HubCalendar calendar, TimeProvider clock) : IFeature, INodeEnds
+/// <summary>
+/// The goals of secretaries and instructors. The facts are shown beside each, and the level above decides what they
+/// amount to.
+/// </summary>
+public sealed class Goals(
+    CommandRunner commands,
+    HubDatabase database,
+    FileTerms terms,
+    Proofs proofs,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, INodeEnds
 {
     private const int Most = 5;
     private const int NewcomerDays = 31;
 
     private DateOnly Today => calendar.DateOf(clock.Now());
 
-    public Task<Refusal?> Propose(Actor by, string member, ProposeGoal asked) => commands.Run(by.Member, asked.RequestId, $"goal {member} {asked.Year}", async now =>
-    {
-        Sql count = $"select count(*) from goal where member = {member} and year = {asked.Year}";
-        if ((await terms.Of(by, member)).LastOrDefault(it => it.Node == asked.Node) is not { } term)
+    public Task<Refusal?> Propose(Actor by, string member, ProposeGoal asked) =>
+        commands.Run(by.Member, asked.RequestId, $"goal {member} {asked.Year}", async now =>
         {
-            return Rulebook.NotFound;
-        }
+            Sql count = $"select count(*) from goal where member = {member} and year = {asked.Year}";
+            if ((await terms.Of(by, member)).LastOrDefault(it => it.Node == asked.Node) is not { } term)
+            {
+                return Rulebook.NotFound;
+            }
 
-        var (id, text, proof) = (Ids.New("go-"), Oversight.Text(asked.Text), proofs.Parse(asked.Proof));
-        return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
-            : text is null ? AssessmentRefusals.Text
-            : proof is null ? TaskRefusals.Proof
-            : await database.First<long>(count) >= Most ? SecretaryFileRefusals.GoalsMost
-            : Tell(term, by).Audit(SecretaryFileActions.Goal, member, id).Must(Proposed(id, term, asked.Year, text, proof, by.Member, now));
-    });
+            var (id, text, proof) = (Ids.New("go-"), Oversight.Text(asked.Text), proofs.Parse(asked.Proof));
+            return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
+                : text is null ? AssessmentRefusals.Text
+                : proof is null ? TaskRefusals.Proof
+                : await database.First<long>(count) >= Most ? SecretaryFileRefusals.GoalsMost
+                : Tell(term, by)
+                    .Audit(SecretaryFileActions.Goal, member, id)
+                    .Must(Proposed(id, term, asked.Year, text, proof, by.Member, now));
+        });
 
-    public Task<Refusal?> Step(Actor by, string id, StepGoal asked) => commands.Run(by.Member, asked.RequestId, $"goal {id} {asked.Step}", async _ =>
-    {
-        if (await Where($"g.id = {id}") is not [var goal] || TermOf(goal, await terms.Of(by, goal.Member)) is not { } term)
+    public Task<Refusal?> Step(Actor by, string id, StepGoal asked) =>
+        commands.Run(by.Member, asked.RequestId, $"goal {id} {asked.Step}", async _ =>
         {
-            return Rulebook.NotFound;
-        }
+            if (
+                await Where($"g.id = {id}") is not [var goal]
+                || TermOf(goal, await terms.Of(by, goal.Member)) is not { } term
+            )
+            {
+                return Rulebook.NotFound;
+            }
 
-        var text = Oversight.Text(asked.Text);
-        var refusal = asked.Step is not { } step ? Rulebook.Invalid
-            : goal.Version != asked.Version ? AssessmentRefusals.Second
-            : Ask(by, goal, term, step)
-                ?? (step is GoalStep.Mark or GoalStep.Reply && text is null ? AssessmentRefusals.Text : step == GoalStep.Mark && asked.Mark is null ? Rulebook.Invalid : null);
-        Sql same = $"where id = {id} and version = {goal.Version}";
-        var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {asked.Step}");
-        return refusal is not null ? refusal : asked.Step switch
-        {
-            GoalStep.Agree => changes.Must($"update goal set version = version + 1, agreed_by = {by.Member} {same}"),
-            GoalStep.Withdraw => changes.Must($"delete from goal {same}"),
-            GoalStep.Mark => changes.Must($"update goal set version = version + 1, mark = {asked.Mark}, reason = {text}, marked_by = {by.Member} {same}"),
-            _ => changes.Must($"update goal set version = version + 1, reply = {text} {same}"),
-        };
-    });
+            var text = Oversight.Text(asked.Text);
+            var refusal =
+                asked.Step is not { } step ? Rulebook.Invalid
+                : goal.Version != asked.Version ? AssessmentRefusals.Second
+                : Ask(by, goal, term, step)
+                    ?? (
+                        step is GoalStep.Mark or GoalStep.Reply && text is null ? AssessmentRefusals.Text
+                        : step == GoalStep.Mark && asked.Mark is null ? Rulebook.Invalid
+                        : null
+                    );
+            Sql same = $"where id = {id} and version = {goal.Version}";
+            var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {asked.Step}");
+            return refusal is not null
+                ? refusal
+                : asked.Step switch
+                {
+                    GoalStep.Agree => changes.Must(
+                        $"update goal set version = version + 1, agreed_by = {by.Member} {same}"
+                    ),
+                    GoalStep.Withdraw => changes.Must($"delete from goal {same}"),
+                    GoalStep.Mark => changes.Must(
+                        $"update goal set version = version + 1, mark = {asked.Mark}, reason = {text}, marked_by = {by.Member} {same}"
+                    ),
+                    _ => changes.Must($"update goal set version = version + 1, reply = {text} {same}"),
+                };
+        });
 
-    /// <summary>Whether goals for a year can be proposed and agreed now. The root's secretary has nobody to agree with.</summary>
-    public bool IsAgreeing(FileTerm term, int year) => term.Holds(Today, calendar) && !(term.Role == Role.Secretary && Rights.IsRoot(term.Path))
-        && (year == Today.Year ? Today.Month == 1 || Today <= calendar.DateOf(term.Since).AddDays(NewcomerDays) : year == Today.Year + 1 && Today.Month == 12);
+    /// <summary>
+    /// Whether goals for a year can be proposed and agreed now. The root's secretary has nobody to agree with.
+    /// </summary>
+    public bool IsAgreeing(FileTerm term, int year) =>
+        term.Holds(Today, calendar)
+        && !(term.Role == Role.Secretary && Rights.IsRoot(term.Path))
+        && (
+            year == Today.Year
+                ? Today.Month == 1 || Today <= calendar.DateOf(term.Since).AddDays(NewcomerDays)
+                : year == Today.Year + 1 && Today.Month == 12
+        );
 
     /// <summary>An agreed goal stays in the file with its term. A proposal has nobody left to answer it.</summary>
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"delete from goal where node = {node} and agreed_by is null");
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes.May($"delete from goal where node = {node} and agreed_by is null");
 
     /// <summary>Changes no row where the person has all their goals.</summary>
-    public static Sql Proposed(string id, FileTerm term, int year, string text, Proof proof, string by, DateTimeOffset at) => $"""
-        insert into goal (id, member, node, role, year, text, proof, subject, origin, target, version, proposed_by, at)
-        select {id}, {term.Member}, {term.Node}, {term.Role}, {year}, {text}, {proof.Kind}, {proof.Subject}, {proof.Origin}, {proof.Target}, 0, {by}, {at}
-        where (select count(*) from goal where member = {term.Member} and year = {year}) < {Most}
-        """;
+    public static Sql Proposed(
+        string id,
+        FileTerm term,
+        int year,
+        string text,
+        Proof proof,
+        string by,
+        DateTimeOffset at
+    ) =>
+        $"""
+            insert into goal (id, member, node, role, year, text, proof, subject, origin, target, version, proposed_by,
+                at)
+            select {id}, {term.Member}, {term.Node}, {term.Role}, {year}, {text}, {proof.Kind}, {proof.Subject},
+                {proof.Origin}, {proof.Target}, 0, {by}, {at}
+            where (select count(*) from goal where member = {term.Member} and year = {year}) < {Most}
+            """;
 
     internal async Task<GoalView[]> Of(Actor by, FileTerm[] visible, int year, CancellationToken cancellation)
     {
-        var goals = (await Where($"g.member = {visible[0].Member} and g.year = {year}")).Select(it => (Goal: it, Term: TermOf(it, visible))).Where(static it => it.Term is not null).ToArray();
-        var evidence = await proofs.Read(goals.Select(it => (new Proof(it.Goal.Proof, it.Goal.Subject, it.Goal.Origin, it.Goal.Target), ScopeOf(it.Term!, year))), cancellation);
-        return [.. goals.Zip(evidence, (it, facts) => new GoalView(
-            it.Goal.Id, it.Goal.Node, it.Goal.Text, facts, it.Goal.Version, it.Goal.ProposerName, it.Goal.AgreedBy, it.Goal.Mark, it.Goal.Reason, it.Goal.MarkedBy, it.Goal.Reply,
-            [.. Enum.GetValues<GoalStep>().Where(step => Ask(by, it.Goal, it.Term!, step) is null)]))];
+        var goals = (await Where($"g.member = {visible[0].Member} and g.year = {year}"))
+            .Select(it => (Goal: it, Term: TermOf(it, visible)))
+            .Where(static it => it.Term is not null)
+            .ToArray();
+        var evidence = await proofs.Read(
+            goals.Select(it =>
+                (new Proof(it.Goal.Proof, it.Goal.Subject, it.Goal.Origin, it.Goal.Target), ScopeOf(it.Term!, year))
+            ),
+            cancellation
+        );
+        return
+        [
+            .. goals.Zip(evidence, (it, facts) =>
+                new GoalView(
+                    it.Goal.Id,
+                    it.Goal.Node,
+                    it.Goal.Text,
+                    facts,
+                    it.Goal.Version,
+                    it.Goal.ProposerName,
+                    it.Goal.AgreedBy,
+                    it.Goal.Mark,
+                    it.Goal.Reason,
+                    it.Goal.MarkedBy,
+                    it.Goal.Reply,
+                    [.. Enum.GetValues<GoalStep>().Where(step => Ask(by, it.Goal, it.Term!, step) is null)]
+                )
+            ),
+        ];
     }
 
     internal Refusal? Ask(Actor by, Goal goal, FileTerm term, GoalStep step)
@@ -101,27 +219,50 @@ public sealed class Goals(CommandRunner commands, HubDatabase database, FileTerm
         var (isOwn, isAgreed) = (by.Member == goal.Member, goal.AgreedBy is not null);
         return step switch
         {
-            GoalStep.Agree => isAgreed ? SecretaryFileRefusals.GoalStage : isOwn == (goal.ProposedBy == goal.Member) ? SecretaryFileRefusals.GoalParty : IsAgreeing(term, goal.Year) ? null : SecretaryFileRefusals.GoalTime,
+            GoalStep.Agree => isAgreed ? SecretaryFileRefusals.GoalStage
+            : isOwn == (goal.ProposedBy == goal.Member) ? SecretaryFileRefusals.GoalParty
+            : IsAgreeing(term, goal.Year) ? null
+            : SecretaryFileRefusals.GoalTime,
             GoalStep.Withdraw => isAgreed ? SecretaryFileRefusals.GoalStage : null,
-            GoalStep.Mark => isOwn ? SecretaryFileRefusals.GoalParty : !isAgreed || goal.Mark is not null ? SecretaryFileRefusals.GoalStage
-                : Today >= new DateOnly(goal.Year, 12, 1) && Today < new DateOnly(goal.Year + 1, 2, 1) ? null : SecretaryFileRefusals.GoalTime,
-            _ => !isOwn ? SecretaryFileRefusals.GoalParty : goal is { Mark: not null, Reply: null } ? null : SecretaryFileRefusals.GoalStage,
+            GoalStep.Mark => isOwn ? SecretaryFileRefusals.GoalParty
+            : !isAgreed || goal.Mark is not null ? SecretaryFileRefusals.GoalStage
+            : Today >= new DateOnly(goal.Year, 12, 1) && Today < new DateOnly(goal.Year + 1, 2, 1) ? null
+            : SecretaryFileRefusals.GoalTime,
+            _ => !isOwn ? SecretaryFileRefusals.GoalParty
+            : goal is { Mark: not null, Reply: null } ? null
+            : SecretaryFileRefusals.GoalStage,
         };
     }
 
-    internal static FileTerm? TermOf(Goal goal, IEnumerable<FileTerm> terms) => terms.LastOrDefault(it => it.Member == goal.Member && it.Node == goal.Node && it.Role == goal.Role);
+    internal static FileTerm? TermOf(Goal goal, IEnumerable<FileTerm> terms) =>
+        terms.LastOrDefault(it => it.Member == goal.Member && it.Node == goal.Node && it.Role == goal.Role);
 
-    internal Task<IReadOnlyList<Goal>> Where(Sql which) => database.Query<Goal>($"""
-        select g.id, g.member, g.node, g.role, g.year, g.text, g.proof, g.subject, g.origin, g.target, g.version, g.proposed_by, g.at, p.name as proposer_name,
-            a.name as agreed_by, g.mark, g.reason, k.name as marked_by, g.reply
-        from goal g join member p on p.id = g.proposed_by left join member a on a.id = g.agreed_by left join member k on k.id = g.marked_by
-        where {which} order by g.at, g.id
-        """);
+    internal Task<IReadOnlyList<Goal>> Where(Sql which) =>
+        database.Query<Goal>(
+            $"""
+            select g.id, g.member, g.node, g.role, g.year, g.text, g.proof, g.subject, g.origin, g.target, g.version,
+                g.proposed_by, g.at, p.name as proposer_name,
+                a.name as agreed_by, g.mark, g.reason, k.name as marked_by, g.reply
+            from goal g join member p on p.id = g.proposed_by left join member a on a.id = g.agreed_by
+                left join member k on k.id = g.marked_by
+            where {which} order by g.at, g.id
+            """
+        );
 
     private static Changes Tell(FileTerm term, Actor by) => Oversight.Tell([term.Node], term.Member, by.Member);
 
     /// <summary>The days of the year on which the person held the post.</summary>
-    private ProofScope ScopeOf(FileTerm term, int year) => new(
-        term.Node, term.Path, new[] { new DateOnly(year, 1, 1), calendar.DateOf(term.Since) }.Max(),
-        new[] { new DateOnly(year, 12, 31), term.Until is { } end ? calendar.DateOf(end).AddDays(-1) : DateOnly.MaxValue }.Min(), year, term.Member);
+    private ProofScope ScopeOf(FileTerm term, int year) =>
+        new(
+            term.Node,
+            term.Path,
+            new[] { new DateOnly(year, 1, 1), calendar.DateOf(term.Since) }.Max(),
+            new[]
+            {
+                new DateOnly(year, 12, 31),
+                term.Until is { } end ? calendar.DateOf(end).AddDays(-1) : DateOnly.MaxValue,
+            }.Min(),
+            year,
+            term.Member
+        );
 }

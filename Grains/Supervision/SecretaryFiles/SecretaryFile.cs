@@ -4,13 +4,33 @@ using Dapper;
 namespace Grains.Supervision;
 
 /// <summary>The figures of a file that can be wrong. 学时 have their own way. The names are stored; never rename one.</summary>
-public enum FileFigure { Terms, Gatherings, Duties, Visits, Audits, Ratings }
+public enum FileFigure
+{
+    Terms,
+    Gatherings,
+    Duties,
+    Visits,
+    Audits,
+    Ratings,
+}
 
 /// <summary>The parts of a debrief that are the secretary's words. The names are stored; never rename one.</summary>
-public enum DebriefPart { Work, Problems, Plans }
+public enum DebriefPart
+{
+    Work,
+    Problems,
+    Plans,
+}
 
 /// <param name="CountsAs">Its kind, and those whose duties it does too.</param>
-public sealed record FileGathering(string Id, [property: JsonIgnore] string Node, string Topic, GatheringType Type, DateOnly Day, [property: JsonIgnore] GatheringType[] CountsAs);
+public sealed record FileGathering(
+    string Id,
+    [property: JsonIgnore] string Node,
+    string Topic,
+    GatheringType Type,
+    DateOnly Day,
+    [property: JsonIgnore] GatheringType[] CountsAs
+);
 
 [method: ExplicitConstructor]
 public sealed record FileVisit(string Enterprise, DateOnly Day);
@@ -20,8 +40,17 @@ public sealed record FileRating(string NodeName, int Ballots, int[] Counts);
 
 [method: ExplicitConstructor]
 public sealed record FileObjection(
-    string Id, [property: JsonIgnore] string Member, [property: JsonIgnore] string Node, int Year, FileFigure Figure, string Text, DateTimeOffset At, DateTimeOffset DueAt,
-    string? Answer, string? AnsweredBy);
+    string Id,
+    [property: JsonIgnore] string Member,
+    [property: JsonIgnore] string Node,
+    int Year,
+    FileFigure Figure,
+    string Text,
+    DateTimeOffset At,
+    DateTimeOffset DueAt,
+    string? Answer,
+    string? AnsweredBy
+);
 
 public sealed record DebriefWords(DebriefPart Part, string Text);
 
@@ -30,9 +59,26 @@ public sealed record DebriefWords(DebriefPart Part, string Text);
 /// <param name="GoalPosts">The terms for which a goal can be proposed now.</param>
 /// <param name="Debrief">Absent before 1 December.</param>
 public sealed record SecretaryFile(
-    string Member, string Name, int Year, int[] Years, DateTimeOffset AsOf, bool IsOwn, bool IsSecretary, FileTerm[] Terms, FileGathering[] Gatherings, Counted Duties,
-    double Hours, int? HoursTarget, FileVisit[] Visits, BranchAudit[] Audits, FileRating[] Ratings, GoalView[] Goals, FileTerm[] GoalPosts, DebriefWords[]? Debrief,
-    FileObjection[] Objections);
+    string Member,
+    string Name,
+    int Year,
+    int[] Years,
+    DateTimeOffset AsOf,
+    bool IsOwn,
+    bool IsSecretary,
+    FileTerm[] Terms,
+    FileGathering[] Gatherings,
+    Counted Duties,
+    double Hours,
+    int? HoursTarget,
+    FileVisit[] Visits,
+    BranchAudit[] Audits,
+    FileRating[] Ratings,
+    GoalView[] Goals,
+    FileTerm[] GoalPosts,
+    DebriefWords[]? Debrief,
+    FileObjection[] Objections
+);
 
 /// <summary>Changes the words of one part. An empty text brings back the draft's.</summary>
 public sealed record WriteDebrief(string? RequestId, int Year, DebriefPart? Part, string? Text);

@@ -2,90 +2,176 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>What a person can write into their file, which is words and objections but never a figure, and what waits there.</summary>
+/// <summary>
+/// What a person can write into their file, which is words and objections but never a figure, and what waits there.
+/// </summary>
 public sealed class SecretaryFileService(
-    CommandRunner commands, HubDatabase database, FileTerms terms, SecretaryFileQueries files, Goals goals, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IDesk, IDeskDeadlines
+    CommandRunner commands,
+    HubDatabase database,
+    FileTerms terms,
+    SecretaryFileQueries files,
+    Goals goals,
+    WorkingDays workingDays,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk, IDeskDeadlines
 {
     internal const int AnswerDays = 5;
 
-    public Task<Refusal?> Write(Actor by, string member, WriteDebrief asked) => commands.Run(by.Member, asked.RequestId, $"debrief {asked.Year} {asked.Part}", async now =>
-    {
-        var (refusal, held) = await Own(by, member, asked.Year);
-        var text = PlainText.Clean(asked.Text, lines: true);
-        return refusal is not null ? refusal
-            : held.All(static it => it.Role != Role.Secretary) || asked.Part is null ? Rulebook.Invalid
-            : !files.IsDrafted(asked.Year) ? SecretaryFileRefusals.DebriefEarly
-            : text.Length > 0 && Oversight.Text(text) is null ? AssessmentRefusals.Text
-            : new Changes().Tell(member, Oversight.Notice, held[0].Node).Must($"""
-                insert into debrief_part (member, year, part, text, at) values ({member}, {asked.Year}, {asked.Part}, {text}, {now})
-                on conflict (member, year, part) do update set text = excluded.text, at = excluded.at
-                """);
-    });
+    public Task<Refusal?> Write(Actor by, string member, WriteDebrief asked) =>
+        commands.Run(by.Member, asked.RequestId, $"debrief {asked.Year} {asked.Part}", async now =>
+        {
+            var (refusal, held) = await Own(by, member, asked.Year);
+            var text = PlainText.Clean(asked.Text, lines: true);
+            return refusal is not null ? refusal
+                : held.All(static it => it.Role != Role.Secretary) || asked.Part is null ? Rulebook.Invalid
+                : !files.IsDrafted(asked.Year) ? SecretaryFileRefusals.DebriefEarly
+                : text.Length > 0 && Oversight.Text(text) is null ? AssessmentRefusals.Text
+                : new Changes()
+                    .Tell(member, Oversight.Notice, held[0].Node)
+                    .Must(
+                        $"""
+                        insert into debrief_part (member, year, part, text, at)
+                            values ({member}, {asked.Year}, {asked.Part}, {text}, {now})
+                        on conflict (member, year, part) do update set text = excluded.text, at = excluded.at
+                        """
+                    );
+        });
 
     /// <summary>The secretary has fetched the draft, so the desk no longer offers it.</summary>
-    public Task<Refusal?> Fetched(SecretaryFile file) => commands.Run(new Changes().Tell(file.Member, Oversight.Notice, file.Terms[0].Node).May($"""
-        insert into debrief_part (member, year, part, text, at) values ({file.Member}, {file.Year}, {DebriefPart.Work}, '', {clock.Now()}) on conflict do nothing
-        """), file.Member);
+    public Task<Refusal?> Fetched(SecretaryFile file) =>
+        commands.Run(
+            new Changes()
+                .Tell(file.Member, Oversight.Notice, file.Terms[0].Node)
+                .May(
+                    $"""
+                    insert into debrief_part (member, year, part, text, at)
+                        values ({file.Member}, {file.Year}, {DebriefPart.Work}, '', {clock.Now()})
+                        on conflict do nothing
+                    """
+                ),
+            file.Member
+        );
 
-    public Task<Refusal?> Object(Actor by, string member, ObjectToFile asked) => commands.Run(by.Member, asked.RequestId, $"object {asked.Year} {asked.Figure}", async now =>
-    {
-        var (refusal, held) = await Own(by, member, asked.Year);
-        var id = Ids.New("fo-");
-        return refusal is not null ? refusal
-            : asked.Figure is null ? Rulebook.Invalid
-            : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path) ? SecretaryFileRefusals.ObjectionAtRoot
+    public Task<Refusal?> Object(Actor by, string member, ObjectToFile asked) =>
+        commands.Run(by.Member, asked.RequestId, $"object {asked.Year} {asked.Figure}", async now =>
+        {
+            var (refusal, held) = await Own(by, member, asked.Year);
+            var id = Ids.New("fo-");
+            return refusal is not null ? refusal
+                : asked.Figure is null ? Rulebook.Invalid
+                : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path)
+                    ? SecretaryFileRefusals.ObjectionAtRoot
+                : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
+                : (
+                    await files.Objections(
+                        $"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null"
+                    )
+                ).Count > 0
+                    ? SecretaryFileRefusals.ObjectionOpen
+                : Oversight
+                    .Tell([held[^1].Node])
+                    .Audit(SecretaryFileActions.Object, member, $"{id} {asked.Figure}")
+                    .Must(
+                        $"""
+                        insert into file_objection (id, member, node, year, figure, text, at, due_at)
+                        values ({id}, {member}, {held[
+                            ^1
+                        ].Node}, {asked.Year}, {asked.Figure}, {text}, {now}, {workingDays.EndOf(
+                            now,
+                            AnswerDays
+                        )}) on conflict do nothing
+                        """
+                    );
+        });
+
+    public Task<Refusal?> Answer(Actor by, string id, AnswerObjection asked) =>
+        commands.Run(by.Member, asked.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
+                is not [var it]
+            || (await terms.Of(by, it.Member)).All(term => term.Node != it.Node)
+                ? Rulebook.NotFound
+            : it.Member == by.Member ? RightRefusals.SuperiorOnly
+            : it.Answer is not null ? AssessmentRefusals.Second
+            : await Entered(by, it) ? SecretaryFileRefusals.ObjectionEntered
             : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
-            : (await files.Objections($"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null")).Count > 0 ? SecretaryFileRefusals.ObjectionOpen
-            : Oversight.Tell([held[^1].Node]).Audit(SecretaryFileActions.Object, member, $"{id} {asked.Figure}").Must($"""
-                insert into file_objection (id, member, node, year, figure, text, at, due_at)
-                values ({id}, {member}, {held[^1].Node}, {asked.Year}, {asked.Figure}, {text}, {now}, {workingDays.EndOf(now, AnswerDays)}) on conflict do nothing
-                """);
-    });
-
-    public Task<Refusal?> Answer(Actor by, string id, AnswerObjection asked) => commands.Run(by.Member, asked.RequestId, $"answer {id}", async now =>
-        await files.Objections($"j.id = {id}") is not [var it] || (await terms.Of(by, it.Member)).All(term => term.Node != it.Node) ? Rulebook.NotFound
-        : it.Member == by.Member ? RightRefusals.SuperiorOnly
-        : it.Answer is not null ? AssessmentRefusals.Second
-        : await Entered(by, it) ? SecretaryFileRefusals.ObjectionEntered
-        : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
-        : Oversight.Tell([it.Node], it.Member).Audit(SecretaryFileActions.Answer, it.Member, id)
-            .Must($"update file_objection set answer = {text}, answered_by = {by.Member}, answered_at = {now} where id = {id} and answered_at is null"));
+            : Oversight
+                .Tell([it.Node], it.Member)
+                .Audit(SecretaryFileActions.Answer, it.Member, id)
+                .Must(
+                    $"update file_objection set answer = {text}, answered_by = {by.Member}, answered_at = {now} where id = {id} and answered_at is null"
+                ));
 
     /// <summary>Goals to agree or mark, objections to answer, and in December the reader's own debrief.</summary>
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var (near, today) = (DeskScope.Near(DeskScope.NodesOf(officer)), calendar.DateOf(now));
-        Sql unmarked = $"select id from goal where mark is null and node in ({near}) union select id from goal where member = {officer.Member} and mark is null";
+        Sql unmarked =
+            $"select id from goal where mark is null and node in ({near}) union select id from goal where member = {officer.Member} and mark is null";
         var open = await goals.Where($"g.id in ({unmarked})");
         var objections = await files.Objections($"j.answered_at is null and j.node in ({near})");
-        string[] people = [officer.Member, .. open.Select(static it => it.Member), .. objections.Select(static it => it.Member)];
-        FileTerm[] visible = [.. (await terms.Where($"o.member in {people} order by o.since", cancellation)).Where(it => it.Member == officer.Member || it.IsUnder(officer))];
+        string[] people =
+        [
+            officer.Member,
+            .. open.Select(static it => it.Member),
+            .. objections.Select(static it => it.Member),
+        ];
+        FileTerm[] visible =
+        [
+            .. (await terms.Where($"o.member in {people} order by o.since", cancellation)).Where(it =>
+                it.Member == officer.Member || it.IsUnder(officer)
+            ),
+        ];
         var matters = new List<Matter>();
         foreach (var goal in open)
         {
-            if (Goals.TermOf(goal, visible) is { } term && goals.Ask(officer, goal, term, goal.AgreedBy is null ? GoalStep.Agree : GoalStep.Mark) is null)
+            if (
+                Goals.TermOf(goal, visible) is { } term
+                && goals.Ask(officer, goal, term, goal.AgreedBy is null ? GoalStep.Agree : GoalStep.Mark) is null
+            )
             {
-                matters.Add(goal.AgreedBy is null ? Line(term, goal.Year, "agree", goal.At, null) : Line(term, goal.Year, "mark", null, FirstOf(goal.Year + 1, 1)));
+                matters.Add(
+                    goal.AgreedBy is null
+                        ? Line(term, goal.Year, "agree", goal.At, null)
+                        : Line(term, goal.Year, "mark", null, FirstOf(goal.Year + 1, 1))
+                );
             }
         }
 
         foreach (var it in objections.Where(it => it.Member != officer.Member))
         {
-            if (visible.FirstOrDefault(term => term.Member == it.Member && term.Node == it.Node) is { } term && !await Entered(officer, it))
+            if (
+                visible.FirstOrDefault(term => term.Member == it.Member && term.Node == it.Node) is { } term
+                && !await Entered(officer, it)
+            )
             {
                 matters.Add(Line(term, it.Year, "objection", it.At, it.DueAt));
             }
         }
 
-        var own = visible.LastOrDefault(it => it.Member == officer.Member && it.Holds(today, calendar) && it.Since < FirstOf(today.Year, today.Month) && officer.Offices.Any(post => post.Node == it.Node));
-        if (today.Month == 12 && own is { Role: Role.Secretary }
-            && await database.First<long>($"select count(*) from debrief_part where member = {own.Member} and year = {today.Year}", cancellation) == 0)
+        var own = visible.LastOrDefault(it =>
+            it.Member == officer.Member
+            && it.Holds(today, calendar)
+            && it.Since < FirstOf(today.Year, today.Month)
+            && officer.Offices.Any(post => post.Node == it.Node)
+        );
+        if (
+            today.Month == 12
+            && own is { Role: Role.Secretary }
+            && await database.First<long>(
+                $"select count(*) from debrief_part where member = {own.Member} and year = {today.Year}",
+                cancellation
+            ) == 0
+        )
         {
             matters.Add(Line(own, today.Year, "debrief", null, FirstOf(today.Year + 1, 1)));
         }
 
-        if (today.Month == 1 && own is not null && goals.IsAgreeing(own, today.Year) && (await goals.Where($"g.member = {own.Member} and g.year = {today.Year}")).Count == 0)
+        if (
+            today.Month == 1
+            && own is not null
+            && goals.IsAgreeing(own, today.Year)
+            && (await goals.Where($"g.member = {own.Member} and g.year = {today.Year}")).Count == 0
+        )
         {
             matters.Add(Line(own, today.Year, "propose", null, FirstOf(today.Year, 2)));
         }
@@ -96,25 +182,43 @@ public sealed class SecretaryFileService(
     // The title names the organisation, because a look at the person's file is put on record.
 
     Task IDeskDeadlines.Recount(WorkingDays calendar) =>
-        new StoredDeadline($"file_objection", $"due_at", $"at", $"answered_at is null").Recount(database, calendar, AnswerDays);
+        new StoredDeadline($"file_objection", $"due_at", $"at", $"answered_at is null").Recount(
+            database,
+            calendar,
+            AnswerDays
+        );
 
     private static Matter Line(FileTerm term, int year, string variant, DateTimeOffset? since, DateTimeOffset? due) =>
-        new(MatterKind.SecretaryFile, $"{term.Member}/{year}/{variant}", term.NodeName, since, due) { Variant = variant, To = $"/org/files/{term.Member}?year={year}" };
+        new(MatterKind.SecretaryFile, $"{term.Member}/{year}/{variant}", term.NodeName, since, due)
+        {
+            Variant = variant,
+            To = $"/org/files/{term.Member}?year={year}",
+        };
 
     private DateTimeOffset FirstOf(int year, int month) => calendar.At(new DateOnly(year, month, 1), TimeOnly.MinValue);
 
-    /// <summary>Of the figures in a file, somebody above enters only the findings of an audit, and the terms to which they appoint.</summary>
-    private async Task<bool> Entered(Actor by, FileObjection it) => it.Figure switch
-    {
-        FileFigure.Audits => await database.First<long>($"select count(*) from branch_audit where node = {it.Node} and auditor = {by.Member}") > 0,
-        FileFigure.Terms => await database.First<long>($"select count(*) from office where member = {it.Member} and node = {it.Node} and appointed_by = {by.Member}") > 0,
-        _ => false,
-    };
+    /// <summary>
+    /// Of the figures in a file, somebody above enters only the findings of an audit, and the terms to which they
+    /// appoint.
+    /// </summary>
+    private async Task<bool> Entered(Actor by, FileObjection it) =>
+        it.Figure switch
+        {
+            FileFigure.Audits => await database.First<long>(
+                $"select count(*) from branch_audit where node = {it.Node} and auditor = {by.Member}"
+            ) > 0,
+            FileFigure.Terms => await database.First<long>(
+                $"select count(*) from office where member = {it.Member} and node = {it.Node} and appointed_by = {by.Member}"
+            ) > 0,
+            _ => false,
+        };
 
     private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor by, string member, int year)
     {
         var all = await terms.Of(by, member);
-        return all.Length == 0 ? (Rulebook.NotFound, []) : member != by.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
-            : files.Years(all).Contains(year) ? (null, files.In(all, year)) : (Rulebook.Invalid, []);
+        return all.Length == 0 ? (Rulebook.NotFound, [])
+            : member != by.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
+            : files.Years(all).Contains(year) ? (null, files.In(all, year))
+            : (Rulebook.Invalid, []);
     }
 }

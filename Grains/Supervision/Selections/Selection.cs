@@ -8,55 +8,125 @@ namespace Grains.Supervision;
 public enum SelectionState
 {
     Open,
-    /// <summary>The appointment or candidacy waits: the person is not on the roster yet, or the post is not free.</summary>
+
+    /// <summary>
+    /// The appointment or candidacy waits: the person is not on the roster yet, or the post is not free.
+    /// </summary>
     Chosen,
     Done,
+
     /// <summary>It ended without anybody.</summary>
     Closed,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum SelectionResult { Appointment, Candidacy }
+public enum SelectionResult
+{
+    Appointment,
+    Candidacy,
+}
 
 /// <summary>The ability test, and the examiners. The names are stored; never rename one.</summary>
-public enum ScorePart { Test, First, Second, Third }
+public enum ScorePart
+{
+    Test,
+    First,
+    Second,
+    Third,
+}
 
 /// <summary>Where a candidate stands. It follows from the facts, so a corrected score moves it.</summary>
-public enum CandidateStage { Recommended, Test, Failed, Examination, ThirdExaminer, Decision, Declined, Agreed, Chosen, NotChosen, Withdrawn }
+public enum CandidateStage
+{
+    Recommended,
+    Test,
+    Failed,
+    Examination,
+    ThirdExaminer,
+    Decision,
+    Declined,
+    Agreed,
+    Chosen,
+    NotChosen,
+    Withdrawn,
+}
 
 [method: ExplicitConstructor]
 internal sealed record Selection(
-    string Id, string Enterprise, string EnterpriseName, bool IsRunning, string Node, string NodeName, string Path, string Title, string Text, string Questions, int PassMark,
-    DateTimeOffset At, DateTimeOffset ClosesAt, SelectionState State, long Version, string? FirstExaminer, string? SecondExaminer, string? ThirdExaminer, string? Chosen,
-    SelectionResult? Result, int Years, string Answer, DateTimeOffset? EndedAt)
+    string Id,
+    string Enterprise,
+    string EnterpriseName,
+    bool IsRunning,
+    string Node,
+    string NodeName,
+    string Path,
+    string Title,
+    string Text,
+    string Questions,
+    int PassMark,
+    DateTimeOffset At,
+    DateTimeOffset ClosesAt,
+    SelectionState State,
+    long Version,
+    string? FirstExaminer,
+    string? SecondExaminer,
+    string? ThirdExaminer,
+    string? Chosen,
+    SelectionResult? Result,
+    int Years,
+    string Answer,
+    DateTimeOffset? EndedAt
+)
 {
     public QuizQuestion[] Test => Questions.Length == 0 ? [] : JsonSerializer.Deserialize<QuizQuestion[]>(Questions)!;
 
-    public string? Examiner(ScorePart part) => part switch
-    {
-        ScorePart.First => FirstExaminer,
-        ScorePart.Second => SecondExaminer,
-        ScorePart.Third => ThirdExaminer,
-        _ => null,
-    };
+    public string? Examiner(ScorePart part) =>
+        part switch
+        {
+            ScorePart.First => FirstExaminer,
+            ScorePart.Second => SecondExaminer,
+            ScorePart.Third => ThirdExaminer,
+            _ => null,
+        };
 
     /// <summary>Null where the member is no examiner.</summary>
-    public ScorePart? PartOf(string member) => Enum.GetValues<ScorePart>().Where(part => Examiner(part) == member).Cast<ScorePart?>().FirstOrDefault();
+    public ScorePart? PartOf(string member) =>
+        Enum.GetValues<ScorePart>().Where(part => Examiner(part) == member).Cast<ScorePart?>().FirstOrDefault();
 
     public bool TakesApplications(DateTimeOffset now) => State == SelectionState.Open && IsRunning && now < ClosesAt;
 }
 
 [method: ExplicitConstructor]
 internal sealed record GivenScore(
-    string Application, ScorePart Part, int Score, string GivenBy, string? Dispute, DateTimeOffset? DueAt, int? Was, string? Answer, DateTimeOffset? AnsweredAt)
+    string Application,
+    ScorePart Part,
+    int Score,
+    string GivenBy,
+    string? Dispute,
+    DateTimeOffset? DueAt,
+    int? Was,
+    string? Answer,
+    DateTimeOffset? AnsweredAt
+)
 {
     public bool IsDisputed => Dispute is not null && AnsweredAt is null;
 }
 
 [method: ExplicitConstructor]
 internal sealed record Application(
-    string Id, string Selection, string? Member, string Name, string Phone, string Statement, string? RecommendedBy, DateTimeOffset At, DateTimeOffset? AgreedAt,
-    DateTimeOffset? WithdrawnAt, bool? EnterpriseYes, bool? CommitteeYes)
+    string Id,
+    string Selection,
+    string? Member,
+    string Name,
+    string Phone,
+    string Statement,
+    string? RecommendedBy,
+    DateTimeOffset At,
+    DateTimeOffset? AgreedAt,
+    DateTimeOffset? WithdrawnAt,
+    bool? EnterpriseYes,
+    bool? CommitteeYes
+)
 {
     /// <summary>Two scores that are further apart need a third.</summary>
     private const int ApartMost = 20;
@@ -64,7 +134,10 @@ internal sealed record Application(
     public GivenScore[] Scores { get; init; } = [];
 
     /// <summary>Both examiners' scores, or with the third all three, are in.</summary>
-    public bool IsExamined => Of(ScorePart.First) is { } first && Of(ScorePart.Second) is { } second && (Math.Abs(first - second) <= ApartMost || Of(ScorePart.Third) is not null);
+    public bool IsExamined =>
+        Of(ScorePart.First) is { } first
+        && Of(ScorePart.Second) is { } second
+        && (Math.Abs(first - second) <= ApartMost || Of(ScorePart.Third) is not null);
 
     public int? Of(ScorePart part) => Array.Find(Scores, it => it.Part == part)?.Score;
 
@@ -82,7 +155,9 @@ internal sealed record Application(
         : CandidateStage.Decision;
 
     /// <summary>Whether this examiner's score is the one that is missing. Nobody gives two.</summary>
-    public bool Awaits(Selection selection, string examiner) => selection.PartOf(examiner) is { } part && Of(part) is null
+    public bool Awaits(Selection selection, string examiner) =>
+        selection.PartOf(examiner) is { } part
+        && Of(part) is null
         && !Scores.Any(it => it.Part != ScorePart.Test && it.GivenBy == examiner)
         && StageIn(selection) == (part == ScorePart.Third ? CandidateStage.ThirdExaminer : CandidateStage.Examination);
 
@@ -93,7 +168,12 @@ internal sealed record Application(
     /// <param name="reader">Null for the candidate.</param>
     public IEnumerable<GivenScore> ScoresFor(Selection selection, string? reader)
     {
-        var isBlind = Of(ScorePart.First) is null || Of(ScorePart.Second) is null || (reader is not null && Awaits(selection, reader));
-        return Scores.Where(it => it.Part == ScorePart.Test || it.GivenBy == reader || !isBlind || selection.State != SelectionState.Open);
+        var isBlind =
+            Of(ScorePart.First) is null
+            || Of(ScorePart.Second) is null
+            || (reader is not null && Awaits(selection, reader));
+        return Scores.Where(it =>
+            it.Part == ScorePart.Test || it.GivenBy == reader || !isBlind || selection.State != SelectionState.Open
+        );
     }
 }

@@ -6,22 +6,50 @@ namespace Grains.Supervision;
 /// <summary>Puts the post of an enterprise's secretary on the public page.</summary>
 /// <param name="LastDay">At least 10 days after today.</param>
 /// <param name="Questions">The ability test. Without them it is taken on paper, and the committee enters the scores.</param>
-public sealed record OpenSelection(string? RequestId, string? Enterprise, string? Title, string? Text, DateOnly? LastDay, [Optional] QuizQuestion[]? Questions);
+public sealed record OpenSelection(
+    string? RequestId,
+    string? Enterprise,
+    string? Title,
+    string? Text,
+    DateOnly? LastDay,
+    [Optional] QuizQuestion[]? Questions
+);
 
 /// <summary>An application or a recommendation.</summary>
-/// <param name="Link">For somebody without an account, made by the sender's device. Without it the member applies.</param>
+/// <param name="Link">
+/// For somebody without an account, made by the sender's device. Without it the member applies.
+/// </param>
 /// <param name="Member">Whom an officer recommends, if they have an account.</param>
-public sealed record EnterSelection(string? RequestId, [Optional] string? Link, [Optional] string? Member, [Optional] string? Name, [Optional] string? Phone, string? Statement) : ByLink(Link);
+public sealed record EnterSelection(
+    string? RequestId,
+    [Optional] string? Link,
+    [Optional] string? Member,
+    [Optional] string? Name,
+    [Optional] string? Phone,
+    string? Statement
+) : ByLink(Link);
 
 /// <summary>What candidates do about their own application. Words of the protocol.</summary>
-public enum CandidateStep { Agree, Withdraw, HandIn, Dispute }
+public enum CandidateStep
+{
+    Agree,
+    Withdraw,
+    HandIn,
+    Dispute,
+}
 
 /// <summary>A candidate's step, by their link or, for a member, by the application's id.</summary>
 /// <param name="Answers">To hand in: the option chosen for each question, counted from 0.</param>
 /// <param name="Part">To dispute, with a <paramref name="Text"/>.</param>
 public sealed record TakeCandidateStep(
-    string? RequestId, [Optional] string? Link, [Optional] string? Application, [property: JsonRequired] CandidateStep Step, [Optional] int[]? Answers, ScorePart? Part = null,
-    string? Text = null) : ByLink(Link);
+    string? RequestId,
+    [Optional] string? Link,
+    [Optional] string? Application,
+    [property: JsonRequired] CandidateStep Step,
+    [Optional] int[]? Answers,
+    ScorePart? Part = null,
+    string? Text = null
+) : ByLink(Link);
 
 /// <summary>Names an examiner, or another one in their place. Scores already given stay.</summary>
 public sealed record NameExaminer(string? RequestId, [property: JsonRequired] ScorePart Part, string? Member);
@@ -30,19 +58,36 @@ public sealed record NameExaminer(string? RequestId, [property: JsonRequired] Sc
 public sealed record GiveScore(string? RequestId, string? Application, [property: JsonRequired] int Score);
 
 /// <param name="Score">The score as it should be; without it, it stands.</param>
-public sealed record AnswerScoreDispute(string? RequestId, string? Application, [property: JsonRequired] ScorePart Part, string? Text, [Optional] int? Score);
+public sealed record AnswerScoreDispute(
+    string? RequestId,
+    string? Application,
+    [property: JsonRequired] ScorePart Part,
+    string? Text,
+    [Optional] int? Score
+);
 
 /// <summary>The committee's yes or no.</summary>
 public sealed record DecideCandidate(string? RequestId, string? Application, [property: JsonRequired] bool Yes);
 
 /// <summary>The enterprise's yes or no.</summary>
-public sealed record ChooseCandidate(string? RequestId, string? Link, string? Application, [property: JsonRequired] bool Yes) : ByLink(Link);
+public sealed record ChooseCandidate(
+    string? RequestId,
+    string? Link,
+    string? Application,
+    [property: JsonRequired] bool Yes
+) : ByLink(Link);
 
 /// <summary>Ends the selection, and answers all candidates.</summary>
 /// <param name="Application">Who is chosen; without it, nobody.</param>
 /// <param name="Years">The term of an appointment.</param>
 /// <param name="Answer">What those who are not chosen read.</param>
-public sealed record EndSelection(string? RequestId, string? Answer, string? Application = null, SelectionResult? Result = null, int? Years = null);
+public sealed record EndSelection(
+    string? RequestId,
+    string? Answer,
+    string? Application = null,
+    SelectionResult? Result = null,
+    int? Years = null
+);
 
 /// <summary>Makes the appointment or candidacy that had to wait for a transfer or a vacancy.</summary>
 /// <param name="Member">The account of somebody who applied without one.</param>

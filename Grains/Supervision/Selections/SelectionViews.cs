@@ -3,8 +3,18 @@ namespace Grains.Supervision;
 /// <summary>A post as everybody may read it.</summary>
 /// <param name="OnPaper">The ability test is not taken in the hub.</param>
 public sealed record SelectionPost(
-    string Id, string Title, string Text, string Enterprise, string Organisation, DateTimeOffset At, DateTimeOffset ClosesAt, int PassMark, bool OnPaper, SelectionState State,
-    bool TakesApplications);
+    string Id,
+    string Title,
+    string Text,
+    string Enterprise,
+    string Organisation,
+    DateTimeOffset At,
+    DateTimeOffset ClosesAt,
+    int PassMark,
+    bool OnPaper,
+    SelectionState State,
+    bool TakesApplications
+);
 
 /// <param name="Was">The score that was disputed.</param>
 public sealed record ScoreDispute(string Text, DateTimeOffset DueAt, int Was, string? Answer);
@@ -20,15 +30,35 @@ public sealed record AbilityQuestion(string Text, string[] Options);
 /// <param name="Answer">The committee's words to those who were not chosen.</param>
 /// <param name="DeletedAt">From when on the application is deleted.</param>
 public sealed record OwnApplication(
-    string Id, SelectionPost Post, string Name, string Statement, string? RecommendedBy, CandidateStage Stage, SelectionScore[] Scores, AbilityQuestion[] Questions,
-    SelectionResult? Result, string? Answer, DateTimeOffset? DeletedAt);
+    string Id,
+    SelectionPost Post,
+    string Name,
+    string Statement,
+    string? RecommendedBy,
+    CandidateStage Stage,
+    SelectionScore[] Scores,
+    AbilityQuestion[] Questions,
+    SelectionResult? Result,
+    string? Answer,
+    DateTimeOffset? DeletedAt
+);
 
 /// <summary>An application as the committee or an examiner reads it.</summary>
 /// <param name="Phone">For the committee only, like the two decisions.</param>
 /// <param name="Awaits">The reader is an examiner whose score is missing.</param>
 public sealed record CandidateLine(
-    string Id, string Name, bool HasAccount, string? Phone, string Statement, string? RecommendedBy, CandidateStage Stage, SelectionScore[] Scores, bool Awaits,
-    bool? EnterpriseYes, bool? CommitteeYes);
+    string Id,
+    string Name,
+    bool HasAccount,
+    string? Phone,
+    string Statement,
+    string? RecommendedBy,
+    CandidateStage Stage,
+    SelectionScore[] Scores,
+    bool Awaits,
+    bool? EnterpriseYes,
+    bool? CommitteeYes
+);
 
 /// <param name="Name">Absent while nobody is named.</param>
 public sealed record ExaminerLine(ScorePart Part, string? Name);
@@ -37,7 +67,15 @@ public sealed record ExaminerLine(ScorePart Part, string? Name);
 /// <param name="Runs">The reader is of the committee; otherwise an examiner.</param>
 /// <param name="HasContact">The enterprise has somebody who can say yes.</param>
 public sealed record SelectionDesk(
-    SelectionPost Post, string Enterprise, string Node, bool Runs, bool HasContact, ExaminerLine[] Examiners, CandidateLine[] Candidates, SelectionResult? Result);
+    SelectionPost Post,
+    string Enterprise,
+    string Node,
+    bool Runs,
+    bool HasContact,
+    ExaminerLine[] Examiners,
+    CandidateLine[] Candidates,
+    SelectionResult? Result
+);
 
 /// <summary>What an employer learns of a candidate who has agreed to it: the name, and nothing that the hub knows or has measured.</summary>
 /// <param name="Yes">The enterprise's own decision.</param>

@@ -10,6 +10,7 @@ public sealed record TaskPost(string Node, Role Role);
 public enum MeasureState
 {
     Open,
+
     /// <summary>The owner's account waits for the issuer.</summary>
     HandedIn,
     Done,
@@ -17,39 +18,103 @@ public enum MeasureState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum MeasureStep { HandIn, Accept, Return, Move, Drop }
+public enum MeasureStep
+{
+    HandIn,
+    Accept,
+    Return,
+    Move,
+    Drop,
+}
 
 /// <summary>The reminders, in their order. The names are stored; never rename one.</summary>
-public enum TaskReminder { None, Soon, Overdue, Above }
+public enum TaskReminder
+{
+    None,
+    Soon,
+    Overdue,
+    Above,
+}
 
 /// <summary>Begins a task book. The post by which the officer keeps the node's files becomes its issuer.</summary>
 public sealed record OpenTaskBook(string? RequestId, string? Title);
 
-public sealed record MeasurePlan(string? Area, string? Task, string? Title, TaskPost? Lead, TaskPost[]? Support, DateOnly? Deadline, ProofPlan? Proof);
+public sealed record MeasurePlan(
+    string? Area,
+    string? Task,
+    string? Title,
+    TaskPost? Lead,
+    TaskPost[]? Support,
+    DateOnly? Deadline,
+    ProofPlan? Proof
+);
 
 /// <summary>Adds measures, all or none. One that the book has already is left out.</summary>
 public sealed record AddMeasures(string? RequestId, MeasurePlan[]? Measures);
 
 /// <param name="Text">The account, or the reason. Accepting needs none.</param>
 /// <param name="Day">The new deadline of a move.</param>
-public sealed record StepMeasure(string? RequestId, long Version, MeasureStep? Step, [Optional] string? Text, [Optional] DateOnly? Day);
+public sealed record StepMeasure(
+    string? RequestId,
+    long Version,
+    MeasureStep? Step,
+    [Optional] string? Text,
+    [Optional] DateOnly? Day
+);
 
 [method: ExplicitConstructor]
-public sealed record TaskBook(string Id, string Node, string NodeName, [property: JsonIgnore] string Path, Role Role, string Title, DateTimeOffset At);
+public sealed record TaskBook(
+    string Id,
+    string Node,
+    string NodeName,
+    [property: JsonIgnore] string Path,
+    Role Role,
+    string Title,
+    DateTimeOffset At
+);
 
 /// <summary>A row of <c>task_measure</c>, with where its lead and its issuer stand.</summary>
 [method: ExplicitConstructor]
 internal sealed record Measure(
-    string Id, string Book, string Area, string Task, string Title, string Node, string NodeName, string Path, Role Role, DateOnly Deadline, ProofKind Proof, string Subject,
-    int Origin, int Target, DateTimeOffset At, long Version, MeasureState State, TaskReminder Reminded, DateTimeOffset? RemindAt, string BookNode, string BookPath, Role BookRole,
-    string? HandedInBy, DateTimeOffset? HandedInAt)
+    string Id,
+    string Book,
+    string Area,
+    string Task,
+    string Title,
+    string Node,
+    string NodeName,
+    string Path,
+    Role Role,
+    DateOnly Deadline,
+    ProofKind Proof,
+    string Subject,
+    int Origin,
+    int Target,
+    DateTimeOffset At,
+    long Version,
+    MeasureState State,
+    TaskReminder Reminded,
+    DateTimeOffset? RemindAt,
+    string BookNode,
+    string BookPath,
+    Role BookRole,
+    string? HandedInBy,
+    DateTimeOffset? HandedInAt
+)
 {
     public Proof ToProve => new(Proof, Subject, Origin, Target);
 }
 
 /// <param name="Day">Of a move: the deadline as it was before.</param>
 [method: ExplicitConstructor]
-public sealed record MeasureEntry([property: JsonIgnore] string Measure, MeasureStep Step, string Text, DateOnly? Day, string ByName, DateTimeOffset At);
+public sealed record MeasureEntry(
+    [property: JsonIgnore] string Measure,
+    MeasureStep Step,
+    string Text,
+    DateOnly? Day,
+    string ByName,
+    DateTimeOffset At
+);
 
 /// <summary>A post with the names of those who hold it, or who act for it while it is vacant.</summary>
 /// <param name="Vacant">The holders only stand in.</param>
@@ -60,8 +125,22 @@ public sealed record MeasurePost(string Node, string NodeName, Role Role, string
 /// <param name="IsMine">The reader owns it.</param>
 /// <param name="Steps">What the reader can do.</param>
 public sealed record MeasureView(
-    string Id, string Area, string Task, string Title, MeasurePost Lead, MeasurePost[] Support, DateOnly Deadline, bool Overdue, Evidence Evidence, long Version, MeasureState State,
-    int Share, bool IsMine, MeasureStep[] Steps, MeasureEntry[] History);
+    string Id,
+    string Area,
+    string Task,
+    string Title,
+    MeasurePost Lead,
+    MeasurePost[] Support,
+    DateOnly Deadline,
+    bool Overdue,
+    Evidence Evidence,
+    long Version,
+    MeasureState State,
+    int Share,
+    bool IsMine,
+    MeasureStep[] Steps,
+    MeasureEntry[] History
+);
 
 /// <summary>How far some measures have come: always from the measures themselves, never an average of averages.</summary>
 /// <param name="Base">The measures that were not dropped.</param>
@@ -72,7 +151,12 @@ public sealed record TaskProgress(double Reached, int Base, int Dropped, int? Te
     public static TaskProgress Of(IReadOnlyCollection<(MeasureState State, int Share)> measures)
     {
         int[] shares = [.. measures.Where(static it => it.State != MeasureState.Dropped).Select(static it => it.Share)];
-        return new TaskProgress((double)shares.Sum() / Whole, shares.Length, measures.Count - shares.Length, Score.Divide(shares.Sum(), shares.Length));
+        return new TaskProgress(
+            (double)shares.Sum() / Whole,
+            shares.Length,
+            measures.Count - shares.Length,
+            Score.Divide(shares.Sum(), shares.Length)
+        );
     }
 }
 
@@ -83,7 +167,15 @@ public sealed record TaskArea(string Title, TaskProgress Progress, TaskGroup[] T
 /// <summary>A book, as far as the reader sees it. Its progress counts the measures that are shown.</summary>
 /// <param name="IsWhole">False where the reader sees only the measures of their own posts and organisations.</param>
 /// <param name="Owners">How many different posts lead a measure.</param>
-public sealed record TaskBookView(TaskBook Book, DateTimeOffset AsOf, bool Issues, bool IsWhole, int Owners, TaskProgress Progress, TaskArea[] Areas);
+public sealed record TaskBookView(
+    TaskBook Book,
+    DateTimeOffset AsOf,
+    bool Issues,
+    bool IsWhole,
+    int Owners,
+    TaskProgress Progress,
+    TaskArea[] Areas
+);
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
 public static class TaskActions

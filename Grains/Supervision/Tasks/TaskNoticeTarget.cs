@@ -9,8 +9,10 @@ public sealed class TaskNoticeTarget : IFeature, INoticeTarget
 
     public IEnumerable<NoticeCondition> Conditions => [new(Kind, static _ => MeasureIsOpen)];
 
-    private static Sql MeasureIsOpen => $"""
-        {NoticeCondition.HoldsPost} and exists (select 1 from task_reminder r join task_measure m on m.id = r.measure
-            where r.member = i.member and m.state = 'Open' and m.deadline = r.deadline and r.at = i.at)
-        """;
+    private static Sql MeasureIsOpen =>
+        $"""
+            {NoticeCondition.HoldsPost} and exists (select 1 from task_reminder r
+                join task_measure m on m.id = r.measure
+                where r.member = i.member and m.state = 'Open' and m.deadline = r.deadline and r.at = i.at)
+            """;
 }

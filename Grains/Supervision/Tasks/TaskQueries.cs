@@ -3,23 +3,39 @@ using Storage.Queries;
 
 namespace Grains.Supervision;
 
-public sealed class TaskQueries(HubDatabase database, PostHolders holders, Proofs proofs, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+public sealed class TaskQueries(
+    HubDatabase database,
+    PostHolders holders,
+    Proofs proofs,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature, IDesk
 {
     public const int SoonDays = 7;
+
     /// <summary>How long the next level sees a measure that it was told of.</summary>
     private const int ShownAboveDays = 14;
 
-    /// <summary>The books issued at the reader's posts or right below, and those in which their organisations have a part.</summary>
+    /// <summary>
+    /// The books issued at the reader's posts or right below, and those in which their organisations have a part.
+    /// </summary>
     public Task<IReadOnlyList<TaskBook>> List(Actor by, int from, CancellationToken cancellation = default)
     {
         var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(by, Oversight.AskReads)), PostsOf(by));
-        return database.Query<TaskBook>($"""
+        return database.Query<TaskBook>(
+            $"""
             {Books} where b.node in ({near}) or b.id in (
-                select m.book from task_measure m where m.node in ({near}) or (m.node in {NodesOf(by)} and m.node || m.role in {posts})
+                select m.book from task_measure m where m.node in ({near}) or (m.node in {NodesOf(
+                by
+            )} and m.node || m.role in {posts})
                 union
-                select m.book from task_support s join task_measure m on m.id = s.measure where s.node in {NodesOf(by)} and s.node || s.role in {posts})
+                select m.book from task_support s join task_measure m on m.id = s.measure where s.node in {NodesOf(
+                by
+            )} and s.node || s.role in {posts})
             order by b.at desc, b.id limit {Paging.Default} offset {from}
-            """, cancellation);
+            """,
+            cancellation
+        );
     }
 
     public async Task<TaskBookView?> Read(Actor by, string id, CancellationToken cancellation = default)
@@ -29,57 +45,128 @@ public sealed class TaskQueries(HubDatabase database, PostHolders holders, Proof
             return null;
         }
 
-        var support = (await database.Query<(string Measure, string Node, string Name, string Path, Role Role)>($"""
-            select s.measure, s.node, n.name, n.path, s.role from task_measure m join task_support s on s.measure = m.id join node n on n.id = s.node
-            where m.book = {id} order by n.name, s.role
-            """, cancellation)).ToLookup(static it => it.Measure);
+        var support = (
+            await database.Query<(string Measure, string Node, string Name, string Path, Role Role)>(
+                $"""
+                select s.measure, s.node, n.name, n.path, s.role from task_measure m
+                    join task_support s on s.measure = m.id join node n on n.id = s.node
+                where m.book = {id} order by n.name, s.role
+                """,
+                cancellation
+            )
+        ).ToLookup(static it => it.Measure);
         var posts = PostsOf(by);
-        Measure[] measures = [.. (await Measures($"m.book = {id}", cancellation)).Where(it => Sees(by, it) || support[it.Id].Any(post => posts.Contains(post.Node + post.Role)))];
+        Measure[] measures =
+        [
+            .. (await Measures($"m.book = {id}", cancellation)).Where(it =>
+                Sees(by, it) || support[it.Id].Any(post => posts.Contains(post.Node + post.Role))
+            ),
+        ];
         if (measures.Length == 0 && !Oversight.Reads(by, book.Path))
         {
             return null;
         }
 
-        var held = await holders.Of([book.Path, .. measures.Select(static it => it.Path), .. support.SelectMany(static it => it).Select(static it => it.Path)]);
-        var history = (await database.Query<MeasureEntry>($"""
-            select s.measure, s.step, s.text, s.day, p.name as by_name, s.at
-            from task_measure m join task_step s on s.measure = m.id join member p on p.id = s.actor where m.book = {id} order by s.version
-            """, cancellation)).ToLookup(static it => it.Measure);
+        var held = await holders.Of([
+            book.Path,
+            .. measures.Select(static it => it.Path),
+            .. support.SelectMany(static it => it).Select(static it => it.Path),
+        ]);
+        var history = (
+            await database.Query<MeasureEntry>(
+                $"""
+                select s.measure, s.step, s.text, s.day, p.name as by_name, s.at
+                from task_measure m join task_step s on s.measure = m.id join member p on p.id = s.actor
+                    where m.book = {id} order by s.version
+                """,
+                cancellation
+            )
+        ).ToLookup(static it => it.Measure);
         MeasureView[] views = [.. measures.Zip(await Evidence(measures, cancellation), (it, evidence) =>
-        {
-            var state = StateOf(it, evidence);
-            return new MeasureView(
-                it.Id, it.Area, it.Task, it.Title, Post(it.Node, it.NodeName, it.Path, it.Role), [.. support[it.Id].Select(post => Post(post.Node, post.Name, post.Path, post.Role))],
-                it.Deadline, state == MeasureState.Open && DueOf(it) <= clock.Now(), evidence, it.Version, state, state == MeasureState.Done ? TaskProgress.Whole : evidence.Share,
-                held.Holds(by, it.Path, it.Role), [.. Enum.GetValues<MeasureStep>().Where(step => TaskRules.Ask(by, it, state, step, held) is null)], [.. history[it.Id]]);
-        })];
+            {
+                var state = StateOf(it, evidence);
+                return new MeasureView(
+                    it.Id,
+                    it.Area,
+                    it.Task,
+                    it.Title,
+                    Post(it.Node, it.NodeName, it.Path, it.Role),
+                    [.. support[it.Id].Select(post => Post(post.Node, post.Name, post.Path, post.Role))],
+                    it.Deadline,
+                    state == MeasureState.Open && DueOf(it) <= clock.Now(),
+                    evidence,
+                    it.Version,
+                    state,
+                    state == MeasureState.Done ? TaskProgress.Whole : evidence.Share,
+                    held.Holds(by, it.Path, it.Role),
+                    [.. Enum.GetValues<MeasureStep>().Where(step => TaskRules.Ask(by, it, state, step, held) is null)],
+                    [.. history[it.Id]]
+                );
+            })];
         return new TaskBookView(
-            book, clock.Now(), held.Holds(by, book.Path, book.Role), Oversight.Reads(by, book.Path), measures.DistinctBy(static it => (it.Node, it.Role)).Count(), Progress(views),
-            [.. views.GroupBy(static it => it.Area).Select(area => new TaskArea(
-                area.Key, Progress(area), [.. area.GroupBy(static it => it.Task).Select(task => new TaskGroup(task.Key, Progress(task), [.. task]))]))]);
+            book,
+            clock.Now(),
+            held.Holds(by, book.Path, book.Role),
+            Oversight.Reads(by, book.Path),
+            measures.DistinctBy(static it => (it.Node, it.Role)).Count(),
+            Progress(views),
+            [
+                .. views
+                    .GroupBy(static it => it.Area)
+                    .Select(area => new TaskArea(
+                        area.Key,
+                        Progress(area),
+                        [
+                            .. area.GroupBy(static it => it.Task)
+                                .Select(task => new TaskGroup(task.Key, Progress(task), [.. task])),
+                        ]
+                    )),
+            ]
+        );
 
-        MeasurePost Post(string node, string name, string path, Role role) => new(node, name, role, held.Names(path, role), held.IsVacant(path, role));
+        MeasurePost Post(string node, string name, string path, Role role) =>
+            new(node, name, role, held.Names(path, role), held.IsVacant(path, role));
     }
 
     /// <summary>The organisations whose posts a measure can name, the nearest first.</summary>
-    public async Task<IReadOnlyList<NamedNode>?> Nodes(Actor by, string id, string name, CancellationToken cancellation) =>
-        await Book(id) is not { } book || !Oversight.Reads(by, book.Path) ? null : await database.Query<NamedNode>($"""
-            select id, name from node where path >= {book.Path} and path < {Paths.End(book.Path)} and dissolved_at is null and name like {Like.Word(name)} escape '!'
-            order by length(path), name, id limit {Paging.Most}
-            """, cancellation);
+    public async Task<IReadOnlyList<NamedNode>?> Nodes(
+        Actor by,
+        string id,
+        string name,
+        CancellationToken cancellation
+    ) =>
+        await Book(id) is not { } book || !Oversight.Reads(by, book.Path)
+            ? null
+            : await database.Query<NamedNode>(
+                $"""
+                select id, name from node where path >= {book.Path} and path < {Paths.End(
+                    book.Path
+                )} and dissolved_at is null and name like {Like.Word(name)} escape '!'
+                order by length(path), name, id limit {Paging.Most}
+                """,
+                cancellation
+            );
 
     public Task<TaskBook?> Book(string id) => database.First<TaskBook>($"{Books} where b.id = {id}");
 
-    /// <summary>The reader's own measures that are due soon, accounts to accept, and what is overdue with others.</summary>
+    /// <summary>
+    /// The reader's own measures that are due soon, accounts to accept, and what is overdue with others.
+    /// </summary>
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var near = DeskScope.Near(DeskScope.NodesOf(officer));
-        Sql told = $"select measure from task_reminder where member = {officer.Member} and kind = {TaskReminder.Above} and at > {now.AddDays(-ShownAboveDays)}";
+        Sql told =
+            $"select measure from task_reminder where member = {officer.Member} and kind = {TaskReminder.Above} and at > {now.AddDays(-ShownAboveDays)}";
         Sql waiting = $"""
             m.id in (
-                select id from task_measure where node in {NodesOf(officer)} union select id from task_measure where node in ({near})
-                union select t.id from task_book k join task_measure t on t.book = k.id where k.node in ({near}) union {told})
-            and (m.state = {MeasureState.HandedIn} or (m.state = {MeasureState.Open} and m.deadline <= {calendar.DateOf(now).AddDays(SoonDays)}))
+                select id from task_measure where node in {NodesOf(
+                officer
+            )} union select id from task_measure where node in ({near})
+                union select t.id from task_book k join task_measure t on t.book = k.id where k.node in ({near})
+                    union {told})
+            and (m.state = {MeasureState.HandedIn} or (m.state = {MeasureState.Open} and m.deadline <= {calendar.DateOf(
+                now
+            ).AddDays(SoonDays)}))
             """;
         var measures = await Measures(waiting, cancellation);
         if (measures.Length == 0)
@@ -87,47 +174,79 @@ public sealed class TaskQueries(HubDatabase database, PostHolders holders, Proof
             return [];
         }
 
-        var (held, above) = (await holders.Of(measures.SelectMany(static it => new[] { it.Path, it.BookPath })), await database.Query<string>(told, cancellation));
-        var lines = measures.Select(it => (Measure: it, Matter: MatterOf(it))).Where(static it => it.Matter is not null).ToArray();
-        return lines.Zip(await Evidence([.. lines.Select(static it => it.Measure)], cancellation)).Where(static it => it.Second.Share < TaskProgress.Whole).Select(static it => it.First.Matter!);
+        var (held, above) = (
+            await holders.Of(measures.SelectMany(static it => new[] { it.Path, it.BookPath })),
+            await database.Query<string>(told, cancellation)
+        );
+        var lines = measures
+            .Select(it => (Measure: it, Matter: MatterOf(it)))
+            .Where(static it => it.Matter is not null)
+            .ToArray();
+        return lines
+            .Zip(await Evidence([.. lines.Select(static it => it.Measure)], cancellation))
+            .Where(static it => it.Second.Share < TaskProgress.Whole)
+            .Select(static it => it.First.Matter!);
 
         Matter? MatterOf(Measure it) =>
             it.State == MeasureState.HandedIn
-                ? TaskRules.Ask(officer, it, MeasureStep.Accept, held) is null ? new Matter(MatterKind.Task, it.Book, it.Title, it.HandedInAt, null) { Variant = "account" } : null
-            : held.Holds(officer, it.Path, it.Role) ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it))
-            : DueOf(it) <= now && (held.Holds(officer, it.BookPath, it.BookRole) || (above.Contains(it.Id) && Oversight.Reads(officer, it.Path)))
-                ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it)) { Variant = "theirs", Theirs = true }
-            : null;
+                ? TaskRules.Ask(officer, it, MeasureStep.Accept, held) is null
+                    ? new Matter(MatterKind.Task, it.Book, it.Title, it.HandedInAt, null) { Variant = "account" }
+                    : null
+                : held.Holds(officer, it.Path, it.Role)
+                    ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it))
+                    : DueOf(it) <= now
+                    && (
+                        held.Holds(officer, it.BookPath, it.BookRole)
+                        || (above.Contains(it.Id) && Oversight.Reads(officer, it.Path))
+                    )
+                        ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it))
+                        {
+                            Variant = "theirs",
+                            Theirs = true,
+                        }
+                        : null;
     }
 
-    internal static bool Sees(Actor by, Measure it) => Oversight.Reads(by, it.BookPath) || Oversight.Reads(by, it.Path) || PostsOf(by).Contains(it.Node + it.Role);
+    internal static bool Sees(Actor by, Measure it) =>
+        Oversight.Reads(by, it.BookPath) || Oversight.Reads(by, it.Path) || PostsOf(by).Contains(it.Node + it.Role);
 
-    internal static MeasureState StateOf(Measure it, Evidence evidence) => it.State == MeasureState.Open && evidence.Share == TaskProgress.Whole ? MeasureState.Done : it.State;
+    internal static MeasureState StateOf(Measure it, Evidence evidence) =>
+        it.State == MeasureState.Open && evidence.Share == TaskProgress.Whole ? MeasureState.Done : it.State;
 
     internal DateTimeOffset DueOf(Measure it) => calendar.At(it.Deadline.AddDays(1), TimeOnly.MinValue);
 
     /// <summary>A fact counts from the day on which the measure was issued, and also if it comes late.</summary>
-    internal ProofScope ScopeOf(string node, string path, DateTimeOffset issued, DateOnly deadline) => new(node, path, calendar.DateOf(issued), calendar.DateOf(clock.Now()), deadline.Year);
+    internal ProofScope ScopeOf(string node, string path, DateTimeOffset issued, DateOnly deadline) =>
+        new(node, path, calendar.DateOf(issued), calendar.DateOf(clock.Now()), deadline.Year);
 
     internal Task<Evidence[]> Evidence(Measure[] measures, CancellationToken cancellation = default) =>
         proofs.Read(measures.Select(it => (it.ToProve, ScopeOf(it.Node, it.Path, it.At, it.Deadline))), cancellation);
 
     internal async Task<Measure[]> Measures(Sql which, CancellationToken cancellation = default) =>
-    [
-        .. await database.Query<Measure>($"""
-            select m.id, m.book, m.area, m.task, m.title, m.node, n.name as node_name, n.path, m.role, m.deadline, m.proof, m.subject, m.origin, m.target, m.at, m.version, m.state,
-                m.reminded, m.remind_at, b.node as book_node, i.path as book_path, b.role as book_role, s.actor as handed_in_by, s.at as handed_in_at
-            from task_measure m join node n on n.id = m.node join task_book b on b.id = m.book join node i on i.id = b.node
-                left join task_step s on s.measure = m.id and s.version = m.version and s.step = {MeasureStep.HandIn}
-            where {which} order by m.book, m.nth
-            """, cancellation),
-    ];
+        [
+            .. await database.Query<Measure>(
+                $"""
+                select m.id, m.book, m.area, m.task, m.title, m.node, n.name as node_name, n.path, m.role, m.deadline,
+                    m.proof, m.subject, m.origin, m.target, m.at, m.version, m.state,
+                    m.reminded, m.remind_at, b.node as book_node, i.path as book_path, b.role as book_role,
+                        s.actor as handed_in_by, s.at as handed_in_at
+                from task_measure m join node n on n.id = m.node join task_book b on b.id = m.book
+                    join node i on i.id = b.node
+                    left join task_step s on s.measure = m.id and s.version = m.version
+                        and s.step = {MeasureStep.HandIn}
+                where {which} order by m.book, m.nth
+                """,
+                cancellation
+            ),
+        ];
 
-    private static Sql Books => $"select b.id, b.node, n.name as node_name, n.path, b.role, b.title, b.at from task_book b join node n on n.id = b.node";
+    private static Sql Books =>
+        $"select b.id, b.node, n.name as node_name, n.path, b.role, b.title, b.at from task_book b join node n on n.id = b.node";
 
     private static string[] NodesOf(Actor by) => [.. by.Offices.Select(static it => it.Node).Distinct()];
 
     private static string[] PostsOf(Actor by) => [.. by.Offices.Select(static it => it.Node + it.Role)];
 
-    private static TaskProgress Progress(IEnumerable<MeasureView> measures) => TaskProgress.Of([.. measures.Select(static it => (it.State, it.Share))]);
+    private static TaskProgress Progress(IEnumerable<MeasureView> measures) =>
+        TaskProgress.Of([.. measures.Select(static it => (it.State, it.Share))]);
 }

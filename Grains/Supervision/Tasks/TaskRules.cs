@@ -2,21 +2,27 @@ namespace Grains.Supervision;
 
 internal static class TaskRules
 {
-    /// <summary>A measure that a fact has done can still be dropped: its proof may have been chosen by mistake.</summary>
+    /// <summary>
+    /// A measure that a fact has done can still be dropped: its proof may have been chosen by mistake.
+    /// </summary>
     /// <param name="shown">Its state with the facts counted.</param>
     public static Refusal? Ask(Actor by, Measure it, MeasureState shown, MeasureStep step, Holders held) =>
         Ask(by, step == MeasureStep.Drop ? it : it with { State = shown }, step, held);
 
-    public static Refusal? Ask(Actor by, Measure it, MeasureStep step, Holders held) => step switch
-    {
-        MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? TaskRefusals.OwnerOnly
-            : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null : TaskRefusals.Stage,
-        MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? TaskRefusals.OwnAccount
+    public static Refusal? Ask(Actor by, Measure it, MeasureStep step, Holders held) =>
+        step switch
+        {
+            MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? TaskRefusals.OwnerOnly
+            : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null
+            : TaskRefusals.Stage,
+            MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? TaskRefusals.OwnAccount
             : !held.Holds(by, it.BookPath, it.BookRole) && !StandsIn(by, it, held) ? TaskRefusals.IssuerOnly
-            : it.State == MeasureState.HandedIn ? null : TaskRefusals.Stage,
-        _ => !held.Holds(by, it.BookPath, it.BookRole) ? TaskRefusals.IssuerOnly
-            : it.State == MeasureState.Open ? null : TaskRefusals.Stage,
-    };
+            : it.State == MeasureState.HandedIn ? null
+            : TaskRefusals.Stage,
+            _ => !held.Holds(by, it.BookPath, it.BookRole) ? TaskRefusals.IssuerOnly
+            : it.State == MeasureState.Open ? null
+            : TaskRefusals.Stage,
+        };
 
     /// <summary>The issuer's own account is for the others who keep the files there or above.</summary>
     private static bool StandsIn(Actor by, Measure it, Holders held) =>

@@ -3,149 +3,294 @@ using Storage;
 
 namespace Grains.Supervision;
 
-/// <summary>Task books. No step here marks one's own measure as done: a fact does, or somebody else accepts an account.</summary>
+/// <summary>
+/// Task books. No step here marks one's own measure as done: a fact does, or somebody else accepts an account.
+/// </summary>
 public sealed class TaskService(
-    CommandRunner commands, HubDatabase database, Oversight oversight, TaskQueries tasks, TaskReminders reminders, PostHolders holders, Proofs proofs, HubCalendar calendar)
-    : IFeature, INodeEnds
+    CommandRunner commands,
+    HubDatabase database,
+    Oversight oversight,
+    TaskQueries tasks,
+    TaskReminders reminders,
+    PostHolders holders,
+    Proofs proofs,
+    HubCalendar calendar
+) : IFeature, INodeEnds
 {
     public const int MeasuresMost = 500;
     private const int SupportMost = 10;
     private const int YearsMost = 5;
 
     /// <summary>Answers the id of the book.</summary>
-    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook asked) => commands.RunFor(by.Member, asked.RequestId, $"task-book {node}", async now =>
-    {
-        var id = Ids.New("tb-");
-        var post = by.Offices.Where(it => it.Node == node && Rights.AskPersonnel(by with { Offices = [it] }, it.Path) is null).MinBy(static it => it.Role);
-        return await oversight.Open(by, node) is null ? Rulebook.NotFound
-            : post is null ? RightRefusals.PersonnelOnly
-            : Oversight.Text(asked.Title, lines: false) is not { } title ? AssessmentRefusals.Text
-            : new Changes().Must(Opened(id, node, post.Role, title, now)).Audit(TaskActions.Open, node, id).Answer(id);
-    });
+    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"task-book {node}", async now =>
+        {
+            var id = Ids.New("tb-");
+            var post = by
+                .Offices.Where(it =>
+                    it.Node == node && Rights.AskPersonnel(by with { Offices = [it] }, it.Path) is null
+                )
+                .MinBy(static it => it.Role);
+            return await oversight.Open(by, node) is null ? Rulebook.NotFound
+                : post is null ? RightRefusals.PersonnelOnly
+                : Oversight.Text(asked.Title, lines: false) is not { } title ? AssessmentRefusals.Text
+                : new Changes()
+                    .Must(Opened(id, node, post.Role, title, now))
+                    .Audit(TaskActions.Open, node, id)
+                    .Answer(id);
+        });
 
     /// <summary>Answers how many were new.</summary>
-    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures asked) => commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
-    {
-        var (forbidden, book) = await Issued(by, id);
-        if ((forbidden ?? (asked.Measures is not { Length: > 0 } ? Rulebook.Invalid : asked.Measures.Length > MeasuresMost ? TaskRefusals.BookSize : null)) is { } refusal)
+    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures asked) =>
+        commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
         {
-            return refusal;
-        }
+            var (forbidden, book) = await Issued(by, id);
+            if (
+                (
+                    forbidden
+                    ?? (
+                        asked.Measures is not { Length: > 0 } ? Rulebook.Invalid
+                        : asked.Measures.Length > MeasuresMost ? TaskRefusals.BookSize
+                        : null
+                    )
+                ) is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
 
-        var nodes = await Nodes(book!, asked.Measures!);
-        if (asked.Measures!.Select(it => Ask(it, nodes, calendar.DateOf(now))).FirstOrDefault(static it => it is not null) is { } wrong)
+            var nodes = await Nodes(book!, asked.Measures!);
+            if (
+                asked
+                    .Measures!.Select(it => Ask(it, nodes, calendar.DateOf(now)))
+                    .FirstOrDefault(static it => it is not null) is
+                { } wrong
+            )
+            {
+                return wrong;
+            }
+
+            var known = await tasks.Measures($"m.book = {id}");
+            var taken = known
+                .Where(static it => it.State != MeasureState.Dropped)
+                .Select(static it => (it.Area, it.Task, it.Title, it.Node, it.Role))
+                .ToHashSet();
+            MeasurePlan[] plans =
+            [
+                .. asked
+                    .Measures!.Select(Clean)
+                    .Where(it => taken.Add((it.Area!, it.Task!, it.Title!, it.Lead!.Node, it.Lead.Role))),
+            ];
+            if (known.Length + plans.Length > MeasuresMost)
+            {
+                return TaskRefusals.BookSize;
+            }
+
+            var begun = await proofs.Begin(
+                plans.Select(it =>
+                    (
+                        proofs.Parse(it.Proof)!,
+                        tasks.ScopeOf(it.Lead!.Node, nodes[it.Lead.Node], now, it.Deadline!.Value)
+                    )
+                )
+            );
+            var changes = Oversight
+                .Tell([book!.Node, .. plans.Select(static it => it.Lead!.Node)])
+                .Audit(TaskActions.Add, book.Node, $"{id} {plans.Length}")
+                .Answer($"{plans.Length}");
+            foreach (var (nth, plan) in plans.Index())
+            {
+                var measure = Ids.New("tm-");
+                changes
+                    .Must(
+                        Added(
+                            measure,
+                            id,
+                            known.Length + nth,
+                            plan,
+                            begun[nth],
+                            now,
+                            reminders.After(TaskReminder.None, plan.Deadline!.Value)
+                        )
+                    )
+                    .Insert($"task_support (measure, node, role)", plan.Support!, it =>
+                        $"{measure}, {it.Node}, {it.Role}"
+                    );
+            }
+
+            return changes;
+        });
+
+    public Task<Refusal?> Step(Actor by, string id, StepMeasure asked) =>
+        commands.Run(by.Member, asked.RequestId, $"measure {id} {asked.Step}", async now =>
         {
-            return wrong;
-        }
+            if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(by, it))
+            {
+                return Rulebook.NotFound;
+            }
 
-        var known = await tasks.Measures($"m.book = {id}");
-        var taken = known.Where(static it => it.State != MeasureState.Dropped).Select(static it => (it.Area, it.Task, it.Title, it.Node, it.Role)).ToHashSet();
-        MeasurePlan[] plans = [.. asked.Measures!.Select(Clean).Where(it => taken.Add((it.Area!, it.Task!, it.Title!, it.Lead!.Node, it.Lead.Role)))];
-        if (known.Length + plans.Length > MeasuresMost)
-        {
-            return TaskRefusals.BookSize;
-        }
+            var (text, moves) = (Oversight.Text(asked.Text), asked.Step == MeasureStep.Move);
+            var refusal =
+                asked.Step is not { } step ? Rulebook.Invalid
+                : it.Version != asked.Version ? AssessmentRefusals.Second
+                : TaskRules.Ask(
+                    by,
+                    it,
+                    TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]),
+                    step,
+                    await holders.Of([it.Path, it.BookPath])
+                )
+                    ?? (
+                        text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
+                        : !moves ? null
+                        : AskDeadline(asked.Day, calendar.DateOf(now))
+                            ?? (asked.Day == it.Deadline ? Rulebook.Invalid : null)
+                    );
+            if (refusal is not null)
+            {
+                return refusal;
+            }
 
-        var begun = await proofs.Begin(plans.Select(it => (proofs.Parse(it.Proof)!, tasks.ScopeOf(it.Lead!.Node, nodes[it.Lead.Node], now, it.Deadline!.Value))));
-        var changes = Oversight.Tell([book!.Node, .. plans.Select(static it => it.Lead!.Node)]).Audit(TaskActions.Add, book.Node, $"{id} {plans.Length}").Answer($"{plans.Length}");
-        foreach (var (nth, plan) in plans.Index())
-        {
-            var measure = Ids.New("tm-");
-            changes.Must(Added(measure, id, known.Length + nth, plan, begun[nth], now, reminders.After(TaskReminder.None, plan.Deadline!.Value)))
-                .Insert($"task_support (measure, node, role)", plan.Support!, it => $"{measure}, {it.Node}, {it.Role}");
-        }
-
-        return changes;
-    });
-
-    public Task<Refusal?> Step(Actor by, string id, StepMeasure asked) => commands.Run(by.Member, asked.RequestId, $"measure {id} {asked.Step}", async now =>
-    {
-        if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(by, it))
-        {
-            return Rulebook.NotFound;
-        }
-
-        var (text, moves) = (Oversight.Text(asked.Text), asked.Step == MeasureStep.Move);
-        var refusal = asked.Step is not { } step ? Rulebook.Invalid
-            : it.Version != asked.Version ? AssessmentRefusals.Second
-            : TaskRules.Ask(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, await holders.Of([it.Path, it.BookPath]))
-                ?? (text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
-                : !moves ? null : AskDeadline(asked.Day, calendar.DateOf(now)) ?? (asked.Day == it.Deadline ? Rulebook.Invalid : null));
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var state = asked.Step switch
-        {
-            MeasureStep.HandIn => MeasureState.HandedIn,
-            MeasureStep.Accept => MeasureState.Done,
-            MeasureStep.Drop => MeasureState.Dropped,
-            _ => MeasureState.Open,
-        };
-        // A new deadline has its own reminders. An account that is returned takes up the old ones where they stopped.
-        var (deadline, reminded) = moves ? (asked.Day!.Value, TaskReminder.None) : (it.Deadline, it.Reminded);
-        return Oversight.Tell([it.BookNode, it.Node]).Audit(TaskActions.Step, it.Node, $"{id} {asked.Step}")
-            .Must($"""
-                update task_measure set state = {state}, deadline = {deadline}, version = version + 1, reminded = {reminded},
-                    remind_at = {(state == MeasureState.Open ? reminders.After(reminded, deadline) : null)}
-                where id = {id} and version = {it.Version} and reminded = {it.Reminded} and state = {it.State}
-                """)
-            .Must(Stepped(id, it.Version + 1, asked.Step!.Value, text ?? "", moves ? it.Deadline : null, by.Member, now));
-    });
+            var state = asked.Step switch
+            {
+                MeasureStep.HandIn => MeasureState.HandedIn,
+                MeasureStep.Accept => MeasureState.Done,
+                MeasureStep.Drop => MeasureState.Dropped,
+                _ => MeasureState.Open,
+            };
+            // A new deadline has its own reminders. An account that is returned takes up the old ones where they stopped.
+            var (deadline, reminded) = moves ? (asked.Day!.Value, TaskReminder.None) : (it.Deadline, it.Reminded);
+            return Oversight
+                .Tell([it.BookNode, it.Node])
+                .Audit(TaskActions.Step, it.Node, $"{id} {asked.Step}")
+                .Must(
+                    $"""
+                    update task_measure set state = {state}, deadline = {deadline}, version = version + 1,
+                        reminded = {reminded},
+                        remind_at = {(state == MeasureState.Open ? reminders.After(reminded, deadline) : null)}
+                    where id = {id} and version = {it.Version} and reminded = {it.Reminded} and state = {it.State}
+                    """
+                )
+                .Must(
+                    Stepped(
+                        id,
+                        it.Version + 1,
+                        asked.Step!.Value,
+                        text ?? "",
+                        moves ? it.Deadline : null,
+                        by.Member,
+                        now
+                    )
+                );
+        });
 
     /// <summary>The book, for the one who holds the post that issued it.</summary>
     public async Task<(Refusal? Refusal, TaskBook? Book)> Issued(Actor by, string id) =>
-        await tasks.Book(id) is not { } book || !Oversight.Reads(by, book.Path) || await oversight.Node(book.Node) is null ? (Rulebook.NotFound, null)
-        : (await holders.Of([book.Path])).Holds(by, book.Path, book.Role) ? (null, book) : (TaskRefusals.IssuerOnly, null);
+        await tasks.Book(id) is not { } book
+        || !Oversight.Reads(by, book.Path)
+        || await oversight.Node(book.Node) is null
+            ? (Rulebook.NotFound, null)
+        : (await holders.Of([book.Path])).Holds(by, book.Path, book.Role) ? (null, book)
+        : (TaskRefusals.IssuerOnly, null);
 
-    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
-        .May($"update task_book set node = {into} where node = {node}")
-        .May($"update task_measure set node = {into} where node = {node} and state in ('Open', 'HandedIn')")
-        .May($"insert into task_support (measure, node, role) select measure, {into}, role from task_support where node = {node} on conflict do nothing");
+    void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
+        changes
+            .May($"update task_book set node = {into} where node = {node}")
+            .May($"update task_measure set node = {into} where node = {node} and state in ('Open', 'HandedIn')")
+            .May(
+                $"insert into task_support (measure, node, role) select measure, {into}, role from task_support where node = {node} on conflict do nothing"
+            );
 
-    /// <summary>The node's own books end with it. What it led for others goes back to the issuer, who can drop it.</summary>
-    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes
-        .May($"update task_measure set state = 'Dropped', remind_at = null where state in ('Open', 'HandedIn') and book in (select id from task_book where node = {node})")
-        .May($"""
-            update task_measure set node = (select b.node from task_book b where b.id = book), role = (select b.role from task_book b where b.id = book)
-            where node = {node} and state in ('Open', 'HandedIn')
-            """)
-        .May($"delete from task_support where node = {node}");
+    /// <summary>
+    /// The node's own books end with it. What it led for others goes back to the issuer, who can drop it.
+    /// </summary>
+    void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
+        changes
+            .May(
+                $"update task_measure set state = 'Dropped', remind_at = null where state in ('Open', 'HandedIn') and book in (select id from task_book where node = {node})"
+            )
+            .May(
+                $"""
+                update task_measure set node = (select b.node from task_book b where b.id = book), role = (select b.role
+                    from task_book b where b.id = book)
+                where node = {node} and state in ('Open', 'HandedIn')
+                """
+            )
+            .May($"delete from task_support where node = {node}");
 
     public static Sql Opened(string id, string node, Role role, string title, DateTimeOffset at) =>
         $"insert into task_book (id, node, role, title, at) values ({id}, {node}, {role}, {title}, {at})";
 
-    public static Sql Added(string id, string book, int nth, MeasurePlan it, Proof proof, DateTimeOffset at, DateTimeOffset? remindAt) => $"""
-        insert into task_measure (id, book, nth, area, task, title, node, role, deadline, proof, subject, origin, target, at, version, state, reminded, remind_at)
-        values ({id}, {book}, {nth}, {it.Area}, {it.Task}, {it.Title}, {it.Lead!.Node}, {it.Lead.Role}, {it.Deadline}, {proof.Kind}, {proof.Subject}, {proof.Origin}, {proof.Target},
-            {at}, 0, {MeasureState.Open}, {TaskReminder.None}, {remindAt})
-        on conflict do nothing
-        """;
+    public static Sql Added(
+        string id,
+        string book,
+        int nth,
+        MeasurePlan it,
+        Proof proof,
+        DateTimeOffset at,
+        DateTimeOffset? remindAt
+    ) =>
+        $"""
+            insert into task_measure (id, book, nth, area, task, title, node, role, deadline, proof, subject, origin,
+                target, at, version, state, reminded, remind_at)
+            values ({id}, {book}, {nth}, {it.Area}, {it.Task}, {it.Title}, {it.Lead!.Node}, {it.Lead.Role},
+                {it.Deadline}, {proof.Kind}, {proof.Subject}, {proof.Origin}, {proof.Target},
+                {at}, 0, {MeasureState.Open}, {TaskReminder.None}, {remindAt})
+            on conflict do nothing
+            """;
 
-    public static Sql Stepped(string id, long version, MeasureStep step, string text, DateOnly? day, string by, DateTimeOffset at) =>
+    public static Sql Stepped(
+        string id,
+        long version,
+        MeasureStep step,
+        string text,
+        DateOnly? day,
+        string by,
+        DateTimeOffset at
+    ) =>
         $"insert into task_step (measure, version, step, text, day, actor, at) values ({id}, {version}, {step}, {text}, {day}, {by}, {at})";
 
     /// <param name="nodes">The paths of the organisations that may be named.</param>
     internal Refusal? Ask(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>
         it is null || Clean(it) is not { Area: not null, Task: not null, Title: not null } ? AssessmentRefusals.Text
-        : it.Support?.Length > SupportMost || !PostsOf(it).All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role)) ? TaskRefusals.Post
+        : it.Support?.Length > SupportMost
+        || !PostsOf(it)
+            .All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role))
+            ? TaskRefusals.Post
         : AskDeadline(it.Deadline, today) ?? (proofs.Parse(it.Proof) is null ? TaskRefusals.Proof : null);
 
-    private static Refusal? AskDeadline(DateOnly? day, DateOnly today) => day >= today && day <= today.AddYears(YearsMost) ? null : TaskRefusals.DeadlinePast;
+    private static Refusal? AskDeadline(DateOnly? day, DateOnly today) =>
+        day >= today && day <= today.AddYears(YearsMost) ? null : TaskRefusals.DeadlinePast;
 
     private static IEnumerable<TaskPost?> PostsOf(MeasurePlan? it) => [it?.Lead, .. it?.Support ?? []];
 
-    private static MeasurePlan Clean(MeasurePlan it) => it with
-    {
-        Area = Oversight.Text(it.Area, lines: false), Task = Oversight.Text(it.Task, lines: false), Title = Oversight.Text(it.Title, lines: false),
-        Support = [.. (it.Support ?? []).Where(post => post != it.Lead).Distinct()],
-    };
+    private static MeasurePlan Clean(MeasurePlan it) =>
+        it with
+        {
+            Area = Oversight.Text(it.Area, lines: false),
+            Task = Oversight.Text(it.Task, lines: false),
+            Title = Oversight.Text(it.Title, lines: false),
+            Support = [.. (it.Support ?? []).Where(post => post != it.Lead).Distinct()],
+        };
 
     private async Task<Dictionary<string, string>> Nodes(TaskBook book, MeasurePlan[] plans)
     {
-        string[] ids = [.. plans.SelectMany(PostsOf).Select(static it => it?.Node).OfType<string>().Where(static it => !it.Contains('\0', StringComparison.Ordinal)).Distinct()];
-        return (await database.Query<NodeRow>($"select id, parent, kind, name, path from node where id in {ids} and dissolved_at is null"))
-            .Where(it => it.Path.StartsWith(book.Path, StringComparison.Ordinal)).ToDictionary(static it => it.Id, static it => it.Path);
+        string[] ids =
+        [
+            .. plans
+                .SelectMany(PostsOf)
+                .Select(static it => it?.Node)
+                .OfType<string>()
+                .Where(static it => !it.Contains('\0', StringComparison.Ordinal))
+                .Distinct(),
+        ];
+        return (
+            await database.Query<NodeRow>(
+                $"select id, parent, kind, name, path from node where id in {ids} and dissolved_at is null"
+            )
+        )
+            .Where(it => it.Path.StartsWith(book.Path, StringComparison.Ordinal))
+            .ToDictionary(static it => it.Id, static it => it.Path);
     }
 }

@@ -33,7 +33,10 @@ public sealed class AuditCommandTests : IDisposable
 
         await FillAsync();
         Assert.Equal(ExitCode.Done, await AuditCommand.VerifyAsync(Options, head, json: false, _output, default));
-        Assert.Equal(ExitCode.AuditBroken, await AuditCommand.VerifyAsync(Options, new string('a', 64), json: false, _output, default));
+        Assert.Equal(
+            ExitCode.AuditBroken,
+            await AuditCommand.VerifyAsync(Options, new string('a', 64), json: false, _output, default)
+        );
         Assert.Contains("BROKEN at position 9 (tail)", _output.ToString(), StringComparison.Ordinal);
     }
 
@@ -45,7 +48,9 @@ public sealed class AuditCommandTests : IDisposable
         _output.GetStringBuilder().Clear();
         await AuditCommand.RetainAsync(Options, "roster", null, _output, default);
         Assert.DoesNotContain("365", _output.ToString(), StringComparison.Ordinal);
-        var fault = await Assert.ThrowsAsync<CommandException>(() => AuditCommand.RetainAsync(Options, "audit.look", 1, _output, default));
+        var fault = await Assert.ThrowsAsync<CommandException>(() =>
+            AuditCommand.RetainAsync(Options, "audit.look", 1, _output, default)
+        );
         Assert.Equal(ExitCode.BadOption, fault.ExitCode);
     }
 

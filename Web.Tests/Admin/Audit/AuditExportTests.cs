@@ -49,11 +49,20 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
     public async Task Syslog_gets_every_position_over_TLS_although_the_server_closed_first()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UtcNow.AddDays(-1),
+            DateTimeOffset.UtcNow.AddDays(1)
+        );
         await File.WriteAllTextAsync(_folder["ca.pem"], certificate.ExportCertificatePem());
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
-        var export = Export(new AuditOptions { Syslog = new Uri($"tls://localhost:{((IPEndPoint)server.LocalEndpoint).Port}"), SyslogCa = _folder["ca.pem"] });
+        var export = Export(
+            new AuditOptions
+            {
+                Syslog = new Uri($"tls://localhost:{((IPEndPoint)server.LocalEndpoint).Port}"),
+                SyslogCa = _folder["ca.pem"],
+            }
+        );
         await RecordAsync("consultation.take", "office.appoint");
 
         var messages = new List<string>();
@@ -67,8 +76,13 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
             await await Task.WhenAny(round, ReceiveAsync(breaks: false));
         }
 
-        Assert.All(messages, static it => Assert.Matches(@"^<110>1 (-|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) - hub - audit - \{", it));
-        AssertWhole([.. messages.Select(static it => it[it.IndexOf('{', StringComparison.Ordinal)..])], (await export.Sinks())[0].Position);
+        Assert.All(messages, static it =>
+            Assert.Matches(@"^<110>1 (-|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) - hub - audit - \{", it)
+        );
+        AssertWhole(
+            [.. messages.Select(static it => it[it.IndexOf('{', StringComparison.Ordinal)..])],
+            (await export.Sinks())[0].Position
+        );
 
         async Task ReceiveAsync(bool breaks)
         {
@@ -78,7 +92,10 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
             {
                 // In order and without a reset, like a server that is shutting down.
                 await tls.ShutdownAsync();
-                await tls.CopyToAsync(Stream.Null).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+                await tls.CopyToAsync(Stream.Null)
+                    .ConfigureAwait(
+                        ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+                    );
                 return;
             }
 
@@ -101,24 +118,62 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
         var page = (await auditor.GetAsync("/api/admin/audit")).Expect(HttpStatusCode.OK);
 
         var entries = page.Json.GetProperty("entries").EnumerateArray().ToList();
-        Assert.Contains(entries, static it => it.TryGetProperty("actor", out var actor) && actor.GetString() == Tenant.Officer.Id);
+        Assert.Contains(entries, static it =>
+            it.TryGetProperty("actor", out var actor) && actor.GetString() == Tenant.Officer.Id
+        );
         // An operator may be called hub, or like an id.
-        Assert.Contains(entries, static it => it.TryGetProperty("actor", out var actor) && actor.GetString()!.StartsWith("operator:it-", StringComparison.Ordinal));
-        Assert.DoesNotMatch($"{Tenant.Officer.Name}|{Tenant.Member.Name}|consultation", string.Concat(entries.SelectMany(static it => it.EnumerateObject()).Select(static it => $"{it.Value}")));
-        Assert.False((await auditor.PostAsync("/api/admin/audit/verify")).Expect(HttpStatusCode.OK).Json.TryGetProperty("break", out _));
+        Assert.Contains(entries, static it =>
+            it.TryGetProperty("actor", out var actor)
+            && actor.GetString()!.StartsWith("operator:it-", StringComparison.Ordinal)
+        );
+        Assert.DoesNotMatch(
+            $"{Tenant.Officer.Name}|{Tenant.Member.Name}|consultation",
+            string.Concat(entries.SelectMany(static it => it.EnumerateObject()).Select(static it => $"{it.Value}"))
+        );
+        Assert.False(
+            (await auditor.PostAsync("/api/admin/audit/verify"))
+                .Expect(HttpStatusCode.OK)
+                .Json.TryGetProperty("break", out _)
+        );
     }
 
     private static void AssertWhole(string[] lines, long head)
     {
         var entries = lines.Select(static line => JsonDocument.Parse(line).RootElement).ToList();
-        Assert.Equal(Enumerable.Range(1, (int)head), entries.Select(static it => it.GetProperty("position").GetInt32()));
-        Assert.Contains(entries, static it => it.EnumerateObject().Select(static field => field.Name).SequenceEqual(["position", "hash"]));
+        Assert.Equal(
+            Enumerable.Range(1, (int)head),
+            entries.Select(static it => it.GetProperty("position").GetInt32())
+        );
+        Assert.Contains(entries, static it =>
+            it.EnumerateObject().Select(static field => field.Name).SequenceEqual(["position", "hash"])
+        );
         Assert.All(lines, static line => Assert.DoesNotMatch("consultation|dues", line));
     }
 
     private AuditExport Export(AuditOptions options) =>
-        new(hub.Services.GetRequiredService<HubDatabase>(), hub.Services.GetRequiredService<AuditTrail>(), Options.Create(options), hub.Services.GetRequiredService<RestoreHold>(), hub.Clock);
+        new(
+            hub.Services.GetRequiredService<HubDatabase>(),
+            hub.Services.GetRequiredService<AuditTrail>(),
+            Options.Create(options),
+            hub.Services.GetRequiredService<RestoreHold>(),
+            hub.Clock
+        );
 
-    private async Task RecordAsync(params string[] actions) => Assert.Equal(Commit.Done, await hub.Services.GetRequiredService<IJournal>().AppendAsync(
-        new AuditFacts([.. actions.Select(action => new AuditFact(hub.Clock.GetUtcNow(), Tenant.Officer.Id, action, Tenant.Member.Id, ""))])));
+    private async Task RecordAsync(params string[] actions) =>
+        Assert.Equal(
+            Commit.Done,
+            await hub
+                .Services.GetRequiredService<IJournal>()
+                .AppendAsync(
+                    new AuditFacts([
+                        .. actions.Select(action => new AuditFact(
+                            hub.Clock.GetUtcNow(),
+                            Tenant.Officer.Id,
+                            action,
+                            Tenant.Member.Id,
+                            ""
+                        )),
+                    ])
+                )
+        );
 }

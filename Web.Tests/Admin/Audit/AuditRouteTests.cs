@@ -62,8 +62,11 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public void The_list_of_looks_names_routes_that_are_there()
     {
-        var routes = hub.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            .Select(static endpoint => "/" + endpoint.RoutePattern.RawText!.Trim('/')).ToHashSet();
+        var routes = hub
+            .Services.GetRequiredService<EndpointDataSource>()
+            .Endpoints.OfType<RouteEndpoint>()
+            .Select(static endpoint => "/" + endpoint.RoutePattern.RawText!.Trim('/'))
+            .ToHashSet();
         Assert.All(Looks.Keys, route => Assert.Contains(route, routes));
     }
 
@@ -75,14 +78,24 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         (await officer.GetAsync($"/api/gatherings/{scene.Gathering}/roster")).Expect(HttpStatusCode.OK);
 
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
-        var page = (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind=roster")).Expect(HttpStatusCode.OK).Json;
+        var page = (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind=roster"))
+            .Expect(HttpStatusCode.OK)
+            .Json;
         var entry = page.GetProperty("entries")[0];
         Assert.Equal(
             ("roster.look", Tenant.Officer.Name, "矩阵", Tenant.BranchName),
-            (entry.GetProperty("action").GetString(), entry.GetProperty("actor").GetString(), entry.GetProperty("subject").GetString(), entry.GetProperty("place").GetString()));
+            (
+                entry.GetProperty("action").GetString(),
+                entry.GetProperty("actor").GetString(),
+                entry.GetProperty("subject").GetString(),
+                entry.GetProperty("place").GetString()
+            )
+        );
         var exact = (await above.GetAsync("/api/audit?kind=roster.loo")).Json.GetProperty("entries");
         Assert.Equal(0, exact.GetArrayLength());
-        var late = (await above.GetAsync($"/api/audit?from={hub.Clock.GetUtcNow().AddDays(1).ToUnixTimeMilliseconds()}")).Json.GetProperty("entries");
+        var late = (
+            await above.GetAsync($"/api/audit?from={hub.Clock.GetUtcNow().AddDays(1).ToUnixTimeMilliseconds()}")
+        ).Json.GetProperty("entries");
         Assert.Equal(0, late.GetArrayLength());
 
         using var elsewhere = await hub.SignInAsync(Tenant.OfficerElsewhere);
@@ -97,11 +110,19 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         var journal = hub.Services.GetRequiredService<IJournal>();
         var detail = $"{Tenant.Root} {Tenant.Member.Id} {Tenant.OfficerElsewhere.Id}";
-        var fact = new AuditFact(hub.Clock.GetUtcNow(), Tenant.Officer.Id, OfficeActions.Appoint, Tenant.Member.Id, detail);
+        var fact = new AuditFact(
+            hub.Clock.GetUtcNow(),
+            Tenant.Officer.Id,
+            OfficeActions.Appoint,
+            Tenant.Member.Id,
+            detail
+        );
         Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts([fact])));
 
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
-        var names = (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind=office")).Expect(HttpStatusCode.OK).Json.GetProperty("names");
+        var names = (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind=office"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("names");
         Assert.Equal(Tenant.Member.Name, names.GetProperty(Tenant.Member.Id).GetString());
         Assert.True(names.TryGetProperty(Tenant.Root, out _));
         Assert.False(names.TryGetProperty(Tenant.OfficerElsewhere.Id, out _));
@@ -130,18 +151,29 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         }
 
         var moments = new List<long>();
-        for (var query = "/api/audit?kind=correction.look"; query is not null;)
+        for (var query = "/api/audit?kind=correction.look"; query is not null; )
         {
             var page = (await above.GetAsync(query)).Expect(HttpStatusCode.OK).Json;
-            moments.AddRange(page.GetProperty("entries").EnumerateArray().Select(static entry => entry.GetProperty("at").GetInt64()));
-            query = page.TryGetProperty("next", out var next) ? $"/api/audit?kind=correction.look&before={next.GetString()}" : null;
+            moments.AddRange(
+                page.GetProperty("entries").EnumerateArray().Select(static entry => entry.GetProperty("at").GetInt64())
+            );
+            query = page.TryGetProperty("next", out var next)
+                ? $"/api/audit?kind=correction.look&before={next.GetString()}"
+                : null;
         }
 
         Assert.True(moments.Count >= 55);
-        Assert.Equal(await hub.Services.GetRequiredService<Storage.HubDatabase>().Query<long>($"""
-            select a.at from audit a join node p on p.id = a.place join node top on top.id = {Tenant.Root}
-            where a.action = 'correction.look' and substr(p.path, 1, length(top.path)) = top.path order by a.id desc
-            """), moments);
+        Assert.Equal(
+            await hub
+                .Services.GetRequiredService<Storage.HubDatabase>()
+                .Query<long>(
+                    $"""
+                    select a.at from audit a join node p on p.id = a.place join node top on top.id = {Tenant.Root}
+                    where a.action = 'correction.look' and substr(p.path, 1, length(top.path)) = top.path order by a.id desc
+                    """
+                ),
+            moments
+        );
     }
 
     [Fact]
@@ -151,7 +183,13 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
 
         var entry = (await above.GetAsync("/api/audit")).Expect(HttpStatusCode.OK).Json.GetProperty("entries")[0];
 
-        Assert.Equal(["at"], entry.EnumerateObject().Where(static it => it.Value.ValueKind == System.Text.Json.JsonValueKind.Number).Select(static it => it.Name));
+        Assert.Equal(
+            ["at"],
+            entry
+                .EnumerateObject()
+                .Where(static it => it.Value.ValueKind == System.Text.Json.JsonValueKind.Number)
+                .Select(static it => it.Name)
+        );
         (await above.GetAsync("/api/audit?before=two")).Expect(HttpStatusCode.BadRequest);
     }
 
@@ -171,7 +209,10 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         }
 
         async Task<int> CountAsync(long before) =>
-            (await reader.GetAsync($"/api/audit?before={before}")).Expect(HttpStatusCode.OK).Json.GetProperty("entries").GetArrayLength();
+            (await reader.GetAsync($"/api/audit?before={before}"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("entries")
+                .GetArrayLength();
     }
 
     [Fact]
@@ -190,9 +231,17 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         {
             using var caller = await hub.SignInAsync(person);
             var looks = (await caller.GetAsync("/api/me/looks")).Expect(HttpStatusCode.OK).Json.GetProperty("looks");
-            return [.. looks.EnumerateArray().Select(static look => look.GetProperty("action").GetString()!).Distinct().Order()];
+            return
+            [
+                .. looks
+                    .EnumerateArray()
+                    .Select(static look => look.GetProperty("action").GetString()!)
+                    .Distinct()
+                    .Order(),
+            ];
         }
     }
 
-    private async Task<int> CountAsync(string action) => (await Audit.HoldingAsync(hub, action)).Count(entry => entry.Action == action);
+    private async Task<int> CountAsync(string action) =>
+        (await Audit.HoldingAsync(hub, action)).Count(entry => entry.Action == action);
 }

@@ -37,7 +37,11 @@ public sealed class MetricBoardTests : IDisposable
 
         var text = Own();
 
-        Assert.Contains("# HELP hub_test_things_bytes_total Things \\\\ counted\n# TYPE hub_test_things_bytes_total counter\nhub_test_things_bytes_total 2\nhub_test_things_bytes_total{kind=\"a\\\"b\"} 3\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "# HELP hub_test_things_bytes_total Things \\\\ counted\n# TYPE hub_test_things_bytes_total counter\nhub_test_things_bytes_total 2\nhub_test_things_bytes_total{kind=\"a\\\"b\"} 3\n",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("# TYPE hub_test_inside gauge\nhub_test_inside 3\n", text, StringComparison.Ordinal);
         Assert.Contains("hub_test_level 0.5\n", text, StringComparison.Ordinal);
     }
@@ -85,7 +89,10 @@ public sealed class MetricBoardTests : IDisposable
     [Fact]
     public void Recording_allocates_nothing()
     {
-        var (counter, histogram) = (_meter.CreateCounter<long>("hub.test.hot"), _meter.CreateHistogram<double>("hub.test.hot.took", "ms"));
+        var (counter, histogram) = (
+            _meter.CreateCounter<long>("hub.test.hot"),
+            _meter.CreateHistogram<double>("hub.test.hot.took", "ms")
+        );
         void Record()
         {
             counter.Add(1);
@@ -102,5 +109,6 @@ public sealed class MetricBoardTests : IDisposable
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
     }
 
-    private string Own() => PrometheusText.Write(_board.Read().Where(static r => r.Name.StartsWith("hub.test", StringComparison.Ordinal)));
+    private string Own() =>
+        PrometheusText.Write(_board.Read().Where(static r => r.Name.StartsWith("hub.test", StringComparison.Ordinal)));
 }

@@ -43,7 +43,16 @@ public sealed class OperateTests(HubServer server)
         var text = await server.FiguresAsync();
 
         Assert.Contains("hub_live_posts_total", text, StringComparison.Ordinal);
-        foreach (var secret in new[] { "一句不该出现的话", Tenant.Member.Name, Tenant.Member.Number, Tenant.Member.Id, gathering })
+        foreach (
+            var secret in new[]
+            {
+                "一句不该出现的话",
+                Tenant.Member.Name,
+                Tenant.Member.Number,
+                Tenant.Member.Id,
+                gathering,
+            }
+        )
         {
             Assert.DoesNotContain(secret, text, StringComparison.Ordinal);
         }
@@ -80,7 +89,9 @@ public sealed class OperateTests(HubServer server)
         var sample = view.GetProperty("samples").EnumerateArray().Last();
         Assert.True(sample.GetProperty("connections").GetInt32() >= 1);
         Assert.True(sample.GetProperty("memoryMb").GetInt32() > 10);
-        var room = Assert.Single(view.GetProperty("gatherings").EnumerateArray(), g => g.GetProperty("id").GetString() == gathering);
+        var room = Assert.Single(view.GetProperty("gatherings").EnumerateArray(), g =>
+            g.GetProperty("id").GetString() == gathering
+        );
         Assert.Equal(1, room.GetProperty("connections").GetInt32());
         Assert.True(room.GetProperty("head").GetInt64() >= 1);
 
@@ -105,8 +116,13 @@ public sealed class OperateTests(HubServer server)
     private async Task<Dictionary<string, double>> FiguresAsync()
     {
         var text = await server.FiguresAsync();
-        return text.Split('\n').Where(static line => line.Length > 0 && line[0] != '#')
+        return text.Split('\n')
+            .Where(static line => line.Length > 0 && line[0] != '#')
             .Select(static line => (Name: line[..line.LastIndexOf(' ')], Value: line[(line.LastIndexOf(' ') + 1)..]))
-            .ToDictionary(static l => l.Name, static l => double.Parse(l.Value, System.Globalization.CultureInfo.InvariantCulture), StringComparer.Ordinal);
+            .ToDictionary(
+                static l => l.Name,
+                static l => double.Parse(l.Value, System.Globalization.CultureInfo.InvariantCulture),
+                StringComparer.Ordinal
+            );
     }
 }

@@ -25,21 +25,29 @@ public sealed class OtlpTests
             ["OTEL_METRIC_EXPORT_INTERVAL"] = "300",
             ["OTEL_BSP_SCHEDULE_DELAY"] = "300",
         };
-        await using (var hub = await ServerProcess.StartAsync(Repository.Hub, ["run", "--port", "0", "--data", folder], settings))
+        await using (
+            var hub = await ServerProcess.StartAsync(Repository.Hub, ["run", "--port", "0", "--data", folder], settings)
+        )
         {
             using var http = new HttpClient();
             using var ask = new HttpRequestMessage(HttpMethod.Post, $"{hub.Url}/api/box/units")
             {
-                Content = HubCaller.Json("""{"word":"人事"}"""), Headers = { { OwnOrigin.Header, "1" }, { "traceparent", Parent("reporter-trace-1") } },
+                Content = HubCaller.Json("""{"word":"人事"}"""),
+                Headers = { { OwnOrigin.Header, "1" }, { "traceparent", Parent("reporter-trace-1") } },
             };
             (await http.SendAsync(ask)).EnsureSuccessStatusCode();
             http.DefaultRequestHeaders.Add("traceparent", Parent("ordinary-trace-2"));
             await http.GetStringAsync($"{hub.Url}/health/ready");
             var told = new Dictionary<string, string>(StringComparer.Ordinal);
-            bool Holds(string path, string name) => told.GetValueOrDefault(path, "").Contains(name, StringComparison.Ordinal);
+            bool Holds(string path, string name) =>
+                told.GetValueOrDefault(path, "").Contains(name, StringComparison.Ordinal);
             using var patience = new CancellationTokenSource(Patience);
             // Names are written as they are in the binary form.
-            while (!Holds("/v1/metrics", "dotnet.gc") || !Holds("/v1/traces", "Microsoft.AspNetCore") || !Holds("/v1/traces", "ordinary-trace-2"))
+            while (
+                !Holds("/v1/metrics", "dotnet.gc")
+                || !Holds("/v1/traces", "Microsoft.AspNetCore")
+                || !Holds("/v1/traces", "ordinary-trace-2")
+            )
             {
                 var context = await collector.GetContextAsync().WaitAsync(patience.Token);
                 using var body = new MemoryStream();
@@ -51,12 +59,15 @@ public sealed class OtlpTests
 
             Assert.All(told.Values, static text => Assert.Contains("service.name", text, StringComparison.Ordinal));
             // The reporter came first, so their request would be here by now.
-            Assert.All(told.Values, static text => Assert.DoesNotMatch(@"reporter-trace-1|/box|kestrel\.connection\.duration", text));
+            Assert.All(told.Values, static text =>
+                Assert.DoesNotMatch(@"reporter-trace-1|/box|kestrel\.connection\.duration", text)
+            );
         }
 
         Directory.Delete(folder, recursive: true);
     }
 
     /// <summary>The header of a sampled trace whose id reads as these 16 letters.</summary>
-    private static string Parent(string id) => $"00-{Convert.ToHexStringLower(Encoding.ASCII.GetBytes(id))}-00f067aa0ba902b7-01";
+    private static string Parent(string id) =>
+        $"00-{Convert.ToHexStringLower(Encoding.ASCII.GetBytes(id))}-00f067aa0ba902b7-01";
 }

@@ -9,7 +9,10 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Admin;
 
-/// <summary>Operators have accounts of their own, with two factors, and can shut a member's account without learning whose it is.</summary>
+/// <summary>
+/// Operators have accounts of their own, with two factors, and can shut a member's account without learning whose it
+/// is.
+/// </summary>
 [Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class OperatorTests(HubServer hub) : IDisposable
@@ -37,7 +40,10 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
 
         Assert.Equal(_name, (await _caller.GetAsync("/api/admin/me")).Json.GetProperty("name").GetString());
         hub.Clock.Advance(Step);
-        (await SignInAsync(first, Code(), "another long password 99")).Expect(HttpStatusCode.Unauthorized, "operator.wrong");
+        (await SignInAsync(first, Code(), "another long password 99")).Expect(
+            HttpStatusCode.Unauthorized,
+            "operator.wrong"
+        );
         (await KeyAsync(first)).Expect(HttpStatusCode.Unauthorized, "operator.first-code");
         (await KeyAsync(Operators.Password)).Expect(HttpStatusCode.Unauthorized, "operator.first-code");
     }
@@ -127,7 +133,11 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
 
         Assert.Null(await Accounts.Separate(on: true));
 
-        Refusal?[] refusals = [await Accounts.SetDuties("甲甲", [Duty.System, Duty.Audit]), await Accounts.Add("丁丁", [Duty.System, Duty.Audit], "")];
+        Refusal?[] refusals =
+        [
+            await Accounts.SetDuties("甲甲", [Duty.System, Duty.Audit]),
+            await Accounts.Add("丁丁", [Duty.System, Duty.Audit], ""),
+        ];
         Assert.Null(await Accounts.Separate(on: false));
         Assert.All(refusals, static it => Assert.Equal(OperatorRefusals.Three, it));
     }
@@ -139,9 +149,14 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
         using var member = await hub.SignInAsync(person);
         using var security = await hub.OperatorAsync(Duty.Security);
         Assert.Equal("""{"sessions":1}""", (await TakeAsync("look")).Text);
-        (await security.PostAsync("/api/admin/accounts", $$"""{"number":"{{person.Number[..18]}}","step":"look"}""")).Expect(HttpStatusCode.BadRequest);
+        (
+            await security.PostAsync("/api/admin/accounts", $$"""{"number":"{{person.Number[..18]}}","step":"look"}""")
+        ).Expect(HttpStatusCode.BadRequest);
 
-        Assert.Equal(["lockedAt", "sessions"], (await TakeAsync("lock")).Json.EnumerateObject().Select(static it => it.Name).Order());
+        Assert.Equal(
+            ["lockedAt", "sessions"],
+            (await TakeAsync("lock")).Json.EnumerateObject().Select(static it => it.Name).Order()
+        );
 
         (await member.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
         (await TryAsync("a wrong password")).Expect(HttpStatusCode.Unauthorized, "sign-in.wrong");
@@ -152,29 +167,45 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
         (await member.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
         Assert.Equal(
             ["account.look", "account.lock", "account.unlock", "account.end-sessions"],
-            (await Audit.OfAsync(hub, person.Id)).Where(static it => it.Item1.StartsWith("op-", StringComparison.Ordinal)).Select(static it => it.Item2));
+            (await Audit.OfAsync(hub, person.Id))
+                .Where(static it => it.Item1.StartsWith("op-", StringComparison.Ordinal))
+                .Select(static it => it.Item2)
+        );
 
         async Task<Reply> TakeAsync(string step) =>
-            (await security.PostAsync("/api/admin/accounts", $$"""{"number":"{{person.Number}}","step":"{{step}}"}""")).Expect(HttpStatusCode.OK);
-        Task<Reply> TryAsync(string password) => member.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{password}}"}""");
+            (
+                await security.PostAsync(
+                    "/api/admin/accounts",
+                    $$"""{"number":"{{person.Number}}","step":"{{step}}"}"""
+                )
+            ).Expect(HttpStatusCode.OK);
+        Task<Reply> TryAsync(string password) =>
+            member.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{password}}"}""");
     }
 
     [Theory]
     [InlineData("add", "wang", "--duty", "7")]
     [InlineData("duties", "wang", "7")]
-    public void A_duty_on_the_command_line_is_one_of_the_three(params string[] words) => Assert.NotEmpty(Silo.Commands.OperatorCommand.Create().Parse(words).Errors);
+    public void A_duty_on_the_command_line_is_one_of_the_three(params string[] words) =>
+        Assert.NotEmpty(Silo.Commands.OperatorCommand.Create().Parse(words).Errors);
 
     [Theory]
     [InlineData(85, 0)]
     [InlineData(86, 1)]
-    public void A_disk_that_is_over_85_percent_full_is_a_trouble(int percent, int troubles) => Assert.Equal(troubles, DiskWatch.Of(percent, 100 - percent).Count());
+    public void A_disk_that_is_over_85_percent_full_is_a_trouble(int percent, int troubles) =>
+        Assert.Equal(troubles, DiskWatch.Of(percent, 100 - percent).Count());
 
     [Fact]
     public void An_authenticator_code_is_that_of_RFC_6238_and_counts_one_step_either_way()
     {
         const string Secret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
         var at = DateTimeOffset.FromUnixTimeSeconds(1_111_111_109);
-        Assert.Equal([false, true, true, true, false], Enumerable.Range(-2, 5).Select(steps => Authenticator.StepOf(Secret, "０８１ 804", at + (steps * Step)) is not null));
+        Assert.Equal(
+            [false, true, true, true, false],
+            Enumerable
+                .Range(-2, 5)
+                .Select(steps => Authenticator.StepOf(Secret, "０８１ 804", at + (steps * Step)) is not null)
+        );
         Assert.Null(Authenticator.StepOf("", "081804", at));
     }
 
@@ -188,10 +219,23 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
         return first;
     }
 
-    private async Task BeginAsync() => (await SignInAsync(await AddAsync(), Code(), Operators.Password)).Expect(HttpStatusCode.OK);
+    private async Task BeginAsync() =>
+        (await SignInAsync(await AddAsync(), Code(), Operators.Password)).Expect(HttpStatusCode.OK);
 
-    private Task<Reply> KeyAsync(string password) => _caller.PostAsync("/api/admin/key", JsonSerializer.Serialize(new { name = _name, password }));
+    private Task<Reply> KeyAsync(string password) =>
+        _caller.PostAsync("/api/admin/key", JsonSerializer.Serialize(new { name = _name, password }));
 
     private Task<Reply> SignInAsync(string password, string code, string? next = null) =>
-        _caller.PostAsync("/api/admin/sign-in", JsonSerializer.Serialize(new { name = _name, password, code, next }));
+        _caller.PostAsync(
+            "/api/admin/sign-in",
+            JsonSerializer.Serialize(
+                new
+                {
+                    name = _name,
+                    password,
+                    code,
+                    next,
+                }
+            )
+        );
 }

@@ -21,9 +21,14 @@ public sealed class CaseTests(HubServer hub)
         using var secretary = await hub.CallAsync(Tenant.Officer);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
 
-        var id = (await member.PostAsync("/api/appeals", $$"""
-            {"requestId":"{{Moves.Request()}}","typed":{"kind":"sanction","body":"{{Tenant.Branch}}","day":"2020-01-01"},"subject":"对警告不服","text":"那天我在出差"}
-            """)).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString()!;
+        var id = (
+            await member.PostAsync(
+                "/api/appeals",
+                $$"""
+                {"requestId":"{{Moves.Request()}}","typed":{"kind":"sanction","body":"{{Tenant.Branch}}","day":"2020-01-01"},"subject":"对警告不服","text":"那天我在出差"}
+                """
+            )
+        ).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString()!;
         (await above.GetAsync($"/api/cases/{id}")).Expect(HttpStatusCode.OK);
 
         Assert.Contains(id, (await above.GetAsync("/api/audit?kind=case")).Text, StringComparison.Ordinal);
@@ -31,39 +36,71 @@ public sealed class CaseTests(HubServer hub)
         Assert.Contains(CaseActions.Look, (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
         foreach (var path in new[] { "/api/audit", "/api/cases", "/api/me/cases", "/api/desk", "/api/me/looks" })
         {
-            Assert.DoesNotContain(id, (await secretary.GetAsync(path)).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                id,
+                (await secretary.GetAsync(path)).Expect(HttpStatusCode.OK).Text,
+                StringComparison.Ordinal
+            );
         }
 
-        Assert.Equal((await secretary.GetAsync("/api/cases/cs-unknown")).Text, (await secretary.GetAsync($"/api/cases/{id}")).Expect(HttpStatusCode.NotFound).Text);
+        Assert.Equal(
+            (await secretary.GetAsync("/api/cases/cs-unknown")).Text,
+            (await secretary.GetAsync($"/api/cases/{id}")).Expect(HttpStatusCode.NotFound).Text
+        );
     }
 
     [Fact]
     public async Task A_code_opens_its_case_however_it_is_typed()
     {
-        var party = new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCodes.SecretOf("7KQ2M-0TX9Z-DA4RV-B1234") };
+        var party = new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生")
+        {
+            Secret = CaseCodes.SecretOf("7KQ2M-0TX9Z-DA4RV-B1234"),
+        };
         var filing = new NewCase(CaseKind.Appeal, Tenant.Elsewhere, Limit.WorkingDays(3), "装修", "", party);
         var commands = hub.Services.GetRequiredService<CommandRunner>();
-        Assert.Null(await commands.Run(await hub.Services.GetRequiredService<CaseService>().File(CaseCaller.Hub, filing, hub.Clock.Now())));
+        Assert.Null(
+            await commands.Run(
+                await hub.Services.GetRequiredService<CaseService>().File(CaseCaller.Hub, filing, hub.Clock.Now())
+            )
+        );
         using var visitor = hub.Anonymous();
 
-        (await visitor.PostAsync("/api/case-code/steps", $$$"""
-            {"code":"7kq2m0tx9z da4rvb1234","step":{"requestId":"{{{Moves.Request()}}}","step":"write","text":"三层","readers":"all"}}
-            """)).Expect(HttpStatusCode.NoContent);
+        (
+            await visitor.PostAsync(
+                "/api/case-code/steps",
+                $$$"""
+                {"code":"7kq2m0tx9z da4rvb1234","step":{"requestId":"{{{Moves.Request()}}}","step":"write","text":"三层","readers":"all"}}
+                """
+            )
+        ).Expect(HttpStatusCode.NoContent);
 
-        var entries = (await visitor.PostAsync("/api/case-code", """{"code":"7KQ2M0TX9ZDA4RVB1234"}""")).Expect(HttpStatusCode.OK).Json.GetProperty("entries");
-        Assert.Equal(("陈先生", "三层"), (entries[1].GetProperty("author").GetString(), entries[1].GetProperty("text").GetString()));
+        var entries = (await visitor.PostAsync("/api/case-code", """{"code":"7KQ2M0TX9ZDA4RVB1234"}"""))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("entries");
+        Assert.Equal(
+            ("陈先生", "三层"),
+            (entries[1].GetProperty("author").GetString(), entries[1].GetProperty("text").GetString())
+        );
     }
 
     [Fact]
     public async Task A_page_that_is_open_by_a_code_may_ask_on_while_guessing_is_held_to_30_a_minute()
     {
-        var party = new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCodes.SecretOf("7KQ2M-0TX9Z-DA4RV-B5678") };
+        var party = new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生")
+        {
+            Secret = CaseCodes.SecretOf("7KQ2M-0TX9Z-DA4RV-B5678"),
+        };
         var filing = new NewCase(CaseKind.Appeal, Tenant.Elsewhere, Limit.WorkingDays(3), "装修", "", party);
-        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(await hub.Services.GetRequiredService<CaseService>().File(CaseCaller.Hub, filing, hub.Clock.Now())));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<CommandRunner>()
+                .Run(await hub.Services.GetRequiredService<CaseService>().File(CaseCaller.Hub, filing, hub.Clock.Now()))
+        );
         using var throttle = new DeclarationThrottle(new WebSettings());
         using var tries = new CodeTries(throttle);
         var (context, cases) = (new DefaultHttpContext(), hub.Services.GetRequiredService<CaseService>());
-        Task<(CodeHolder? Found, Refused? Wait)> TryAsync(string end) => tries.Open(context, $"7KQ2M-0TX9Z-DA4RV-B{end}", code => cases.ByCode(code));
+        Task<(CodeHolder? Found, Refused? Wait)> TryAsync(string end) =>
+            tries.Open(context, $"7KQ2M-0TX9Z-DA4RV-B{end}", code => cases.ByCode(code));
 
         Assert.NotNull((await TryAsync("5678")).Found);
         for (var guess = 1; guess < 30; guess++)

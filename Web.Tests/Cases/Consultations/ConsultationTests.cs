@@ -20,13 +20,23 @@ public sealed class ConsultationTests(TalkativeHub hub)
         await using var above = await RoomClient.ConnectAsync(hub, Tenant.OfficerAbove);
         var id = await hub.AskAsync();
         var asked = await PushAsync(desk, id, 2);
-        Assert.Equal(("officer", "waiting"), (asked.GetProperty("consultation").GetProperty("as").GetString(), asked.GetProperty("consultation").GetProperty("state").GetString()));
+        Assert.Equal(
+            ("officer", "waiting"),
+            (
+                asked.GetProperty("consultation").GetProperty("as").GetString(),
+                asked.GetProperty("consultation").GetProperty("state").GetString()
+            )
+        );
         Assert.Equal("想问一下", asked.GetProperty("entries")[1].GetProperty("text").GetString());
         await PushAsync(colleague, id, 2);
 
         using var officer = await hub.SignInAsync(Tenant.Officer);
         (await officer.PostAsync($"/api/consultations/{id}/take")).Expect(HttpStatusCode.OK);
-        var ack = (await officer.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c-2","text":"每月交"}""")).Expect(HttpStatusCode.OK).Json;
+        var ack = (
+            await officer.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c-2","text":"每月交"}""")
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json;
         foreach (var device in new[] { phone, tablet })
         {
             var answered = await PushAsync(device, id, ack.GetProperty("seq").GetInt64());
@@ -52,7 +62,8 @@ public sealed class ConsultationTests(TalkativeHub hub)
         (await colleague.PostAsync($"/api/consultations/{id}/take")).Expect(HttpStatusCode.OK);
         Assert.Equal((his - 1, hers), (await CountAsync(officer), await CountAsync(colleague)));
 
-        static async Task<int> CountAsync(HubCaller caller) => await caller.WaitingAsync("consultation") is { } row ? row.GetProperty("count").GetInt32() : 0;
+        static async Task<int> CountAsync(HubCaller caller) =>
+            await caller.WaitingAsync("consultation") is { } row ? row.GetProperty("count").GetInt32() : 0;
     }
 
     [Fact]
@@ -61,18 +72,29 @@ public sealed class ConsultationTests(TalkativeHub hub)
         var id = await hub.AskAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        var held = (await member.GetAsync($"/api/consultations/{id}")).Expect(HttpStatusCode.OK).Json.GetProperty("consultation").GetProperty("head").GetInt64();
+        var held = (await member.GetAsync($"/api/consultations/{id}"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("consultation")
+            .GetProperty("head")
+            .GetInt64();
         await officer.PostAsync($"/api/consultations/{id}/take");
         await officer.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c-2","text":"离线时的答复"}""");
 
-        var listed = (await member.GetAsync("/api/consultations")).Json.GetProperty("consultations").EnumerateArray()
+        var listed = (await member.GetAsync("/api/consultations"))
+            .Json.GetProperty("consultations")
+            .EnumerateArray()
             .Single(c => c.GetProperty("id").GetString() == id);
         var log = (await member.GetAsync($"/api/consultations/{id}/log?after={held}")).Expect(HttpStatusCode.OK).Json;
 
         Assert.Equal(held + 2, listed.GetProperty("head").GetInt64());
         Assert.Equal(held, listed.GetProperty("read").GetInt64());
-        Assert.Equal(["taken", "message"], log.GetProperty("entries").EnumerateArray().Select(static e => e.GetProperty("k").GetString()));
-        var read = (await member.PostAsync($"/api/consultations/{id}/read", $$"""{"seq":{{held + 2}}}""")).Expect(HttpStatusCode.OK).Json;
+        Assert.Equal(
+            ["taken", "message"],
+            log.GetProperty("entries").EnumerateArray().Select(static e => e.GetProperty("k").GetString())
+        );
+        var read = (await member.PostAsync($"/api/consultations/{id}/read", $$"""{"seq":{{held + 2}}}"""))
+            .Expect(HttpStatusCode.OK)
+            .Json;
         Assert.Equal(held + 2, read.GetProperty("consultation").GetProperty("read").GetInt64());
         var seen = (await officer.GetAsync($"/api/consultations/{id}")).Json.GetProperty("consultation");
         Assert.Equal(held + 2, seen.GetProperty("otherRead").GetInt64());
@@ -86,15 +108,25 @@ public sealed class ConsultationTests(TalkativeHub hub)
         var bytes = Pictures.Png(40, 30);
         var upload = Pictures.Upload("", bytes);
         upload.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
-        var media = (await member.SendAsync(upload)).Expect(HttpStatusCode.Created).Json.GetProperty("media").GetString()!;
+        var media = (await member.SendAsync(upload))
+            .Expect(HttpStatusCode.Created)
+            .Json.GetProperty("media")
+            .GetString()!;
         var picture = $$$""","picture":{"media":"{{{media}}}","width":40,"height":30}""";
-        (await member.PostAsync("/api/consultations", Questions.Body(id, extra: picture))).Expect(HttpStatusCode.Created);
+        (await member.PostAsync("/api/consultations", Questions.Body(id, extra: picture))).Expect(
+            HttpStatusCode.Created
+        );
 
-        foreach (var (person, status) in new[]
-        {
-            (Tenant.OffRoster, HttpStatusCode.OK), (Tenant.OfficerElsewhere, HttpStatusCode.OK), (Tenant.Officer, HttpStatusCode.NotFound),
-            (Tenant.OfficerAbove, HttpStatusCode.NotFound), (Tenant.Member, HttpStatusCode.NotFound),
-        })
+        foreach (
+            var (person, status) in new[]
+            {
+                (Tenant.OffRoster, HttpStatusCode.OK),
+                (Tenant.OfficerElsewhere, HttpStatusCode.OK),
+                (Tenant.Officer, HttpStatusCode.NotFound),
+                (Tenant.OfficerAbove, HttpStatusCode.NotFound),
+                (Tenant.Member, HttpStatusCode.NotFound),
+            }
+        )
         {
             using var caller = await hub.SignInAsync(person);
             (await caller.GetAsync($"/api/media/{media}")).Expect(status);
@@ -106,8 +138,12 @@ public sealed class ConsultationTests(TalkativeHub hub)
         push.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
         (await stranger.SendAsync(push)).Expect(HttpStatusCode.NotFound);
         var own = await hub.AskAsync();
-        (await stranger.PostAsync($"/api/consultations/{own}/messages", $$"""{"clientId":"c-5","text":""{{picture}}}"""))
-            .Expect(HttpStatusCode.BadRequest, "post.picture");
+        (
+            await stranger.PostAsync(
+                $"/api/consultations/{own}/messages",
+                $$"""{"clientId":"c-5","text":""{{picture}}}"""
+            )
+        ).Expect(HttpStatusCode.BadRequest, "post.picture");
     }
 
     [Fact]
@@ -117,7 +153,9 @@ public sealed class ConsultationTests(TalkativeHub hub)
         var id = Questions.NewId();
         using var member = await hub.SignInAsync(Tenant.NonRegistered);
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        (await member.PostAsync("/api/consultations", Questions.Body(id, Secret, Secret))).Expect(HttpStatusCode.Created);
+        (await member.PostAsync("/api/consultations", Questions.Body(id, Secret, Secret))).Expect(
+            HttpStatusCode.Created
+        );
         await officer.PostAsync($"/api/consultations/{id}/take");
         await officer.PostAsync($"/api/consultations/{id}/messages", $$"""{"clientId":"c-2","text":"{{Secret}}"}""");
         await officer.PostAsync($"/api/consultations/{id}/hand-over", $$"""{"to":"{{Secret}}"}""");
@@ -136,7 +174,9 @@ public sealed class ConsultationTests(TalkativeHub hub)
     {
         using var member = await hub.SignInAsync(Tenant.Member);
         var own = await hub.AskAsync();
-        foreach (var (id, status) in new[] { (Questions.NewId(), HttpStatusCode.NotFound), (own, HttpStatusCode.Created) })
+        foreach (
+            var (id, status) in new[] { (Questions.NewId(), HttpStatusCode.NotFound), (own, HttpStatusCode.Created) }
+        )
         {
             var upload = Pictures.Upload("", Pictures.Png(40, 30));
             upload.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
@@ -150,13 +190,34 @@ public sealed class ConsultationTests(TalkativeHub hub)
         var id = await hub.AskAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        (await member.PostAsync("/api/consultations", Questions.Body("q-short"))).Expect(HttpStatusCode.BadRequest, "request.invalid");
-        (await member.PostAsync("/api/consultations", Questions.Body(Questions.NewId(), subject: " "))).Expect(HttpStatusCode.BadRequest, "consultation.subject");
-        (await member.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c 1","text":"x"}""")).Expect(HttpStatusCode.BadRequest, "post.client-id");
-        (await member.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c-8","text":" "}""")).Expect(HttpStatusCode.BadRequest, "post.empty");
-        (await member.PostAsync($"/api/consultations/{id}/rating")).Expect(HttpStatusCode.BadRequest, "request.invalid");
-        (await member.PostAsync($"/api/consultations/{id}/rating", """{"helped":true}""")).Expect(HttpStatusCode.Conflict, "consultation.open");
-        (await officer.PostAsync($"/api/consultations/{id}/hand-over")).Expect(HttpStatusCode.BadRequest, "consultation.officer");
+        (await member.PostAsync("/api/consultations", Questions.Body("q-short"))).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
+        (await member.PostAsync("/api/consultations", Questions.Body(Questions.NewId(), subject: " "))).Expect(
+            HttpStatusCode.BadRequest,
+            "consultation.subject"
+        );
+        (await member.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c 1","text":"x"}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "post.client-id"
+        );
+        (await member.PostAsync($"/api/consultations/{id}/messages", """{"clientId":"c-8","text":" "}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "post.empty"
+        );
+        (await member.PostAsync($"/api/consultations/{id}/rating")).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
+        (await member.PostAsync($"/api/consultations/{id}/rating", """{"helped":true}""")).Expect(
+            HttpStatusCode.Conflict,
+            "consultation.open"
+        );
+        (await officer.PostAsync($"/api/consultations/{id}/hand-over")).Expect(
+            HttpStatusCode.BadRequest,
+            "consultation.officer"
+        );
         (await member.GetAsync($"/api/consultations/{id}/log?count=501")).Expect(HttpStatusCode.BadRequest);
         (await member.GetAsync($"/api/consultations/{Questions.NewId()}")).Expect(HttpStatusCode.NotFound);
     }

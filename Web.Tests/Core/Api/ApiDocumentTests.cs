@@ -16,7 +16,9 @@ public sealed class ApiDocumentTests(HubServer hub)
     [Fact]
     public async Task The_client_knows_the_API_as_it_is()
     {
-        var document = await hub.Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
+        var document = await hub
+            .Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1")
+            .GetOpenApiDocumentAsync();
         var told = await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1) + "\n";
         if (Environment.GetEnvironmentVariable("HUB_WRITE_GOLDEN") == "1")
         {
@@ -30,7 +32,10 @@ public sealed class ApiDocumentTests(HubServer hub)
     public async Task The_hub_serves_the_document_that_the_client_knows()
     {
         using var caller = await hub.CallAsync(Tenant.Member);
-        Assert.Equal(await File.ReadAllTextAsync(Known()), (await caller.GetAsync("/api/openapi.json")).Expect(HttpStatusCode.OK).Text);
+        Assert.Equal(
+            await File.ReadAllTextAsync(Known()),
+            (await caller.GetAsync("/api/openapi.json")).Expect(HttpStatusCode.OK).Text
+        );
     }
 
     [Fact]
@@ -41,8 +46,14 @@ public sealed class ApiDocumentTests(HubServer hub)
             from path in paths
             from operation in path.Value!.AsObject()
             let answers = operation.Value!["responses"]!.AsObject().Where(static it => it.Key[0] is '2' or '3').ToList()
-            where answers.Count == 0 || answers.Exists(static it => it.Key is "200" or "201" && it.Value!["content"]?.AsObject().All(static type => type.Value!["schema"] is not null) != true)
-            select $"{operation.Key} {path.Key}");
+            where
+                answers.Count == 0
+                || answers.Exists(static it =>
+                    it.Key is "200" or "201"
+                    && it.Value!["content"]?.AsObject().All(static type => type.Value!["schema"] is not null) != true
+                )
+            select $"{operation.Key} {path.Key}"
+        );
     }
 
     /// <summary>A new route needs a heading in the routes.md beside it.</summary>

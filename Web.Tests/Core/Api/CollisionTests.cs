@@ -28,9 +28,8 @@ public sealed class CollisionTests
         Assert.InRange(_tries, 3, 20);
     }
 
-    private ValueTask<object?> DecideAsync(Func<IResult> decide) => Answers.UntilDecided(
-        EndpointFilterInvocationContext.Create(new DefaultHttpContext()),
-        _ =>
+    private ValueTask<object?> DecideAsync(Func<IResult> decide) =>
+        Answers.UntilDecided(EndpointFilterInvocationContext.Create(new DefaultHttpContext()), _ =>
         {
             _tries++;
             return ValueTask.FromResult<object?>(decide());

@@ -19,7 +19,10 @@ public sealed class CompressionTests(HubServer server)
 
         Assert.Equal(encoding, reply.Header("Content-Encoding"));
         using Stream packed = new MemoryStream(reply.Bytes);
-        await using Stream open = encoding == "br" ? new BrotliStream(packed, CompressionMode.Decompress) : new GZipStream(packed, CompressionMode.Decompress);
+        await using Stream open =
+            encoding == "br"
+                ? new BrotliStream(packed, CompressionMode.Decompress)
+                : new GZipStream(packed, CompressionMode.Decompress);
         Assert.Contains("支部", await new StreamReader(open, Encoding.UTF8).ReadToEndAsync(), StringComparison.Ordinal);
     }
 

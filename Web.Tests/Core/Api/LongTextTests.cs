@@ -4,7 +4,10 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Core;
 
-/// <summary>A text that is too long is refused by the rule of its field, which says how long it may be: never cut, never stored as nothing.</summary>
+/// <summary>
+/// A text that is too long is refused by the rule of its field, which says how long it may be: never cut, never stored
+/// as nothing.
+/// </summary>
 [Collection(GatheringsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class LongTextTests(HubServer hub)
@@ -16,14 +19,41 @@ public sealed class LongTextTests(HubServer hub)
     {
         var text = new string('长', length);
         using var member = await hub.SignInAsync(Tenant.Member);
-        await RefusedAsync("/api/transfers", "transfer.text", "200", $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId()}}","target":"{{Tenant.Elsewhere}}","reason":"work","note":"{{text}}"}""");
-        await RefusedAsync("/api/consultations", "consultation.subject", "100", $$"""{"id":"{{Moves.NewId("q-")}}","topic":"dues","subject":"{{text}}","clientId":"c-1","text":"问"}""");
-        await RefusedAsync("/api/consultations", "post.too-long", "2000", $$"""{"id":"{{Moves.NewId("q-")}}","topic":"dues","subject":"问","clientId":"c-1","text":"{{text}}"}""");
+        await RefusedAsync(
+            "/api/transfers",
+            "transfer.text",
+            "200",
+            $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId()}}","target":"{{Tenant.Elsewhere}}","reason":"work","note":"{{text}}"}"""
+        );
+        await RefusedAsync(
+            "/api/consultations",
+            "consultation.subject",
+            "100",
+            $$"""{"id":"{{Moves.NewId("q-")}}","topic":"dues","subject":"{{text}}","clientId":"c-1","text":"问"}"""
+        );
+        await RefusedAsync(
+            "/api/consultations",
+            "post.too-long",
+            "2000",
+            $$"""{"id":"{{Moves.NewId("q-")}}","topic":"dues","subject":"问","clientId":"c-1","text":"{{text}}"}"""
+        );
         var card = await hub.AskCardAsync();
-        await RefusedAsync($"/api/cards/{card}/end", "transfer.reason", "200", $$"""{"requestId":"{{Moves.Request()}}","why":"{{text}}"}""");
+        await RefusedAsync(
+            $"/api/cards/{card}/end",
+            "transfer.reason",
+            "200",
+            $$"""{"requestId":"{{Moves.Request()}}","why":"{{text}}"}"""
+        );
 
         async Task RefusedAsync(string path, string rule, string limit, string body) =>
-            Assert.Contains(limit, (await member.PostAsync(path, body)).Expect(HttpStatusCode.BadRequest, rule).Json.GetProperty("zh").GetString(), StringComparison.Ordinal);
+            Assert.Contains(
+                limit,
+                (await member.PostAsync(path, body))
+                    .Expect(HttpStatusCode.BadRequest, rule)
+                    .Json.GetProperty("zh")
+                    .GetString(),
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]

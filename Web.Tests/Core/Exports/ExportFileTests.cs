@@ -24,13 +24,17 @@ public sealed class ExportFileTests
 
         using var read = SpreadsheetDocument.Open(file, isEditable: false);
         Assert.Empty(new OpenXmlValidator().Validate(read).Select(static it => it.Description));
-        var sheet = read.WorkbookPart!.WorksheetParts.Select(static it => it.Worksheet).Single(static it => it.Descendants<Row>().Any());
+        var sheet = read.WorkbookPart!.WorksheetParts.Select(static it => it.Worksheet)
+            .Single(static it => it.Descendants<Row>().Any());
         var formats = read.WorkbookPart.WorkbookStylesPart!.Stylesheet.CellFormats!.Elements<CellFormat>().ToArray();
         var rows = sheet.Descendants<Row>().ToArray();
         Assert.Equal(603, rows.Length);
         Assert.Equal(
             [(10, 49u), (21, 49u), (10, 0u), (22, 49u)],
-            sheet.Descendants<Column>().Select(it => ((int)it.Width!.Value, formats[it.Style!.Value].NumberFormatId!.Value)));
+            sheet
+                .Descendants<Column>()
+                .Select(it => ((int)it.Width!.Value, formats[it.Style!.Value].NumberFormatId!.Value))
+        );
         Assert.Equal(["欧阳知秋 49", "1101082019070000017 49", "12345.50 2", " 49"], Shown(rows[2]));
         Assert.Equal(["=1+1 49", "000123 49", "3 1", " 49"], Shown(rows[^1]));
         Assert.True(formats[rows[^1].GetFirstChild<Cell>()!.StyleIndex!.Value].QuotePrefix!.Value);
@@ -51,6 +55,9 @@ public sealed class ExportFileTests
 
         await new Download(Results.Empty, "people-b-1.xlsx", organisation, "2026").ExecuteAsync(context);
 
-        Assert.Equal($"attachment; filename=people-b-1.xlsx; filename*=UTF-8''{encoded}", context.Response.Headers.ContentDisposition);
+        Assert.Equal(
+            $"attachment; filename=people-b-1.xlsx; filename*=UTF-8''{encoded}",
+            context.Response.Headers.ContentDisposition
+        );
     }
 }

@@ -46,9 +46,14 @@ public sealed class ProvinceImportTests(ITestOutputHelper output) : IDisposable
         using var error = new Staged(output);
         var watch = Stopwatch.StartNew();
         var result = await new RosterImport(
-            new ImportRequest(file, _folder["data"], connection, false, _folder["codes.csv"], 330100, false), error, error).RunAsync(default);
-        output.WriteLine($"{connection?[..8] ?? "SQLite"}: {new FileInfo(file).Length >> 20} MB of workbook in {watch.Elapsed.TotalSeconds:F1} s, "
-            + $"working set at its largest {Process.GetCurrentProcess().PeakWorkingSet64 >> 20} MB");
+            new ImportRequest(file, _folder["data"], connection, false, _folder["codes.csv"], 330100, false),
+            error,
+            error
+        ).RunAsync(default);
+        output.WriteLine(
+            $"{connection?[..8] ?? "SQLite"}: {new FileInfo(file).Length >> 20} MB of workbook in {watch.Elapsed.TotalSeconds:F1} s, "
+                + $"working set at its largest {Process.GetCurrentProcess().PeakWorkingSet64 >> 20} MB"
+        );
         Assert.Equal(ExitCode.Done, result);
         Assert.True(watch.Elapsed < Floor);
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(_folder["data"], connection));
@@ -69,18 +74,26 @@ public sealed class ProvinceImportTests(ITestOutputHelper output) : IDisposable
 
         for (var branch = 0; branch < Branches; branch++)
         {
-            book.Row([Branch(branch), "党支部", (330_100 + (branch % 100)).ToString(CultureInfo.InvariantCulture), branch % 7 == 0 ? City(branch % 99) : ""]);
+            book.Row([
+                Branch(branch),
+                "党支部",
+                (330_100 + (branch % 100)).ToString(CultureInfo.InvariantCulture),
+                branch % 7 == 0 ? City(branch % 99) : "",
+            ]);
         }
 
         book.Sheet("党员");
         book.Row(["组织路径", "姓名", "类别", "手机", "入党日期", "组织关系", "职务"]);
         for (var member = 0; member < Members; member++)
         {
-            book.Row(
-            [
-                Branch(member % Branches), "王" + (char)('一' + (member % 5_000)), member % 20 == 0 ? "预备党员" : "正式党员",
+            book.Row([
+                Branch(member % Branches),
+                "王" + (char)('一' + (member % 5_000)),
+                member % 20 == 0 ? "预备党员" : "正式党员",
                 (13_000_000_000 + member).ToString(CultureInfo.InvariantCulture),
-                $"{1980 + (member % 45)}-{1 + (member % 12):D2}-01", member % 3 == 0 ? "在册" : "非在册", member == 1 ? "书记" : "",
+                $"{1980 + (member % 45)}-{1 + (member % 12):D2}-01",
+                member % 3 == 0 ? "在册" : "非在册",
+                member == 1 ? "书记" : "",
             ]);
         }
     }
@@ -96,9 +109,13 @@ public sealed class ProvinceImportTests(ITestOutputHelper output) : IDisposable
 
         public override void WriteLine(string? value)
         {
-            if (value?.EndsWith("0 %", StringComparison.Ordinal) != true || value.EndsWith(" 10 %", StringComparison.Ordinal) || value.EndsWith("100 %", StringComparison.Ordinal))
+            if (
+                value?.EndsWith("0 %", StringComparison.Ordinal) != true
+                || value.EndsWith(" 10 %", StringComparison.Ordinal)
+                || value.EndsWith("100 %", StringComparison.Ordinal)
+            )
             {
-                output.WriteLine($"{_watch.Elapsed.TotalSeconds,6:F1} s  {value}");
+                output.WriteLine($"{_watch.Elapsed.TotalSeconds, 6:F1} s  {value}");
             }
         }
     }

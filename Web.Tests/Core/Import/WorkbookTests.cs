@@ -19,7 +19,10 @@ public sealed class WorkbookTests
             <row r="2"><c r="A2" t="s"><v>1</v></c><c r="C2" s="1"><v>42552</v></c><c r="D2"><v>1.3800000001E10</v></c></row>
             <row r="7"><c r="B7" t="inlineStr"><is><t>内联</t></is></c><c r="C7" t="str"><f>A1</f><v>算得</v></c><c r="D7"><v>1101082016070000041</v></c><c r="E7" t="b"><v>1</v></c></row>
             """;
-        using var stream = Workbook([sheet], ["<si><t>无</t></si><si><r><t>王</t></r><r><t>芳</t></r><rPh sb=\"0\" eb=\"1\"><t>wang</t></rPh></si>"]);
+        using var stream = Workbook(
+            [sheet],
+            ["<si><t>无</t></si><si><r><t>王</t></r><r><t>芳</t></r><rPh sb=\"0\" eb=\"1\"><t>wang</t></rPh></si>"]
+        );
         using var file = TableFile.Open(stream);
 
         var table = Assert.Single(file.Tables, static it => !it.IsHidden);
@@ -68,7 +71,10 @@ public sealed class WorkbookTests
 
         Assert.Empty(verdict.Problems);
         var nodes = verdict.Plan!.Nodes.ToDictionary(static node => node.Name);
-        Assert.Equal((NodeKind.Branch, "110108", nodes["互联网党委"].Id), (nodes["车库咖啡"].Kind, nodes["车库咖啡"].Region, nodes["车库咖啡"].Sector));
+        Assert.Equal(
+            (NodeKind.Branch, "110108", nodes["互联网党委"].Id),
+            (nodes["车库咖啡"].Kind, nodes["车库咖啡"].Region, nodes["车库咖啡"].Sector)
+        );
         Assert.Equal(nodes["车库咖啡"].Id, Assert.Single(verdict.Plan.Members).Node);
     }
 
@@ -90,8 +96,13 @@ public sealed class WorkbookTests
 
         Assert.Equal("\uFEFF87793000,4565236000\r\n", Encoding.UTF8.GetString(csv.ToArray()));
         using var zip = new ZipArchive(xlsx);
-        var cells = System.Xml.Linq.XDocument.Load(zip.Entries.Single(static it => it.Name == "sheet1.xml").Open()).Descendants($"{{{Main}}}c");
-        Assert.Equal([("n", "87793000"), ("n", "4565236000"), ("n", "1053516000000.01")], cells.Select(static it => (it.Attribute("t")!.Value, it.Value)));
+        var cells = System
+            .Xml.Linq.XDocument.Load(zip.Entries.Single(static it => it.Name == "sheet1.xml").Open())
+            .Descendants($"{{{Main}}}c");
+        Assert.Equal(
+            [("n", "87793000"), ("n", "4565236000"), ("n", "1053516000000.01")],
+            cells.Select(static it => (it.Attribute("t")!.Value, it.Value))
+        );
     }
 
     [Fact]
@@ -117,12 +128,20 @@ public sealed class WorkbookTests
 
         Assert.Equal(
             [
-                ("组织", 2, "region"), ("组织", 3, "sector-unknown"), ("组织", 4, "node-twice"), ("组织", 5, "word"), ("组织", 6, "sector-self"),
+                ("组织", 2, "region"),
+                ("组织", 3, "sector-unknown"),
+                ("组织", 4, "node-twice"),
+                ("组织", 5, "word"),
+                ("组织", 6, "sector-self"),
                 ("党员", 2, "phone"),
             ],
-            problems.Select(static problem => (problem.Sheet, problem.Line, problem.Kind)));
+            problems.Select(static problem => (problem.Sheet, problem.Line, problem.Kind))
+        );
         Assert.Equal("工作表“党员”第 2 行：电话号码格式不对", problems[5].Sentence(chinese: true));
-        Assert.Equal("sheet 组织, line 4: this organisation is listed on line 3 already", problems[2].Sentence(chinese: false));
+        Assert.Equal(
+            "sheet 组织, line 4: this organisation is listed on line 3 already",
+            problems[2].Sentence(chinese: false)
+        );
     }
 
     [Fact]
@@ -130,15 +149,30 @@ public sealed class WorkbookTests
     {
         NodeRow[] there =
         [
-            new("b-r", null, NodeKind.Committee, "示例党委", "/b-r/"), new("b-1", "b-r", NodeKind.Committee, "一党委", "/b-r/b-1/"),
+            new("b-r", null, NodeKind.Committee, "示例党委", "/b-r/"),
+            new("b-1", "b-r", NodeKind.Committee, "一党委", "/b-r/b-1/"),
         ];
-        const string text = "组织路径,姓名,类别,入党日期,职务\n"
+        const string text =
+            "组织路径,姓名,类别,入党日期,职务\n"
             + "示例党委/一党委/甲支部,王芳,正式党员,2016-07-01,书记\n"
             + "示例党委/乙支部,李雷,正式党员,2016-07-01,\n"
             + "示例党委/一党委/甲支部,韩梅,正式党员,2016-07-01,示例党委书记\n";
-        var verdict = RosterCheck.Run(text, RosterBook.Empty with { Nodes = there }, Options() with { By = Officer("b-1", "/b-r/b-1/") });
+        var verdict = RosterCheck.Run(
+            text,
+            RosterBook.Empty with
+            {
+                Nodes = there,
+            },
+            Options() with
+            {
+                By = Officer("b-1", "/b-r/b-1/"),
+            }
+        );
 
-        Assert.Equal([(3, "path-scope"), (4, "path-scope")], verdict.Problems.Select(static problem => (problem.Line, problem.Kind)));
+        Assert.Equal(
+            [(3, "path-scope"), (4, "path-scope")],
+            verdict.Problems.Select(static problem => (problem.Line, problem.Kind))
+        );
     }
 
     [Theory]
@@ -153,7 +187,11 @@ public sealed class WorkbookTests
     [Fact]
     public void A_document_type_in_a_sheet_is_not_read()
     {
-        using var stream = Workbook(["<row r=\"1\"><c r=\"A1\" t=\"s\"><v>0</v></c></row>"], ["<si><t>x</t></si>"], "<!DOCTYPE x [<!ENTITY a \"aaaa\">]>");
+        using var stream = Workbook(
+            ["<row r=\"1\"><c r=\"A1\" t=\"s\"><v>0</v></c></row>"],
+            ["<si><t>x</t></si>"],
+            "<!DOCTYPE x [<!ENTITY a \"aaaa\">]>"
+        );
         Assert.Throws<TableException>(() => TableFile.Open(stream).Tables[0].Rows.ToList());
     }
 
@@ -163,7 +201,20 @@ public sealed class WorkbookTests
         get
         {
             var bombs = new TheoryData<string, int>();
-            foreach (var kind in new[] { "sheets", "styles", "texts", "text", "attribute", "depth", "section", "names", "repeated" })
+            foreach (
+                var kind in new[]
+                {
+                    "sheets",
+                    "styles",
+                    "texts",
+                    "text",
+                    "attribute",
+                    "depth",
+                    "section",
+                    "names",
+                    "repeated",
+                }
+            )
             {
                 bombs.Add(kind, 15_000_000);
                 bombs.Add(kind, 100_000_000);
@@ -188,7 +239,10 @@ public sealed class WorkbookTests
             "depth" => Workbook([Many("<a>")], []),
             "section" => Workbook(["<row><c><v><![CDATA[", Many("<"), "]]></v></c></row>"], []),
             "names" => Workbook([string.Concat(Enumerable.Range(0, 1_000_000).Select(static i => $"<a{i:x}/>"))], []),
-            _ => Workbook([Many("<row><c t=\"s\"><v>0</v></c></row>", 1_000_000)], ["<si><t>", Many("王", 32_000), "</t></si>"]),
+            _ => Workbook(
+                [Many("<row><c t=\"s\"><v>0</v></c></row>", 1_000_000)],
+                ["<si><t>", Many("王", 32_000), "</t></si>"]
+            ),
         };
         var before = GC.GetAllocatedBytesForCurrentThread();
         var verdict = Record.Exception(() =>
@@ -204,14 +258,25 @@ public sealed class WorkbookTests
     [Fact]
     public void S19_a_small_sheet_that_names_a_long_text_again_and_again_is_not_read_to_its_end()
     {
-        using var stream = Workbook([new("<row><c t=\"s\"><v>0</v></c></row>", 5_000)], ["<si><t>", new("王", 30_000), "</t></si>"]);
+        using var stream = Workbook(
+            [new("<row><c t=\"s\"><v>0</v></c></row>", 5_000)],
+            ["<si><t>", new("王", 30_000), "</t></si>"]
+        );
         using var file = TableFile.Open(stream);
         Assert.Equal("broken", Assert.Throws<TableException>(() => file.Tables[0].Rows.ToList()).Problem.Kind);
         Assert.InRange(file.Tables[0].Rows.Take(30).Sum(static row => row.Cells[0].Length), 900_000, 900_000);
     }
 
     private static Actor Officer(string node, string path) =>
-        new("m-officer", "甲", Category.Full, Relation.Registered, node, path, [new Office(Role.Secretary, node, path)]);
+        new(
+            "m-officer",
+            "甲",
+            Category.Full,
+            Relation.Registered,
+            node,
+            path,
+            [new Office(Role.Secretary, node, path)]
+        );
 
     private static RosterVerdict Check(TableFile file) => RosterCheck.Run(file, RosterBook.Empty, Options());
 
@@ -221,7 +286,13 @@ public sealed class WorkbookTests
         return new RosterOptions(110_108, new DateOnly(2026, 7, 1), () => $"b-{++id}", () => $"m-{++id}");
     }
 
-    private static MemoryStream Workbook(Piece[] rows, Piece[] shared, string before = "", Piece[]? sheets = null, Piece[]? styles = null)
+    private static MemoryStream Workbook(
+        Piece[] rows,
+        Piece[] shared,
+        string before = "",
+        Piece[]? sheets = null,
+        Piece[]? styles = null
+    )
     {
         const string head = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>";
         const string package = "http://schemas.openxmlformats.org/package/2006";
@@ -230,11 +301,28 @@ public sealed class WorkbookTests
         var stream = new MemoryStream();
         using (var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true))
         {
-            Add("[Content_Types].xml", $"<Types xmlns=\"{package}/content-types\"><Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/><Default Extension=\"xml\" ContentType=\"{types}.sheet.main+xml\"/><Override PartName=\"/s.xml\" ContentType=\"{types}.worksheet+xml\"/><Override PartName=\"/t.xml\" ContentType=\"{types}.sharedStrings+xml\"/><Override PartName=\"/y.xml\" ContentType=\"{types}.styles+xml\"/></Types>");
-            Add("_rels/.rels", $"<Relationships xmlns=\"{package}/relationships\"><Relationship Id=\"r1\" Type=\"{office}/officeDocument\" Target=\"w.xml\"/></Relationships>");
-            Add("w.xml", $"<workbook xmlns=\"{Main}\" xmlns:r=\"{office}\"><sheets><sheet name=\"党员\" sheetId=\"1\" r:id=\"r1\"/><sheet name=\"藏\" sheetId=\"2\" state=\"hidden\" r:id=\"r1\"/>", [.. sheets ?? [], "</sheets></workbook>"]);
-            Add("_rels/w.xml.rels", $"<Relationships xmlns=\"{package}/relationships\"><Relationship Id=\"r1\" Type=\"{office}/worksheet\" Target=\"s.xml\"/><Relationship Id=\"r2\" Type=\"{office}/sharedStrings\" Target=\"t.xml\"/><Relationship Id=\"r3\" Type=\"{office}/styles\" Target=\"y.xml\"/></Relationships>");
-            Add("y.xml", $"<styleSheet xmlns=\"{Main}\"><numFmts count=\"1\"><numFmt numFmtId=\"176\" formatCode=\"yyyy&quot;年&quot;m&quot;月&quot;d&quot;日&quot;\"/></numFmts><cellXfs count=\"2\"><xf numFmtId=\"0\"/><xf numFmtId=\"176\"/></cellXfs>", [.. styles ?? [], "</styleSheet>"]);
+            Add(
+                "[Content_Types].xml",
+                $"<Types xmlns=\"{package}/content-types\"><Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/><Default Extension=\"xml\" ContentType=\"{types}.sheet.main+xml\"/><Override PartName=\"/s.xml\" ContentType=\"{types}.worksheet+xml\"/><Override PartName=\"/t.xml\" ContentType=\"{types}.sharedStrings+xml\"/><Override PartName=\"/y.xml\" ContentType=\"{types}.styles+xml\"/></Types>"
+            );
+            Add(
+                "_rels/.rels",
+                $"<Relationships xmlns=\"{package}/relationships\"><Relationship Id=\"r1\" Type=\"{office}/officeDocument\" Target=\"w.xml\"/></Relationships>"
+            );
+            Add(
+                "w.xml",
+                $"<workbook xmlns=\"{Main}\" xmlns:r=\"{office}\"><sheets><sheet name=\"党员\" sheetId=\"1\" r:id=\"r1\"/><sheet name=\"藏\" sheetId=\"2\" state=\"hidden\" r:id=\"r1\"/>",
+                [.. sheets ?? [], "</sheets></workbook>"]
+            );
+            Add(
+                "_rels/w.xml.rels",
+                $"<Relationships xmlns=\"{package}/relationships\"><Relationship Id=\"r1\" Type=\"{office}/worksheet\" Target=\"s.xml\"/><Relationship Id=\"r2\" Type=\"{office}/sharedStrings\" Target=\"t.xml\"/><Relationship Id=\"r3\" Type=\"{office}/styles\" Target=\"y.xml\"/></Relationships>"
+            );
+            Add(
+                "y.xml",
+                $"<styleSheet xmlns=\"{Main}\"><numFmts count=\"1\"><numFmt numFmtId=\"176\" formatCode=\"yyyy&quot;年&quot;m&quot;月&quot;d&quot;日&quot;\"/></numFmts><cellXfs count=\"2\"><xf numFmtId=\"0\"/><xf numFmtId=\"176\"/></cellXfs>",
+                [.. styles ?? [], "</styleSheet>"]
+            );
             Add("t.xml", $"{before}<sst xmlns=\"{Main}\">", [.. shared, "</sst>"]);
             Add("s.xml", $"{before}<worksheet xmlns=\"{Main}\"><sheetData>", [.. rows, "</sheetData></worksheet>"]);
 

@@ -44,18 +44,38 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         using var author = await hub.SignInAsync(Tenant.Member);
         using var reader = await hub.SignInAsync(Tenant.NonRegistered);
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        var media = (await author.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4), Pictures.Png(2, 2)))).Json.GetProperty("media").GetString()!;
+        var media = (await author.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4), Pictures.Png(2, 2))))
+            .Json.GetProperty("media")
+            .GetString()!;
         var member = await hub.ActorAsync(Tenant.Member);
-        var seq = (await hub.SubmitAsync(id, new Enter(member, "d-1"), new Post(member, "c-1", "", null, new PictureRef(media, 4, 4))))[1].Seq;
+        var seq = (
+            await hub.SubmitAsync(
+                id,
+                new Enter(member, "d-1"),
+                new Post(member, "c-1", "", null, new PictureRef(media, 4, 4))
+            )
+        )[1].Seq;
         await ServedAsync(HttpStatusCode.OK);
 
         await hub.SubmitAsync(id, new Hide(await hub.ActorAsync(Tenant.Officer), seq, "不当图片"));
         await ServedAsync(HttpStatusCode.NotFound);
         using var socket = await HubSocket.OpenAsync(hub.Origin, author.Token, hub.Origin);
         await socket.InvokeAsync("Join", $"\"{id}\"", "null", "null");
-        Assert.Equal("post.picture", HubSocket.OutcomeOf(await socket.InvokeAsync(
-            "Post", $"\"{id}\"", $$$"""{"clientId":"c-2","text":"","picture":{"media":"{{{media}}}","width":4,"height":4}}""")));
-        await hub.SubmitAsync(id, new Appeal(member, seq, "误会"), new DecideAppeal(await hub.ActorAsync(Tenant.OfficerAbove), seq, true, ""));
+        Assert.Equal(
+            "post.picture",
+            HubSocket.OutcomeOf(
+                await socket.InvokeAsync(
+                    "Post",
+                    $"\"{id}\"",
+                    $$$"""{"clientId":"c-2","text":"","picture":{"media":"{{{media}}}","width":4,"height":4}}"""
+                )
+            )
+        );
+        await hub.SubmitAsync(
+            id,
+            new Appeal(member, seq, "误会"),
+            new DecideAppeal(await hub.ActorAsync(Tenant.OfficerAbove), seq, true, "")
+        );
         await ServedAsync(HttpStatusCode.OK);
 
         async Task ServedAsync(HttpStatusCode others)
@@ -66,7 +86,9 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
                 (await author.GetAsync(path)).Expect(others);
                 var again = new HttpRequestMessage(HttpMethod.Get, path);
                 again.Headers.Add("If-None-Match", held.Header("ETag"));
-                (await reader.SendAsync(again)).Expect(others == HttpStatusCode.OK ? HttpStatusCode.NotModified : others);
+                (await reader.SendAsync(again)).Expect(
+                    others == HttpStatusCode.OK ? HttpStatusCode.NotModified : others
+                );
             }
         }
     }
@@ -76,13 +98,23 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        foreach (var bytes in new byte[][]
+        foreach (
+            var bytes in new byte[][]
+            {
+                [],
+                "<svg xmlns='http://www.w3.org/2000/svg'><script>alert(1)</script></svg>"u8.ToArray(),
+                "<html></html>"u8.ToArray(),
+                "%PDF-1.7"u8.ToArray(),
+                Pictures.Png(0, 10),
+                "GIF89a"u8.ToArray(),
+                [0xFF, 0xD8, 0xFF, 0xD9],
+            }
+        )
         {
-            [], "<svg xmlns='http://www.w3.org/2000/svg'><script>alert(1)</script></svg>"u8.ToArray(), "<html></html>"u8.ToArray(),
-            "%PDF-1.7"u8.ToArray(), Pictures.Png(0, 10), "GIF89a"u8.ToArray(), [0xFF, 0xD8, 0xFF, 0xD9],
-        })
-        {
-            (await member.SendAsync(Pictures.Upload(id, bytes))).Expect(HttpStatusCode.UnsupportedMediaType, "media.type");
+            (await member.SendAsync(Pictures.Upload(id, bytes))).Expect(
+                HttpStatusCode.UnsupportedMediaType,
+                "media.type"
+            );
         }
     }
 
@@ -91,9 +123,13 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.SendAsync(Pictures.Upload(id, Pictures.Png(50_000, 50_000)))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.size");
-        (await member.SendAsync(Pictures.Upload(id, Pictures.Png(10, 10), Pictures.Png(10, 10, (200 * 1024) + 1))))
-            .Expect(HttpStatusCode.RequestEntityTooLarge, "media.size");
+        (await member.SendAsync(Pictures.Upload(id, Pictures.Png(50_000, 50_000)))).Expect(
+            HttpStatusCode.RequestEntityTooLarge,
+            "media.size"
+        );
+        (
+            await member.SendAsync(Pictures.Upload(id, Pictures.Png(10, 10), Pictures.Png(10, 10, (200 * 1024) + 1)))
+        ).Expect(HttpStatusCode.RequestEntityTooLarge, "media.size");
     }
 
     [Fact]
@@ -102,11 +138,20 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
         await hub.SubmitAsync(id, new Mute(await hub.ActorAsync(Tenant.Officer), Tenant.Member.Id, "离题"));
-        (await member.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4)))).Expect(HttpStatusCode.Forbidden, "post.muted");
+        (await member.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4)))).Expect(
+            HttpStatusCode.Forbidden,
+            "post.muted"
+        );
         await hub.SubmitAsync(id, new Mute(await hub.ActorAsync(Tenant.Officer), Tenant.Member.Id, null));
         (await member.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4)))).Expect(HttpStatusCode.Created);
-        (await member.SendAsync(Pictures.Upload(await hub.CloseAsync(), Pictures.Png(4, 4)))).Expect(HttpStatusCode.Conflict, "gathering.not-open");
-        (await member.SendAsync(Pictures.Upload("", Pictures.Png(4, 4)))).Expect(HttpStatusCode.BadRequest, "request.invalid");
+        (await member.SendAsync(Pictures.Upload(await hub.CloseAsync(), Pictures.Png(4, 4)))).Expect(
+            HttpStatusCode.Conflict,
+            "gathering.not-open"
+        );
+        (await member.SendAsync(Pictures.Upload("", Pictures.Png(4, 4)))).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
     }
 
     [Fact]
@@ -124,11 +169,20 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal("post.picture", await PostAsync("c-4", "p-none", 4));
         Assert.Equal("ok", await PostAsync("c-5", own, 4));
 
-        async Task<string> PostAsync(string id, string media, int width) => HubSocket.OutcomeOf(await socket.InvokeAsync(
-            "Post", $"\"{here}\"", $$$"""{"clientId":"{{{id}}}","text":"","picture":{"media":"{{{media}}}","width":{{{width}}},"height":4}}"""));
+        async Task<string> PostAsync(string id, string media, int width) =>
+            HubSocket.OutcomeOf(
+                await socket.InvokeAsync(
+                    "Post",
+                    $"\"{here}\"",
+                    $$$"""{"clientId":"{{{id}}}","text":"","picture":{"media":"{{{media}}}","width":{{{width}}},"height":4}}"""
+                )
+            );
 
         static async Task<string> UploadAsync(HubCaller caller, string gathering) =>
-            (await caller.SendAsync(Pictures.Upload(gathering, Pictures.Png(4, 4)))).Expect(HttpStatusCode.Created).Json.GetProperty("media").GetString()!;
+            (await caller.SendAsync(Pictures.Upload(gathering, Pictures.Png(4, 4))))
+                .Expect(HttpStatusCode.Created)
+                .Json.GetProperty("media")
+                .GetString()!;
     }
 
     [Fact]
@@ -142,9 +196,16 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         {
             options.DayMegabytes = 1;
             var most = 1024 * 1024;
-            var together = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, (most / 2) + 1)))));
+            var together = await Task.WhenAll(
+                Enumerable
+                    .Range(0, 3)
+                    .Select(_ => eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, (most / 2) + 1))))
+            );
             Assert.InRange(together.Count(static reply => reply.Status == HttpStatusCode.Created), 0, 1);
-            (await eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, most)))).Expect(HttpStatusCode.TooManyRequests, "media.day");
+            (await eager.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, most)))).Expect(
+                HttpStatusCode.TooManyRequests,
+                "media.day"
+            );
             (await other.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4, 100)))).Expect(HttpStatusCode.Created);
         }
         finally
@@ -164,8 +225,16 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         try
         {
             options.FreeMegabytes = int.MaxValue;
-            (await member.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4)))).Expect(HttpStatusCode.ServiceUnavailable, "media.disk");
-            Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Post", $"\"{id}\"", "{\"clientId\":\"c-1\",\"text\":\"一\"}")));
+            (await member.SendAsync(Pictures.Upload(id, Pictures.Png(4, 4)))).Expect(
+                HttpStatusCode.ServiceUnavailable,
+                "media.disk"
+            );
+            Assert.Equal(
+                "ok",
+                HubSocket.OutcomeOf(
+                    await socket.InvokeAsync("Post", $"\"{id}\"", "{\"clientId\":\"c-1\",\"text\":\"一\"}")
+                )
+            );
         }
         finally
         {
@@ -197,7 +266,9 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
     public void No_cut_or_flipped_header_throws()
     {
         var random = new Random(20260701);
-        foreach (var whole in new[] { Pictures.Png(9, 9), Pictures.Gif(9, 9), Pictures.Jpeg(9, 9), Pictures.WebP(9, 9) })
+        foreach (
+            var whole in new[] { Pictures.Png(9, 9), Pictures.Gif(9, 9), Pictures.Jpeg(9, 9), Pictures.WebP(9, 9) }
+        )
         {
             for (var length = 0; length <= whole.Length; length++)
             {

@@ -60,7 +60,9 @@ public sealed class SecurityTests(TalkativeHub hub)
         {
             using var caller = server.Anonymous();
             (await SignInAsync(caller)).Expect(HttpStatusCode.Forbidden, "request.origin");
-            var line = Assert.Single(server.Logs.Text.Split('\n'), static line => line.Contains(Open, StringComparison.Ordinal));
+            var line = Assert.Single(server.Logs.Text.Split('\n'), static line =>
+                line.Contains(Open, StringComparison.Ordinal)
+            );
             Assert.Contains(server.Origin, line, StringComparison.Ordinal);
             Assert.Contains($"HUB__Url={Open}", line, StringComparison.Ordinal);
         }
@@ -94,7 +96,13 @@ public sealed class SecurityTests(TalkativeHub hub)
         static Task<Reply> SignInAsync(HubCaller caller)
         {
             var body = $$"""{"number":"{{Tenant.Member.Number}}","password":"{{Person.Password}}"}""";
-            return caller.SendAsync(new HttpRequestMessage(HttpMethod.Post, "/api/sign-in") { Content = HubCaller.Json(body), Headers = { { "Origin", Open } } });
+            return caller.SendAsync(
+                new HttpRequestMessage(HttpMethod.Post, "/api/sign-in")
+                {
+                    Content = HubCaller.Json(body),
+                    Headers = { { "Origin", Open } },
+                }
+            );
         }
     }
 
@@ -108,11 +116,22 @@ public sealed class SecurityTests(TalkativeHub hub)
         using var caller = hub.Anonymous();
         var reply = await caller.GetAsync(path);
         var policy = reply.Header("Content-Security-Policy")!;
-        foreach (var directive in new[]
-        {
-            "default-src 'self'", "script-src 'self'", "style-src 'self'", "img-src 'self' blob: data:", "connect-src 'self'", "worker-src 'self'",
-            "manifest-src 'self'", "object-src 'none'", "base-uri 'none'", "frame-ancestors 'none'", "form-action 'self'",
-        })
+        foreach (
+            var directive in new[]
+            {
+                "default-src 'self'",
+                "script-src 'self'",
+                "style-src 'self'",
+                "img-src 'self' blob: data:",
+                "connect-src 'self'",
+                "worker-src 'self'",
+                "manifest-src 'self'",
+                "object-src 'none'",
+                "base-uri 'none'",
+                "frame-ancestors 'none'",
+                "form-action 'self'",
+            }
+        )
         {
             Assert.Contains(directive, policy, StringComparison.Ordinal);
         }
@@ -129,14 +148,30 @@ public sealed class SecurityTests(TalkativeHub hub)
     public async Task A_sign_that_no_database_holds_is_refused_and_no_fault()
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        string[] paths = ["/api/nodes/%00/offices", "/api/nodes/b%00/development", "/api/censuses/%00", "/api/audit?node=%00", $"/api/censuses/{CensusScenes.NewId()}?node=%00"];
+        string[] paths =
+        [
+            "/api/nodes/%00/offices",
+            "/api/nodes/b%00/development",
+            "/api/censuses/%00",
+            "/api/audit?node=%00",
+            $"/api/censuses/{CensusScenes.NewId()}?node=%00",
+        ];
         foreach (var path in paths)
         {
             Assert.InRange((int)(await officer.GetAsync(path)).Status, 400, 404);
         }
 
-        const string Body = """{"requestId":"r-nul","member":"m\u0000","role":"deputy","years":3,"branch":"\u0000","category":"full","relation":"unknown","club":"l\u0000"}""";
-        foreach (var path in new[] { $"/api/nodes/{Tenant.Branch}/offices", $"/api/nodes/{Tenant.Branch}/clubs", "/api/declarations/d-none/accept", "/api/nodes/%00/offices" })
+        const string Body =
+            """{"requestId":"r-nul","member":"m\u0000","role":"deputy","years":3,"branch":"\u0000","category":"full","relation":"unknown","club":"l\u0000"}""";
+        foreach (
+            var path in new[]
+            {
+                $"/api/nodes/{Tenant.Branch}/offices",
+                $"/api/nodes/{Tenant.Branch}/clubs",
+                "/api/declarations/d-none/accept",
+                "/api/nodes/%00/offices",
+            }
+        )
         {
             Assert.InRange((int)(await officer.PostAsync(path, Body)).Status, 400, 404);
         }
@@ -147,7 +182,9 @@ public sealed class SecurityTests(TalkativeHub hub)
     {
         string[] ids = ["b\0", Tenant.Branch];
 
-        var found = await hub.Services.GetRequiredService<HubDatabase>().Query<string>($"select id from node where id in {ids}");
+        var found = await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Query<string>($"select id from node where id in {ids}");
 
         Assert.Equal([Tenant.Branch], found);
     }
@@ -156,7 +193,11 @@ public sealed class SecurityTests(TalkativeHub hub)
     public async Task A_members_answers_are_kept_by_no_cache()
     {
         using var caller = await hub.SignInAsync(Tenant.Member);
-        Assert.Contains("no-store", (await caller.GetAsync("/api/me")).Header("Cache-Control"), StringComparison.Ordinal);
+        Assert.Contains(
+            "no-store",
+            (await caller.GetAsync("/api/me")).Header("Cache-Control"),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -194,11 +235,22 @@ public sealed class SecurityTests(TalkativeHub hub)
     {
         var id = await hub.CloseAsync();
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        foreach (var path in new[]
-        {
-            "/api/now", "/api/nodes", $"/api/nodes/{Tenant.Branch}", "/api/points", "/api/attendance", "/api/me/sessions", $"/api/gatherings/{id}",
-            $"/api/gatherings/{id}/log", $"/api/gatherings/{id}/roster", $"/api/gatherings/{id}/attendance.csv", $"/api/gatherings/{id}/minutes",
-        })
+        foreach (
+            var path in new[]
+            {
+                "/api/now",
+                "/api/nodes",
+                $"/api/nodes/{Tenant.Branch}",
+                "/api/points",
+                "/api/attendance",
+                "/api/me/sessions",
+                $"/api/gatherings/{id}",
+                $"/api/gatherings/{id}/log",
+                $"/api/gatherings/{id}/roster",
+                $"/api/gatherings/{id}/attendance.csv",
+                $"/api/gatherings/{id}/minutes",
+            }
+        )
         {
             var text = (await officer.GetAsync(path)).Expect(HttpStatusCode.OK).Text;
             Assert.All(Tenant.People, person => Assert.DoesNotContain(person.Number, text, StringComparison.Ordinal));

@@ -21,7 +21,10 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
             (await Try(stranger, Tenant.Member, "10.0.0.1")).Expect(HttpStatusCode.Unauthorized, "sign-in.wrong");
         }
 
-        var reply = (await Try(stranger, Tenant.Member, "10.0.0.1")).Expect(HttpStatusCode.TooManyRequests, "sign-in.too-many");
+        var reply = (await Try(stranger, Tenant.Member, "10.0.0.1")).Expect(
+            HttpStatusCode.TooManyRequests,
+            "sign-in.too-many"
+        );
         Assert.Equal("2", reply.Header("Retry-After"));
         (await Try(stranger, Tenant.Spare, "10.0.0.1")).Expect(HttpStatusCode.Unauthorized);
         using var member = proxied.Anonymous();
@@ -49,7 +52,9 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
 
         // It stays the member's own when they change the password with it.
         const string Next = "mopelirazu-74-hafe";
-        (await member.PostAsync("/api/password", $$"""{"current":"{{Person.Password}}","next":"{{Next}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/password", $$"""{"current":"{{Person.Password}}","next":"{{Next}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         (await member.PostAsync("/api/sign-out")).Expect(HttpStatusCode.NoContent);
         (await Try(member, Tenant.NonRegistered, null, Next)).Expect(HttpStatusCode.OK);
     }
@@ -65,7 +70,14 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
             (await Try(caller, Tenant.Member, "10.0.0.3")).Expect(HttpStatusCode.Unauthorized);
             if (attempt >= SignInThrottle.Free - 1)
             {
-                waits.Add(int.Parse((await Try(caller, Tenant.Member, "10.0.0.3")).Expect(HttpStatusCode.TooManyRequests).Header("Retry-After")!, null));
+                waits.Add(
+                    int.Parse(
+                        (await Try(caller, Tenant.Member, "10.0.0.3"))
+                            .Expect(HttpStatusCode.TooManyRequests)
+                            .Header("Retry-After")!,
+                        null
+                    )
+                );
                 proxied.Clock.Advance(TimeSpan.FromSeconds(waits[^1]));
             }
         }
@@ -81,7 +93,10 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         using var caller = proxied.Anonymous();
         var replies = await Task.WhenAll(Enumerable.Range(0, 40).Select(_ => Try(caller, Tenant.Member, "10.0.0.4")));
         Assert.Equal(SignInThrottle.Free, replies.Count(static reply => reply.Status == HttpStatusCode.Unauthorized));
-        Assert.Equal(40 - SignInThrottle.Free, replies.Count(static reply => reply.Status == HttpStatusCode.TooManyRequests));
+        Assert.Equal(
+            40 - SignInThrottle.Free,
+            replies.Count(static reply => reply.Status == HttpStatusCode.TooManyRequests)
+        );
     }
 
     [Fact]
@@ -97,7 +112,12 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         var throttle = hub.Server.Services.GetRequiredService<SignInThrottle>();
         var places = Enumerable.Range(0, SignInThrottle.PlacesMost).Select(_ => throttle.Place("10.0.0.1")).ToList();
         Assert.All(places, static place => Assert.True(place.IsAcquired));
-        Assert.Equal("1", (await Try(stranger, Tenant.Spare, "10.0.0.1")).Expect(HttpStatusCode.TooManyRequests, "sign-in.too-many").Header("Retry-After"));
+        Assert.Equal(
+            "1",
+            (await Try(stranger, Tenant.Spare, "10.0.0.1"))
+                .Expect(HttpStatusCode.TooManyRequests, "sign-in.too-many")
+                .Header("Retry-After")
+        );
         (await Try(stranger, Tenant.Spare, "10.0.0.2")).Expect(HttpStatusCode.Unauthorized);
 
         // Every turn of strangers is taken, and one more waits.
@@ -105,8 +125,7 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         do
         {
             turns.Add(throttle.TurnAsync(known: false, default).AsTask());
-        }
-        while (turns[^1].IsCompleted);
+        } while (turns[^1].IsCompleted);
         (await Try(member, Tenant.Member, "10.0.0.1", Person.Password)).Expect(HttpStatusCode.OK);
         Assert.False(turns[^1].IsCompleted);
         places[0].Dispose();
@@ -152,7 +171,9 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         await using var hub = await Hub.StartAsync(static settings => settings.RequestsPerMinute = 5);
         using var caller = hub.Server.Anonymous();
         var replies = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => caller.GetAsync("/api/rules")));
-        Assert.Contains(replies, static reply => reply.Status == HttpStatusCode.TooManyRequests && reply.Rule == "request.too-many");
+        Assert.Contains(replies, static reply =>
+            reply.Status == HttpStatusCode.TooManyRequests && reply.Rule == "request.too-many"
+        );
         Assert.Contains(replies, static reply => reply.Status == HttpStatusCode.OK);
     }
 

@@ -18,25 +18,59 @@ public sealed partial class ChatTests
         using var owner = await _hub.CallAsync(Tenant.OfficerAbove);
         var seq = Seq(await author.PostAsync(Id(), "食堂晚上多开半小时"));
         (await SuggestAsync(Tenant.Member, Branch, seq, Tenant.Officer)).Expect(HttpStatusCode.NotFound);
-        (await SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerElsewhere)).Expect(HttpStatusCode.BadRequest, "suggestion.owner");
-        var twice = await Task.WhenAll(SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerAbove), SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerAbove));
+        (await SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerElsewhere)).Expect(
+            HttpStatusCode.BadRequest,
+            "suggestion.owner"
+        );
+        var twice = await Task.WhenAll(
+            SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerAbove),
+            SuggestAsync(Tenant.Spare, Branch, seq, Tenant.OfficerAbove)
+        );
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.Conflict], twice.Select(static it => it.Status).Order());
 
         var waiting = (await owner.WaitingAsync("case"))!.Value;
-        var (days, at) = (_hub.Services.GetRequiredService<WorkingDays>(), DateTimeOffset.FromUnixTimeMilliseconds(waiting.GetProperty("since").GetInt64()));
+        var (days, at) = (
+            _hub.Services.GetRequiredService<WorkingDays>(),
+            DateTimeOffset.FromUnixTimeMilliseconds(waiting.GetProperty("since").GetInt64())
+        );
         Assert.Equal(days.EndOf(at, 15).ToUnixTimeMilliseconds(), waiting.GetProperty("due").GetInt64());
-        Assert.Contains("""{"figure":"suggestions","count":1}""", (await member.GetAsync($"/api/me/month?month={days.Calendar.DateOf(at):yyyy-MM}")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            """{"figure":"suggestions","count":1}""",
+            (await member.GetAsync($"/api/me/month?month={days.Calendar.DateOf(at):yyyy-MM}")).Text,
+            StringComparison.Ordinal
+        );
         (await TakeAsync("accept")).Expect(HttpStatusCode.NoContent);
         (await TakeAsync("answer", "planned")).Expect(HttpStatusCode.BadRequest, "case.promise");
         (await TakeAsync("answer", "planned", days.Calendar.DateOf(at).AddDays(7))).Expect(HttpStatusCode.NoContent);
         Assert.NotNull(await owner.WaitingAsync("case"));
         (await TakeAsync("answer", "done")).Expect(HttpStatusCode.NoContent);
         Assert.Null(await owner.WaitingAsync("case"));
-        Assert.Contains($"{waiting.GetProperty("id")}", (await member.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{waiting.GetProperty("id")}",
+            (await member.GetAsync("/api/me/notices")).Text,
+            StringComparison.Ordinal
+        );
 
-        Task<Reply> TakeAsync(string step, string? outcome = null, DateOnly? day = null) => owner.PostAsync(
-            $"/api/cases/{waiting.GetProperty("id")}/steps",
-            JsonSerializer.Serialize(new { requestId = Id(), step, answer = new { outcome, day, findings = "夜班多", decision = "延长", rule = "食堂合同", remedy = "可以反馈" } }));
+        Task<Reply> TakeAsync(string step, string? outcome = null, DateOnly? day = null) =>
+            owner.PostAsync(
+                $"/api/cases/{waiting.GetProperty("id")}/steps",
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        requestId = Id(),
+                        step,
+                        answer = new
+                        {
+                            outcome,
+                            day,
+                            findings = "夜班多",
+                            decision = "延长",
+                            rule = "食堂合同",
+                            remedy = "可以反馈",
+                        },
+                    }
+                )
+            );
     }
 
     [Fact]
@@ -53,11 +87,16 @@ public sealed partial class ChatTests
 
         await using var late = await RoomClient.EnterAsync(_hub, Tenant.Activist, chat);
         using var caller = await _hub.CallAsync(Tenant.Activist);
-        var draft = await caller.PostAsync("/api/suggestions/draft", JsonSerializer.Serialize(new { chat, seq = Seq(await late.PostAsync(Id(), "站点门口装一个充电柜")) }));
+        var draft = await caller.PostAsync(
+            "/api/suggestions/draft",
+            JsonSerializer.Serialize(new { chat, seq = Seq(await late.PostAsync(Id(), "站点门口装一个充电柜")) })
+        );
         var similar = Assert.Single(draft.Json.GetProperty("similar").EnumerateArray());
         Assert.Equal("站点门口装两个充电柜", similar.GetProperty("text").GetString());
         var path = $"/api/suggestions/{similar.GetProperty("id")}";
-        (await caller.PostAsync($"{path}/follow", JsonSerializer.Serialize(new { requestId = Id(), follows = true }))).Expect(HttpStatusCode.NoContent);
+        (
+            await caller.PostAsync($"{path}/follow", JsonSerializer.Serialize(new { requestId = Id(), follows = true }))
+        ).Expect(HttpStatusCode.NoContent);
         (await caller.GetAsync(path)).Expect(HttpStatusCode.OK);
         Assert.Single((await caller.GetAsync("/api/me/cases")).Json.GetProperty("items").EnumerateArray());
         await DoAsync(group, Tenant.Activist, new LeaveVirtual(Virtuals.Request()));
@@ -65,12 +104,25 @@ public sealed partial class ChatTests
         Assert.Empty((await caller.GetAsync("/api/me/cases")).Json.GetProperty("items").EnumerateArray());
 
         async Task MakeAsync(string text) =>
-            (await SuggestAsync(Tenant.NonRegistered, chat, Seq(await founder.PostAsync(Id(), text)), Tenant.Officer)).Expect(HttpStatusCode.OK);
+            (
+                await SuggestAsync(Tenant.NonRegistered, chat, Seq(await founder.PostAsync(Id(), text)), Tenant.Officer)
+            ).Expect(HttpStatusCode.OK);
     }
 
     private async Task<Reply> SuggestAsync(Person author, string chat, long seq, Person owner)
     {
         using var caller = await _hub.CallAsync(author);
-        return await caller.PostAsync("/api/suggestions", JsonSerializer.Serialize(new { requestId = Id(), chat, seq, owner = owner.Id }));
+        return await caller.PostAsync(
+            "/api/suggestions",
+            JsonSerializer.Serialize(
+                new
+                {
+                    requestId = Id(),
+                    chat,
+                    seq,
+                    owner = owner.Id,
+                }
+            )
+        );
     }
 }

@@ -15,13 +15,17 @@ public sealed partial class ChatTests
     {
         using var member = await _hub.CallAsync(Tenant.Member);
         Assert.Equal(60, (await SendAsync("voice", SampleRecordings.Mp3(60))).Json.GetProperty("seconds").GetInt32());
-        Assert.Equal(300, (await SendAsync("video", SampleRecordings.Read("video-300s.mp4"))).Json.GetProperty("seconds").GetInt32());
+        Assert.Equal(
+            300,
+            (await SendAsync("video", SampleRecordings.Read("video-300s.mp4"))).Json.GetProperty("seconds").GetInt32()
+        );
         Assert.Equal("media.clip-size", (await SendAsync("voice", SampleRecordings.Mp3(61))).Rule);
         Assert.Equal("media.clip-size", (await SendAsync("video", SampleRecordings.Read("video-301s.mp4"))).Rule);
         Assert.Equal("media.recording-type", (await SendAsync("video", SampleRecordings.Read("opus.webm"))).Rule);
         Assert.Equal("media.recording-type", (await SendAsync("video", SampleRecordings.Read("h264-opus.mp4"))).Rule);
 
-        Task<Reply> SendAsync(string kind, byte[] bytes) => member.SendAsync(Clips.Upload(Branch, kind, bytes, seconds: 1));
+        Task<Reply> SendAsync(string kind, byte[] bytes) =>
+            member.SendAsync(Clips.Upload(Branch, kind, bytes, seconds: 1));
     }
 
     [Fact]
@@ -31,16 +35,32 @@ public sealed partial class ChatTests
         using var member = await _hub.CallAsync(Tenant.OffRoster);
         var chat = Chat.IdOf(Tenant.Elsewhere);
         (await member.SendAsync(Upload(chat, "old.zip", [1]))).Expect(HttpStatusCode.Created);
-        await _hub.Services.GetRequiredService<HubDatabase>().Execute($"update media set bytes = {(5L * 1024 * Megabyte) - 10} where gathering = {chat}");
+        await _hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute($"update media set bytes = {(5L * 1024 * Megabyte) - 10} where gathering = {chat}");
 
         // An upload of exactly the limit passes that check, and only then finds the chat full: the test stores nothing large.
         Assert.Equal("chat.full", (await member.SendAsync(Upload(chat, "a.zip", new byte[50 * Megabyte]))).Rule);
-        Assert.Equal("media.file-size", (await member.SendAsync(Upload(chat, "a.zip", new byte[(50 * Megabyte) + 1]))).Rule);
-        Assert.Equal("chat.full", (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video(200 * Megabyte), 2))).Rule);
-        Assert.Equal("media.clip-size", (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video((200 * Megabyte) + 1), 2))).Rule);
+        Assert.Equal(
+            "media.file-size",
+            (await member.SendAsync(Upload(chat, "a.zip", new byte[(50 * Megabyte) + 1]))).Rule
+        );
+        Assert.Equal(
+            "chat.full",
+            (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video(200 * Megabyte), 2))).Rule
+        );
+        Assert.Equal(
+            "media.clip-size",
+            (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video((200 * Megabyte) + 1), 2))).Rule
+        );
 
-        var atOnce = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => member.SendAsync(Upload(chat, "last.txt", new byte[10]))));
-        Assert.Equal([HttpStatusCode.Created, HttpStatusCode.Conflict, HttpStatusCode.Conflict], atOnce.Select(static it => it.Status).Order());
+        var atOnce = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => member.SendAsync(Upload(chat, "last.txt", new byte[10])))
+        );
+        Assert.Equal(
+            [HttpStatusCode.Created, HttpStatusCode.Conflict, HttpStatusCode.Conflict],
+            atOnce.Select(static it => it.Status).Order()
+        );
     }
 
     [Fact]

@@ -32,19 +32,29 @@ public sealed partial class MeetingRecordTests
         Assert.Equal("", await Shown("pinned"));
 
         await VoteAye(id, Secretary, Member);
-        Assert.EndsWith("""ballots":2,"passed":false,"candidates":[]}""", await Shown("vote"), StringComparison.Ordinal);
+        Assert.EndsWith(
+            """ballots":2,"passed":false,"candidates":[]}""",
+            await Shown("vote"),
+            StringComparison.Ordinal
+        );
         await Do(Secretary, $"{id}/votes/v-1/close", new { });
         Assert.Contains("""passed":true,"counts":[2,0,0]""", await Shown("vote"), StringComparison.Ordinal);
-        Assert.All(Tenant.People.Select(static it => it.Key).Where(static key => key.Length > 3).Append("private"), secret => Assert.DoesNotContain(secret, traffic, StringComparison.Ordinal));
+        Assert.All(
+            Tenant.People.Select(static it => it.Key).Where(static key => key.Length > 3).Append("private"),
+            secret => Assert.DoesNotContain(secret, traffic, StringComparison.Ordinal)
+        );
 
         await hub.SubmitAsync(id, new Close(await As(Secretary)));
         Assert.Equal("{}", $"{await Look()}");
 
-        async Task<string> Shown(string field) => (await Look()).GetProperty("hall").TryGetProperty(field, out var value) ? $"{value}" : "";
+        async Task<string> Shown(string field) =>
+            (await Look()).GetProperty("hall").TryGetProperty(field, out var value) ? $"{value}" : "";
 
         async Task<JsonElement> Look()
         {
-            var reply = await screen.SendAsync(new HttpRequestMessage(HttpMethod.Get, "/api/hall") { Headers = { { "Cookie", cookie } } });
+            var reply = await screen.SendAsync(
+                new HttpRequestMessage(HttpMethod.Get, "/api/hall") { Headers = { { "Cookie", cookie } } }
+            );
             traffic += reply.Text;
             return reply.Expect(HttpStatusCode.OK).Json;
         }
@@ -53,14 +63,38 @@ public sealed partial class MeetingRecordTests
     [Fact]
     public void The_wall_names_candidates_and_the_elected_but_no_scrutineer_or_losing_write_in()
     {
-        var vote = new VoteRecord("v-1", "election", "", "Title", VoteRule.Election, VoteMethod.Paper, VoteState.Closed, 9, 9, 8, 5)
+        var vote = new VoteRecord(
+            "v-1",
+            "election",
+            "",
+            "Title",
+            VoteRule.Election,
+            VoteMethod.Paper,
+            VoteState.Closed,
+            9,
+            9,
+            8,
+            5
+        )
         {
             Candidates = [new("m-a", "Ann")],
             Scrutineers = [new("m-s", "Sam")],
-            Result = new VoteResult(9, 0, 0, 0, true) { Lines = [new("m-a", "Ann", 2, 7, 0, false), new("m-b", "Bo", 6, 0, 0, true), new("m-c", "Cy", 1, 0, 0, true)], Elected = ["m-b"] },
+            Result = new VoteResult(9, 0, 0, 0, true)
+            {
+                Lines =
+                [
+                    new("m-a", "Ann", 2, 7, 0, false),
+                    new("m-b", "Bo", 6, 0, 0, true),
+                    new("m-c", "Cy", 1, 0, 0, true),
+                ],
+                Elected = ["m-b"],
+            },
         };
 
-        Assert.Equal([new HallCandidate("Ann", 2, false), new HallCandidate("Bo", 6, true)], HallVote.Of(vote, 0).Candidates);
+        Assert.Equal(
+            [new HallCandidate("Ann", 2, false), new HallCandidate("Bo", 6, true)],
+            HallVote.Of(vote, 0).Candidates
+        );
         Assert.DoesNotMatch("Sam|Cy|m-", JsonSerializer.Serialize(HallVote.Of(vote, 0)));
     }
 
@@ -71,7 +105,10 @@ public sealed partial class MeetingRecordTests
         await Come(id, Secretary, Above);
         var (gate, seats) = (await Read(Secretary, $"{id}/hall", "gate"), await Read(Secretary, $"{id}/hall", "seats"));
         Assert.Equal(1, gate.GetProperty("present").GetInt32());
-        Assert.Equal(GatheringType.DemocraticLife.NeededToBegin(seats.GetProperty("expected").GetInt32()), gate.GetProperty("needed").GetInt32());
+        Assert.Equal(
+            GatheringType.DemocraticLife.NeededToBegin(seats.GetProperty("expected").GetInt32()),
+            gate.GetProperty("needed").GetInt32()
+        );
     }
 
     [Fact]
@@ -79,7 +116,14 @@ public sealed partial class MeetingRecordTests
     {
         var (id, chair) = (await Call(GatheringType.BranchMeeting), await As(Secretary));
         await Come(id, Secretary, Member);
-        await hub.SubmitAsync(id, new PreparePoll(chair, new PollForm("p", "哪天", ["周三", "周五"], 1, Anonymous: false, Electorate.Everyone)), new OpenPoll(chair, "p"));
+        await hub.SubmitAsync(
+            id,
+            new PreparePoll(
+                chair,
+                new PollForm("p", "哪天", ["周三", "周五"], 1, Anonymous: false, Electorate.Everyone)
+            ),
+            new OpenPoll(chair, "p")
+        );
         await VoteAye(id, Secretary, Member);
         await Do(Secretary, $"{id}/votes/v-1/close", new { });
         await hub.SubmitAsync(id, new GoToItem(chair, 1));

@@ -12,7 +12,15 @@ public sealed partial class MeetingRecordTests
     public async Task Only_a_theme_day_may_last_a_whole_day(string type, int minutes, bool isTaken)
     {
         var (id, node) = (TestGatherings.NewId(), (await As(Secretary)).Node);
-        var summons = new { id, node, subtree = false, type, topic = "参观", minutes };
+        var summons = new
+        {
+            id,
+            node,
+            subtree = false,
+            type,
+            topic = "参观",
+            minutes,
+        };
         await Do(Secretary, "/api/gatherings", summons, isTaken ? null : "gathering.length");
         if (isTaken)
         {
@@ -23,11 +31,26 @@ public sealed partial class MeetingRecordTests
     [Theory]
     [InlineData(false, "organisationalLife")]
     [InlineData(true, "democraticLife")]
-    public async Task A_democratic_life_meeting_summoned_without_an_agenda_calls_the_whole_branch(bool hasAgenda, string kind)
+    public async Task A_democratic_life_meeting_summoned_without_an_agenda_calls_the_whole_branch(
+        bool hasAgenda,
+        string kind
+    )
     {
         var (id, node) = (TestGatherings.NewId(), (await As(Secretary)).Node);
         object[]? agenda = hasAgenda ? [] : null;
-        await Do(Secretary, "/api/gatherings", new { id, node, subtree = false, type = "democraticLife", topic = "生活会", agenda });
+        await Do(
+            Secretary,
+            "/api/gatherings",
+            new
+            {
+                id,
+                node,
+                subtree = false,
+                type = "democraticLife",
+                topic = "生活会",
+                agenda,
+            }
+        );
 
         Assert.Equal(kind, $"{await Read(Secretary, id, "type")}");
         Assert.Equal(hasAgenda, await Try(id, new Enter(await As(Member), "d-1")) is not null);

@@ -27,7 +27,10 @@ public sealed partial class MeetingRecordTests
 
         var opensAt = (await Read(Member, id, "opensAt")).GetInt64();
         await Do(Secretary, $"{id}/time", new { opensAt, place = "三楼" });
-        Assert.Equal([Other.Name, Member.Name], Texts((await Read(Secretary, $"{id}/plan", "replies")).GetProperty("names"), "name"));
+        Assert.Equal(
+            [Other.Name, Member.Name],
+            Texts((await Read(Secretary, $"{id}/plan", "replies")).GetProperty("names"), "name")
+        );
 
         await Do(Secretary, $"{id}/time", new { opensAt = opensAt + 60_000 });
         Assert.Equal("""{"coming":0,"excused":0,"names":[]}""", $"{await Read(Secretary, $"{id}/plan", "replies")}");
@@ -46,9 +49,22 @@ public sealed partial class MeetingRecordTests
         await CloseAndSign(id);
 
         Assert.Contains("surgery", (await Get(Secretary, $"{id}/roster")).Text, StringComparison.Ordinal);
-        foreach (var (reader, path) in new[] { (Above, "roster"), (Above, "plan"), (Above, "attendance.csv"), (Other, "plan"), (Secretary, "minutes") })
+        foreach (
+            var (reader, path) in new[]
+            {
+                (Above, "roster"),
+                (Above, "plan"),
+                (Above, "attendance.csv"),
+                (Other, "plan"),
+                (Secretary, "minutes"),
+            }
+        )
         {
-            Assert.DoesNotContain("surgery", (await Get(reader, $"{id}/{path}")).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "surgery",
+                (await Get(reader, $"{id}/{path}")).Expect(HttpStatusCode.OK).Text,
+                StringComparison.Ordinal
+            );
         }
     }
 
@@ -57,27 +73,72 @@ public sealed partial class MeetingRecordTests
     {
         var id = await Call(ahead: Tomorrow);
         var first = await Event("");
-        Assert.Equal(("会议", "二楼, 东厅", 0, $"/meeting/{id}"), (first.Summary, first.Location, first.Sequence, first.Url!.AbsolutePath));
+        Assert.Equal(
+            ("会议", "二楼, 东厅", 0, $"/meeting/{id}"),
+            (first.Summary, first.Location, first.Sequence, first.Url!.AbsolutePath)
+        );
         Assert.DoesNotMatch("青石|夜班|闪聚", (await Get(Member, $"{id}/calendar.ics")).Text);
 
-        await Do(Secretary, $"{id}/time", new { opensAt = new DateTimeOffset(first.Start!.AsUtc).AddHours(2).ToUnixTimeMilliseconds() });
+        await Do(
+            Secretary,
+            $"{id}/time",
+            new { opensAt = new DateTimeOffset(first.Start!.AsUtc).AddHours(2).ToUnixTimeMilliseconds() }
+        );
         var moved = await Event("?full=true");
-        Assert.Equal((first.Uid, 1, first.Start.AsUtc.AddHours(2), "青石支部 闪聚：夜班安全"), (moved.Uid, moved.Sequence, moved.Start!.AsUtc, moved.Summary));
+        Assert.Equal(
+            (first.Uid, 1, first.Start.AsUtc.AddHours(2), "青石支部 闪聚：夜班安全"),
+            (moved.Uid, moved.Sequence, moved.Start!.AsUtc, moved.Summary)
+        );
 
         await Do(Secretary, $"{id}/cancel", new { reason = "台风" });
         Assert.True(await Event("") is { Sequence: 2, Status: "CANCELLED" });
 
-        async Task<Ical.Net.CalendarComponents.CalendarEvent> Event(string query) => Ical.Net.Calendar.Load((await Get(Member, $"{id}/calendar.ics{query}")).Text)!.Events.Single();
+        async Task<Ical.Net.CalendarComponents.CalendarEvent> Event(string query) =>
+            Ical.Net.Calendar.Load((await Get(Member, $"{id}/calendar.ics{query}")).Text)!.Events.Single();
     }
 
     [Fact]
     public async Task A_series_starts_within_180_days_has_up_to_26_meetings_and_is_cancelled_with_a_reason()
     {
         var id = await Call(ahead: TimeSpan.FromDays(180));
-        await Do(Secretary, $"{id}/time", new { opensAt = Now.AddDays(181).ToUnixTimeMilliseconds() }, "gathering.opens-at");
-        await Do(Secretary, $"{id}/series", new { requestId = Request, every = "weekly", times = 27 }, "plan.times");
-        await Do(Secretary, $"{id}/series", new { requestId = Request, every = "weekly", times = 26 });
-        await Do(Secretary, $"{id}/series", new { requestId = Request, every = "weekly", times = 2 }, "plan.repeated");
+        await Do(
+            Secretary,
+            $"{id}/time",
+            new { opensAt = Now.AddDays(181).ToUnixTimeMilliseconds() },
+            "gathering.opens-at"
+        );
+        await Do(
+            Secretary,
+            $"{id}/series",
+            new
+            {
+                requestId = Request,
+                every = "weekly",
+                times = 27,
+            },
+            "plan.times"
+        );
+        await Do(
+            Secretary,
+            $"{id}/series",
+            new
+            {
+                requestId = Request,
+                every = "weekly",
+                times = 26,
+            }
+        );
+        await Do(
+            Secretary,
+            $"{id}/series",
+            new
+            {
+                requestId = Request,
+                every = "weekly",
+                times = 2,
+            },
+            "plan.repeated"
+        );
         var series = Texts(await Read(Member, $"{id}/plan", "series"), "id");
         Assert.Equal(["通报"], Texts(await Read(Member, $"{series[25]}/plan", "agenda"), "title"));
 
@@ -92,13 +153,21 @@ public sealed partial class MeetingRecordTests
     public void A_monthly_series_on_the_31st_returns_to_it_after_February()
     {
         var first = new DateTimeOffset(2027, 1, 31, 7, 0, 0, TimeSpan.FromHours(8)).ToUniversalTime();
-        Assert.Equal([first.AddDays(28), first.AddDays(59)], Enumerable.Range(1, 2).Select(nth => PlanRules.Occurrence(first, Recurrence.Monthly, nth, new HubCalendar())));
+        Assert.Equal(
+            [first.AddDays(28), first.AddDays(59)],
+            Enumerable
+                .Range(1, 2)
+                .Select(nth => PlanRules.Occurrence(first, Recurrence.Monthly, nth, new HubCalendar()))
+        );
     }
 
     [Fact]
     public async Task Without_a_chair_for_30_minutes_a_meeting_is_not_held_and_nobody_is_absent()
     {
-        var (id, chaired) = (await Call(GatheringType.BranchMeeting, TimeSpan.FromMinutes(5)), await Call(GatheringType.BranchMeeting, TimeSpan.FromMinutes(5)));
+        var (id, chaired) = (
+            await Call(GatheringType.BranchMeeting, TimeSpan.FromMinutes(5)),
+            await Call(GatheringType.BranchMeeting, TimeSpan.FromMinutes(5))
+        );
         await Pass(id, TimeSpan.FromMinutes(5));
         await Pass(chaired, TimeSpan.Zero);
         await Come(id, Member, Above);
@@ -108,7 +177,10 @@ public sealed partial class MeetingRecordTests
 
         await Pass(id, TimeSpan.FromMinutes(1));
         await Pass(chaired, TimeSpan.Zero);
-        Assert.Equal(("notHeld", "open"), ($"{await Read(Other, id, "state")}", $"{await Read(Other, chaired, "state")}"));
+        Assert.Equal(
+            ("notHeld", "open"),
+            ($"{await Read(Other, id, "state")}", $"{await Read(Other, chaired, "state")}")
+        );
         Assert.Equal(0, (await Read(Secretary, id, "counts")).GetProperty("absent").GetInt32());
         Assert.DoesNotContain(id, (await Get(Other, "/api/attendance")).Text, StringComparison.Ordinal);
         await Do(Secretary, $"{id}/minutes", new { version = 1 }, "minutes.not-closed");
@@ -126,13 +198,23 @@ public sealed partial class MeetingRecordTests
         await Do(Secretary, $"{id}/proposals/{canteen}", new { requestId = Request, accept = true });
         await Do(Secretary, $"{id}/proposals/{canteen}", new { requestId = Request, accept = true });
         await Do(Secretary, $"{id}/proposals/{bus}", new { requestId = Request, accept = false }, "plan.reason");
-        await Do(Secretary, $"{id}/proposals/{bus}", new { requestId = Request, accept = false, answer = "已经解决" });
+        await Do(
+            Secretary,
+            $"{id}/proposals/{bus}",
+            new
+            {
+                requestId = Request,
+                accept = false,
+                answer = "已经解决",
+            }
+        );
 
         Assert.Equal(["通报", "食堂"], Texts(await Read(Other, $"{id}/plan", "agenda"), "title"));
         Assert.Equal(("已经解决", 0), (await Own(Other, "answer"), await Waiting(Secretary, "proposal")));
         Assert.Contains("proposalAnswered", await Notices(Other, id));
 
-        async Task<string> Own(Person person, string field) => Texts(await Read(person, $"{id}/plan", "proposals"), field).Single();
+        async Task<string> Own(Person person, string field) =>
+            Texts(await Read(person, $"{id}/plan", "proposals"), field).Single();
     }
 
     [Fact]
@@ -148,8 +230,14 @@ public sealed partial class MeetingRecordTests
 
         Assert.Null((await Upload(id, "1.pdf", "%PDF-new")).Rule);
         var files = Texts(await Read(Member, $"{id}/papers", "papers"), "media");
-        var (latest, earlier) = (await Get(Member, $"{id}/papers/{files[0]}"), await Get(Member, $"{id}/papers/{files[1]}"));
-        Assert.Equal(("%PDF-new", "%PDF-old", "attachment; filename*=UTF-8''1.pdf"), (latest.Text, earlier.Text, earlier.Header("Content-Disposition")));
+        var (latest, earlier) = (
+            await Get(Member, $"{id}/papers/{files[0]}"),
+            await Get(Member, $"{id}/papers/{files[1]}")
+        );
+        Assert.Equal(
+            ("%PDF-new", "%PDF-old", "attachment; filename*=UTF-8''1.pdf"),
+            (latest.Text, earlier.Text, earlier.Header("Content-Disposition"))
+        );
         (await Get(Tenant.OffRoster, $"{id}/papers/{files[0]}")).Expect(HttpStatusCode.NotFound);
         (await Get(Member, $"{await Call()}/papers/{files[0]}")).Expect(HttpStatusCode.NotFound);
 
@@ -164,7 +252,11 @@ public sealed partial class MeetingRecordTests
     [InlineData(Word, "word/vbaProject.bin", null)]
     [InlineData("application/vnd.ms-word.document.macroEnabled.main+xml", "word/document.xml", null)]
     [InlineData("text/plain", "run.exe", null)]
-    public void An_office_file_is_recognised_by_its_parts_and_refused_with_macros(string type, string part, string? extension)
+    public void An_office_file_is_recognised_by_its_parts_and_refused_with_macros(
+        string type,
+        string part,
+        string? extension
+    )
     {
         using var file = new MemoryStream();
         using (var zip = new ZipArchive(file, ZipArchiveMode.Create, leaveOpen: true))
@@ -178,5 +270,10 @@ public sealed partial class MeetingRecordTests
     }
 
     private Task<Reply> Upload(string id, string name, string content) =>
-        Send(Secretary, HttpMethod.Post, $"{id}/papers?requestId={Request}&name={name}", new ByteArrayContent(Encoding.UTF8.GetBytes(content)));
+        Send(
+            Secretary,
+            HttpMethod.Post,
+            $"{id}/papers?requestId={Request}&name={name}",
+            new ByteArrayContent(Encoding.UTF8.GetBytes(content))
+        );
 }

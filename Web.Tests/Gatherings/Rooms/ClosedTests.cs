@@ -17,7 +17,10 @@ public sealed class ClosedTests(HubServer hub)
 
         using var caller = await hub.SignInAsync(Tenant.Member);
         using var socket = await HubSocket.OpenAsync(hub.Origin, caller.Token, hub.Origin);
-        Assert.Equal("gathering.not-open", HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{gathering}\"", "null", "null")));
+        Assert.Equal(
+            "gathering.not-open",
+            HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{gathering}\"", "null", "null"))
+        );
     }
 
     [Fact]

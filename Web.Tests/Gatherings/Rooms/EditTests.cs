@@ -6,7 +6,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
 
-/// <summary>Changed and quoted messages as clients meet them: live, in a snapshot, on a page and after a return.</summary>
+/// <summary>
+/// Changed and quoted messages as clients meet them: live, in a snapshot, on a page and after a return.
+/// </summary>
 [Collection(GatheringsServer.Name)]
 public sealed class EditTests(HubServer server)
 {
@@ -24,7 +26,10 @@ public sealed class EditTests(HubServer server)
         Assert.True(second.GetProperty("ok").GetBoolean() && third.GetProperty("ok").GetBoolean(), third.ToString());
 
         var live = await listener.EntryAsync(e => e.GetProperty("s").GetInt64() == third.GetProperty("seq").GetInt64());
-        Assert.Equal(("edited", seq, "改了两次"), (live.GetProperty("k").GetString(), live.GetProperty("to").GetInt64(), live.GetProperty("text").GetString()));
+        Assert.Equal(
+            ("edited", seq, "改了两次"),
+            (live.GetProperty("k").GetString(), live.GetProperty("to").GetInt64(), live.GetProperty("text").GetString())
+        );
         using var reader = await server.SignInAsync(Tenant.NonRegistered);
         var fresh = Plain(await listener.Hub.Ask("Join", gathering, null, null));
         var resumed = Plain(await listener.Hub.Ask("Join", gathering, listener.Log.Epoch, position));
@@ -42,8 +47,14 @@ public sealed class EditTests(HubServer server)
         foreach (var person in new[] { Tenant.Member, Tenant.Officer })
         {
             using var entitled = await server.SignInAsync(person);
-            var versions = (await entitled.GetAsync(path)).Expect(HttpStatusCode.OK).Json.GetProperty("versions").EnumerateArray();
-            Assert.Equal([Before, "改了一次", "改了两次"], versions.Select(static v => v.GetProperty("text").GetString()));
+            var versions = (await entitled.GetAsync(path))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("versions")
+                .EnumerateArray();
+            Assert.Equal(
+                [Before, "改了一次", "改了两次"],
+                versions.Select(static v => v.GetProperty("text").GetString())
+            );
         }
     }
 
@@ -57,7 +68,16 @@ public sealed class EditTests(HubServer server)
         var position = officer.Log.Last;
         var seq = (await speaker.PostAsync("c-1", "先说" + Secret)).GetProperty("seq").GetInt64();
         await speaker.Hub.Ask("Edit", gathering, seq, "c-2", "后说" + Secret);
-        await officer.Hub.Ask("Post", gathering, new { clientId = "c-3", text = "回复", replyTo = seq });
+        await officer.Hub.Ask(
+            "Post",
+            gathering,
+            new
+            {
+                clientId = "c-3",
+                text = "回复",
+                replyTo = seq,
+            }
+        );
         var quoted = await speaker.EntryAsync(static e => e.TryGetProperty("q", out _));
         Assert.Equal("后说" + Secret, quoted.GetProperty("q").GetProperty("text").GetString());
 
@@ -65,10 +85,26 @@ public sealed class EditTests(HubServer server)
 
         await officer.FollowToAsync(hidden.GetProperty("seq").GetInt64());
         using var caller = await server.SignInAsync(Tenant.Officer);
-        Assert.DoesNotContain(Secret, Plain(await officer.Hub.Ask("Join", gathering, null, null)), StringComparison.Ordinal);
-        Assert.DoesNotContain(Secret, Plain(await officer.Hub.Ask("Join", gathering, officer.Log.Epoch, position)), StringComparison.Ordinal);
-        Assert.DoesNotContain(Secret, Plain(await officer.Hub.Ask("Replay", gathering, 0, 300)), StringComparison.Ordinal);
-        Assert.DoesNotContain(Secret, Plain((await caller.GetAsync($"/api/gatherings/{gathering}/log")).Json), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Secret,
+            Plain(await officer.Hub.Ask("Join", gathering, null, null)),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            Secret,
+            Plain(await officer.Hub.Ask("Join", gathering, officer.Log.Epoch, position)),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            Secret,
+            Plain(await officer.Hub.Ask("Replay", gathering, 0, 300)),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            Secret,
+            Plain((await caller.GetAsync($"/api/gatherings/{gathering}/log")).Json),
+            StringComparison.Ordinal
+        );
         (await caller.GetAsync($"/api/gatherings/{gathering}/messages/{seq}/versions")).Expect(HttpStatusCode.NotFound);
     }
 
@@ -81,11 +117,24 @@ public sealed class EditTests(HubServer server)
         await using var above = await RoomClient.EnterAsync(server, Tenant.OfficerAbove, gathering);
         var seq = (await speaker.PostAsync("c-1", "先说的话")).GetProperty("seq").GetInt64();
         await speaker.Hub.Ask("Edit", gathering, seq, "c-2", "后说的话");
-        await officer.Hub.Ask("Post", gathering, new { clientId = "c-3", text = "回复", replyTo = seq });
+        await officer.Hub.Ask(
+            "Post",
+            gathering,
+            new
+            {
+                clientId = "c-3",
+                text = "回复",
+                replyTo = seq,
+            }
+        );
         var hidden = (await officer.Hub.Ask("Hide", gathering, seq, "离题")).GetProperty("seq").GetInt64();
         await speaker.Hub.Ask("Appeal", gathering, seq, "断章取义");
         using var caller = await server.SignInAsync(Tenant.OfficerAbove);
-        Assert.Contains("后说的话", Plain((await caller.GetAsync($"/api/gatherings/{gathering}/flags")).Json), StringComparison.Ordinal);
+        Assert.Contains(
+            "后说的话",
+            Plain((await caller.GetAsync($"/api/gatherings/{gathering}/flags")).Json),
+            StringComparison.Ordinal
+        );
 
         await above.Hub.Ask("DecideAppeal", gathering, seq, true, "");
 
@@ -93,24 +142,33 @@ public sealed class EditTests(HubServer server)
         Assert.Equal((seq, "后说的话"), (live.GetProperty("to").GetInt64(), live.GetProperty("text").GetString()));
         Assert.True(live.TryGetProperty("ed", out _));
         await officer.FollowToAsync(live.GetProperty("s").GetInt64());
-        foreach (var told in new[]
-        {
-            Plain(await officer.Hub.Ask("Join", gathering, null, null)),
-            Plain(await officer.Hub.Ask("Replay", gathering, 0, 300)),
-            Plain((await caller.GetAsync($"/api/gatherings/{gathering}/log")).Json),
-        })
+        foreach (
+            var told in new[]
+            {
+                Plain(await officer.Hub.Ask("Join", gathering, null, null)),
+                Plain(await officer.Hub.Ask("Replay", gathering, 0, 300)),
+                Plain((await caller.GetAsync($"/api/gatherings/{gathering}/log")).Json),
+            }
+        )
         {
             Assert.Contains("后说的话", told, StringComparison.Ordinal);
             Assert.DoesNotContain("先说的话", told, StringComparison.Ordinal);
             Assert.DoesNotContain("\"q\":", told, StringComparison.Ordinal);
         }
 
-        Assert.Contains("后说的话", Plain(await officer.Hub.Ask("Join", gathering, officer.Log.Epoch, hidden)), StringComparison.Ordinal);
+        Assert.Contains(
+            "后说的话",
+            Plain(await officer.Hub.Ask("Join", gathering, officer.Log.Epoch, hidden)),
+            StringComparison.Ordinal
+        );
         (await caller.GetAsync($"/api/gatherings/{gathering}/messages/{seq}/versions")).Expect(HttpStatusCode.OK);
     }
 
     // Chinese as it is, not as escapes: else nothing would ever be found.
     private static string Plain(JsonElement json) => JsonSerializer.Serialize(json, Relaxed);
 
-    private static readonly JsonSerializerOptions Relaxed = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Relaxed = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 }

@@ -24,7 +24,10 @@ public sealed class GatheringTests(HubServer hub)
         var counts = first.GetProperty("counts");
         Assert.Equal(
             counts.GetProperty("expected").GetInt32(),
-            counts.GetProperty("present").GetInt32() + counts.GetProperty("excused").GetInt32() + counts.GetProperty("absent").GetInt32());
+            counts.GetProperty("present").GetInt32()
+                + counts.GetProperty("excused").GetInt32()
+                + counts.GetProperty("absent").GetInt32()
+        );
     }
 
     [Fact]
@@ -32,7 +35,10 @@ public sealed class GatheringTests(HubServer hub)
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var id = await hub.OpenAsync("一");
-        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: "二"))).Expect(HttpStatusCode.Conflict, "request.conflict");
+        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(id, topic: "二"))).Expect(
+            HttpStatusCode.Conflict,
+            "request.conflict"
+        );
     }
 
     [Fact]
@@ -40,7 +46,9 @@ public sealed class GatheringTests(HubServer hub)
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var body = TestGatherings.Body(TestGatherings.NewId());
-        var replies = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => officer.PostAsync("/api/gatherings", body)));
+        var replies = await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ => officer.PostAsync("/api/gatherings", body))
+        );
         Assert.All(replies, static reply => reply.Expect(HttpStatusCode.Created));
         Assert.Single(replies.Select(static reply => reply.Json.GetProperty("openedAt").GetInt64()).Distinct());
     }
@@ -73,10 +81,14 @@ public sealed class GatheringTests(HubServer hub)
     public async Task Several_wrong_fields_are_all_named()
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        var reply = (await officer.PostAsync("/api/gatherings", """{"minutes":1}""")).Expect(HttpStatusCode.BadRequest, "request.invalid");
+        var reply = (await officer.PostAsync("/api/gatherings", """{"minutes":1}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
         Assert.Equal(
             ["id", "minutes", "node", "topic", "type"],
-            reply.Json.GetProperty("fields").EnumerateObject().Select(static f => f.Name).Order());
+            reply.Json.GetProperty("fields").EnumerateObject().Select(static f => f.Name).Order()
+        );
     }
 
     [Theory]
@@ -86,15 +98,22 @@ public sealed class GatheringTests(HubServer hub)
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var topic = string.Concat(Enumerable.Repeat("𠮷", codePoints));
-        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId(), topic: topic))).Expect(expected);
+        (await officer.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId(), topic: topic))).Expect(
+            expected
+        );
     }
 
     [Fact]
     public async Task A_topic_loses_what_would_deceive_the_eye()
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        var topic = "学习\\u202Etxt\\u200B\\u0000" + string.Concat(Enumerable.Repeat("a\\u0301", 1)) + string.Concat(Enumerable.Repeat("\\u0301", 60));
-        var brief = (await officer.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId(), topic: topic))).Expect(HttpStatusCode.Created);
+        var topic =
+            "学习\\u202Etxt\\u200B\\u0000"
+            + string.Concat(Enumerable.Repeat("a\\u0301", 1))
+            + string.Concat(Enumerable.Repeat("\\u0301", 60));
+        var brief = (
+            await officer.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId(), topic: topic))
+        ).Expect(HttpStatusCode.Created);
         var told = brief.Json.GetProperty("topic").GetString()!;
         Assert.DoesNotContain('\u202E', told);
         Assert.DoesNotContain('\u200B', told);
@@ -132,18 +151,35 @@ public sealed class GatheringTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         var member = await hub.ActorAsync(Tenant.Member);
-        var answers = await hub.SubmitAsync(id, new Enter(member, "d-1"), new Post(member, "c-1", "<b>第一</b>", null, null), new Post(member, "c-2", "第二", null, null));
+        var answers = await hub.SubmitAsync(
+            id,
+            new Enter(member, "d-1"),
+            new Post(member, "c-1", "<b>第一</b>", null, null),
+            new Post(member, "c-2", "第二", null, null)
+        );
         await hub.SubmitAsync(id, new Hide(await hub.ActorAsync(Tenant.Officer), answers[2].Seq, "无关"));
         using var reader = await hub.SignInAsync(Tenant.NonRegistered);
         var log = (await reader.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.OK).Json;
         var entries = log.GetProperty("entries").EnumerateArray().ToArray();
         Assert.Equal(Enumerable.Range(1, entries.Length), entries.Select(static e => e.GetProperty("s").GetInt32()));
-        Assert.Equal("<b>第一</b>", entries.Single(static e => e.TryGetProperty("id", out var c) && c.GetString() == "c-1").GetProperty("text").GetString());
-        Assert.False(entries.Single(static e => e.TryGetProperty("id", out var c) && c.GetString() == "c-2").TryGetProperty("text", out _));
+        Assert.Equal(
+            "<b>第一</b>",
+            entries
+                .Single(static e => e.TryGetProperty("id", out var c) && c.GetString() == "c-1")
+                .GetProperty("text")
+                .GetString()
+        );
+        Assert.False(
+            entries
+                .Single(static e => e.TryGetProperty("id", out var c) && c.GetString() == "c-2")
+                .TryGetProperty("text", out _)
+        );
         Assert.Equal(entries.Length, log.GetProperty("head").GetInt32());
         var tail = (await reader.GetAsync($"/api/gatherings/{id}/log?after=1&count=1")).Json.GetProperty("entries");
         Assert.Equal(2, Assert.Single(tail.EnumerateArray()).GetProperty("s").GetInt32());
-        Assert.Empty((await reader.GetAsync($"/api/gatherings/{id}/log?after=9999")).Json.GetProperty("entries").EnumerateArray());
+        Assert.Empty(
+            (await reader.GetAsync($"/api/gatherings/{id}/log?after=9999")).Json.GetProperty("entries").EnumerateArray()
+        );
     }
 
     [Fact]
@@ -152,19 +188,38 @@ public sealed class GatheringTests(HubServer hub)
         var id = await hub.OpenAsync();
         var (officer, member) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.Member));
         await hub.SubmitAsync(
-            id, new Enter(officer, "d-1"), new Enter(member, "d-2"), new PreparePoll(officer, Poll("p-1", anonymous: false)), new OpenPoll(officer, "p-1"),
-            new PreparePoll(officer, Poll("p-2", anonymous: true)), new OpenPoll(officer, "p-2"), new Vote(member, "p-1", "v-1", [1]), new Vote(member, "p-2", "v-2", [0]),
-            new RaiseHand(member, Order: false), new GiveFloor(officer, member.Member), new Close(officer));
+            id,
+            new Enter(officer, "d-1"),
+            new Enter(member, "d-2"),
+            new PreparePoll(officer, Poll("p-1", anonymous: false)),
+            new OpenPoll(officer, "p-1"),
+            new PreparePoll(officer, Poll("p-2", anonymous: true)),
+            new OpenPoll(officer, "p-2"),
+            new Vote(member, "p-1", "v-1", [1]),
+            new Vote(member, "p-2", "v-2", [0]),
+            new RaiseHand(member, Order: false),
+            new GiveFloor(officer, member.Member),
+            new Close(officer)
+        );
         using var reader = await hub.SignInAsync(Tenant.Member);
 
-        var log = (await reader.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.OK).Json.GetProperty("entries");
+        var log = (await reader.GetAsync($"/api/gatherings/{id}/log"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("entries");
         var mine = (await reader.GetAsync($"/api/gatherings/{id}")).Expect(HttpStatusCode.OK).Json.GetProperty("mine");
 
-        Assert.Equal(member.Name, log.EnumerateArray().Single(static e => e.GetProperty("k").GetString() == "floorGiven").GetProperty("name").GetString());
+        Assert.Equal(
+            member.Name,
+            log.EnumerateArray()
+                .Single(static e => e.GetProperty("k").GetString() == "floorGiven")
+                .GetProperty("name")
+                .GetString()
+        );
         // Who answered the anonymous poll is kept nowhere.
         Assert.Equal("""[{"poll":"p-1","choices":[1]}]""", mine.GetProperty("voted").GetRawText());
 
-        static PollForm Poll(string id, bool anonymous) => new(id, id, ["分道", "照明"], 1, anonymous, Electorate.Everyone);
+        static PollForm Poll(string id, bool anonymous) =>
+            new(id, id, ["分道", "照明"], 1, anonymous, Electorate.Everyone);
     }
 
     [Theory]
@@ -176,7 +231,10 @@ public sealed class GatheringTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.GetAsync($"/api/gatherings/{id}/log?{query}")).Expect(HttpStatusCode.BadRequest, "request.invalid");
+        (await member.GetAsync($"/api/gatherings/{id}/log?{query}")).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
     }
 
     [Fact]
@@ -184,18 +242,31 @@ public sealed class GatheringTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(HttpStatusCode.NoContent);
-        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         var brief = (await member.GetAsync($"/api/gatherings/{id}")).Json;
         Assert.Equal("excused", brief.GetProperty("mine").GetProperty("presence").GetString());
         Assert.Equal(1, brief.GetProperty("counts").GetProperty("excused").GetInt32());
 
         (await member.DeleteAsync($"/api/gatherings/{id}/excuse")).Expect(HttpStatusCode.NoContent);
-        Assert.Equal("absent", (await member.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("mine").GetProperty("presence").GetString());
+        Assert.Equal(
+            "absent",
+            (await member.GetAsync($"/api/gatherings/{id}"))
+                .Json.GetProperty("mine")
+                .GetProperty("presence")
+                .GetString()
+        );
 
         await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(Tenant.Spare), "d-1"));
         using var inside = await hub.SignInAsync(Tenant.Spare);
-        (await inside.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"晚到"}""")).Expect(HttpStatusCode.Conflict, "gathering.excuse-present");
+        (await inside.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"晚到"}""")).Expect(
+            HttpStatusCode.Conflict,
+            "gathering.excuse-present"
+        );
     }
 
     [Theory]
@@ -205,7 +276,10 @@ public sealed class GatheringTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync($"/api/gatherings/{id}/excuse", $$"""{"reason":"{{reason}}"}""")).Expect(HttpStatusCode.BadRequest, "gathering.excuse-reason");
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", $$"""{"reason":"{{reason}}"}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "gathering.excuse-reason"
+        );
     }
 
     [Fact]
@@ -214,8 +288,16 @@ public sealed class GatheringTests(HubServer hub)
         var id = await hub.PlanAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
         Assert.Equal("planned", (await member.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("state").GetString());
-        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(HttpStatusCode.NoContent);
-        Assert.Equal("excused", (await member.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("mine").GetProperty("presence").GetString());
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+        Assert.Equal(
+            "excused",
+            (await member.GetAsync($"/api/gatherings/{id}"))
+                .Json.GetProperty("mine")
+                .GetProperty("presence")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -223,14 +305,22 @@ public sealed class GatheringTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         using var off = await hub.SignInAsync(Tenant.OffRoster);
-        foreach (var path in new[] { "", "/log", "/roster", "/timeline", "/attendance.csv", "/attendance.xlsx", "/minutes" })
+        foreach (
+            var path in new[] { "", "/log", "/roster", "/timeline", "/attendance.csv", "/attendance.xlsx", "/minutes" }
+        )
         {
-            var hidden = (await off.GetAsync($"/api/gatherings/{id}{path}")).Expect(HttpStatusCode.NotFound, "request.not-found");
-            var missing = (await off.GetAsync($"/api/gatherings/{TestGatherings.NewId()}{path}")).Expect(HttpStatusCode.NotFound);
+            var hidden = (await off.GetAsync($"/api/gatherings/{id}{path}")).Expect(
+                HttpStatusCode.NotFound,
+                "request.not-found"
+            );
+            var missing = (await off.GetAsync($"/api/gatherings/{TestGatherings.NewId()}{path}")).Expect(
+                HttpStatusCode.NotFound
+            );
             Assert.Equal(missing.Text, hidden.Text);
             Assert.Equal(
                 missing.Headers.Select(static h => h.Key).Order(),
-                hidden.Headers.Select(static h => h.Key).Order());
+                hidden.Headers.Select(static h => h.Key).Order()
+            );
         }
     }
 }

@@ -28,7 +28,11 @@ public sealed class JudgedTests(HubServer hub)
         {
             Assert.Contains(text == flags ? $"\"seq\":{seq}" : "message.read-flags", text, StringComparison.Ordinal);
             Assert.DoesNotContain(Tenant.NonRegistered.Id, text, StringComparison.Ordinal);
-            Assert.DoesNotContain(JsonEncodedText.Encode(Tenant.NonRegistered.Name).ToString(), text, StringComparison.OrdinalIgnoreCase);
+            Assert.DoesNotContain(
+                JsonEncodedText.Encode(Tenant.NonRegistered.Name).ToString(),
+                text,
+                StringComparison.OrdinalIgnoreCase
+            );
         }
 
         Assert.DoesNotContain(await Audit.OfAsync(hub, id), static line => line.Actor == Tenant.NonRegistered.Id);
@@ -39,20 +43,33 @@ public sealed class JudgedTests(HubServer hub)
     {
         var (id, seq) = await SaidAsync();
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        var first = (await officer.GetAsync($"/api/gatherings/{id}/flags")).Expect(HttpStatusCode.OK).Json.GetProperty("version").GetString();
+        var first = (await officer.GetAsync($"/api/gatherings/{id}/flags"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("version")
+            .GetString();
         (await officer.GetAsync($"/api/gatherings/{id}/flags?known={first}")).Expect(HttpStatusCode.NoContent);
         await hub.SubmitAsync(id, new Flag(await hub.ActorAsync(Tenant.NonRegistered), seq, "离题"));
-        var second = (await officer.GetAsync($"/api/gatherings/{id}/flags?known={first}")).Expect(HttpStatusCode.OK).Json.GetProperty("version").GetString();
+        var second = (await officer.GetAsync($"/api/gatherings/{id}/flags?known={first}"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("version")
+            .GetString();
         (await officer.GetAsync($"/api/gatherings/{id}/flags?known={second}")).Expect(HttpStatusCode.NoContent);
 
-        Assert.Equal(2, (await Audit.OfAsync(hub, id)).Count(static line => line == (Tenant.Officer.Id, "message.read-flags")));
+        Assert.Equal(
+            2,
+            (await Audit.OfAsync(hub, id)).Count(static line => line == (Tenant.Officer.Id, "message.read-flags"))
+        );
     }
 
     [Fact]
     public async Task After_the_end_an_author_is_told_of_a_hiding_and_finds_it_later_and_officers_find_what_waits()
     {
         var (id, seq) = await SaidAsync();
-        await hub.SubmitAsync(id, new Flag(await hub.ActorAsync(Tenant.NonRegistered), seq, "离题"), new Close(await hub.ActorAsync(Tenant.Officer)));
+        await hub.SubmitAsync(
+            id,
+            new Flag(await hub.ActorAsync(Tenant.NonRegistered), seq, "离题"),
+            new Close(await hub.ActorAsync(Tenant.Officer))
+        );
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         using var elsewhere = await hub.SignInAsync(Tenant.OfficerElsewhere);
         using var author = await hub.SignInAsync(Tenant.Member);
@@ -67,10 +84,19 @@ public sealed class JudgedTests(HubServer hub)
 
         Assert.Equal(before, await WaitingAsync(above));
         var hidden = (await NoticeAsync(author, id))!.Value;
-        Assert.Equal(("hidden", "hidden", "与主题无关"), (Word(hidden, "kind"), Word(hidden, "verdict"), Word(hidden, "why")));
+        Assert.Equal(
+            ("hidden", "hidden", "与主题无关"),
+            (Word(hidden, "kind"), Word(hidden, "verdict"), Word(hidden, "why"))
+        );
         Assert.True((await phone.Hub.Ask("Appeal", id, seq, "断章取义")).GetProperty("ok").GetBoolean());
         Assert.Equal("appealed", Word((await NoticeAsync(author, id))!.Value, "verdict"));
-        Assert.Equal(seq, (await author.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("mine").GetProperty("appealed")[0].GetInt64());
+        Assert.Equal(
+            seq,
+            (await author.GetAsync($"/api/gatherings/{id}"))
+                .Json.GetProperty("mine")
+                .GetProperty("appealed")[0]
+                .GetInt64()
+        );
         Assert.Equal((before + 1, before), (await WaitingAsync(above), await WaitingAsync(officer)));
         await hub.SubmitAsync(id, new DecideAppeal(await hub.ActorAsync(Tenant.OfficerAbove), seq, true, ""));
         Assert.Equal("restored", Word((await NoticeAsync(author, id))!.Value, "verdict"));
@@ -81,7 +107,11 @@ public sealed class JudgedTests(HubServer hub)
     public async Task Minutes_tell_nothing_of_what_was_said_and_who_was_answered_most()
     {
         var (id, seq) = await SaidAsync("well said");
-        await hub.SubmitAsync(id, new React(await hub.ActorAsync(Tenant.NonRegistered), seq, "👍", true), new Close(await hub.ActorAsync(Tenant.Officer)));
+        await hub.SubmitAsync(
+            id,
+            new React(await hub.ActorAsync(Tenant.NonRegistered), seq, "👍", true),
+            new Close(await hub.ActorAsync(Tenant.Officer))
+        );
         using var officer = await hub.SignInAsync(Tenant.Officer);
         (await officer.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1}""")).Expect(HttpStatusCode.OK);
 
@@ -99,20 +129,38 @@ public sealed class JudgedTests(HubServer hub)
         (await instructor.GetAsync($"/api/gatherings/{id}")).Expect(HttpStatusCode.NotFound);
         var offices = hub.Services.GetRequiredService<OfficeService>();
         var officer = await hub.ActorAsync(Tenant.Officer);
-        Assert.Null(await offices.Appoint(officer, Tenant.Branch, new Appoint(Moves.Request(), Tenant.OffRoster.Id, Role.Instructor, 1)));
+        Assert.Null(
+            await offices.Appoint(
+                officer,
+                Tenant.Branch,
+                new Appoint(Moves.Request(), Tenant.OffRoster.Id, Role.Instructor, 1)
+            )
+        );
         try
         {
             await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(Tenant.OffRoster), "d-1"));
             var page = (await instructor.GetAsync($"/api/gatherings/{id}")).Expect(HttpStatusCode.OK).Json;
             Assert.False(page.GetProperty("mine").GetProperty("officer").GetBoolean());
-            foreach (var (path, status) in new[] { ("log", HttpStatusCode.OK), ("minutes", HttpStatusCode.OK), ("roster", HttpStatusCode.Forbidden), ("flags", HttpStatusCode.Forbidden) })
+            foreach (
+                var (path, status) in new[]
+                {
+                    ("log", HttpStatusCode.OK),
+                    ("minutes", HttpStatusCode.OK),
+                    ("roster", HttpStatusCode.Forbidden),
+                    ("flags", HttpStatusCode.Forbidden),
+                }
+            )
             {
                 (await instructor.GetAsync($"/api/gatherings/{id}/{path}")).Expect(status);
             }
         }
         finally
         {
-            await offices.End(officer, Tenant.Branch, new EndOffice(Moves.Request(), Tenant.OffRoster.Id, Role.Instructor, "测试完毕"));
+            await offices.End(
+                officer,
+                Tenant.Branch,
+                new EndOffice(Moves.Request(), Tenant.OffRoster.Id, Role.Instructor, "测试完毕")
+            );
         }
     }
 
@@ -120,16 +168,27 @@ public sealed class JudgedTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         var (member, other) = (await hub.ActorAsync(Tenant.Member), await hub.ActorAsync(Tenant.NonRegistered));
-        var answers = await hub.SubmitAsync(id, new Enter(member, "d-1"), new Enter(other, "d-1"), new Post(member, "c-1", text, null, null));
+        var answers = await hub.SubmitAsync(
+            id,
+            new Enter(member, "d-1"),
+            new Enter(other, "d-1"),
+            new Post(member, "c-1", text, null, null)
+        );
         return (id, answers[^1].Seq);
     }
 
     private static async Task<JsonElement?> NoticeAsync(HubCaller caller, string gathering) =>
-        (await caller.GetAsync("/api/me/notices")).Expect(HttpStatusCode.OK).Json.GetProperty("notices").EnumerateArray()
-            .Where(it => it.GetProperty("id").GetString()!.StartsWith(gathering, StringComparison.Ordinal)).Select(static it => (JsonElement?)it).SingleOrDefault();
+        (await caller.GetAsync("/api/me/notices"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("notices")
+            .EnumerateArray()
+            .Where(it => it.GetProperty("id").GetString()!.StartsWith(gathering, StringComparison.Ordinal))
+            .Select(static it => (JsonElement?)it)
+            .SingleOrDefault();
 
     /// <summary>Gatherings with flags and appeals that wait for the caller.</summary>
-    private static async Task<int> WaitingAsync(HubCaller caller) => await caller.WaitingAsync("flags") is { } row ? row.GetProperty("count").GetInt32() : 0;
+    private static async Task<int> WaitingAsync(HubCaller caller) =>
+        await caller.WaitingAsync("flags") is { } row ? row.GetProperty("count").GetInt32() : 0;
 
     private static string? Word(JsonElement notice, string name) => notice.GetProperty(name).GetString();
 }

@@ -15,11 +15,31 @@ public sealed class MeetingKindTests(HubServer hub) : IClassFixture<HubServer>
         await using var secretary = await RoomClient.ConnectAsync(hub, Tenant.Officer, id);
         await secretary.Hub.Ask("Hello", new { });
         using var caller = await hub.CallAsync(Tenant.OfficerAbove);
-        (await caller.PostAsync("/api/gatherings", $$"""{"id":"{{id}}","node":"{{Tenant.Root}}","type":"secretaries","topic":"碰头"}""")).Expect(HttpStatusCode.Created);
+        (
+            await caller.PostAsync(
+                "/api/gatherings",
+                $$"""{"id":"{{id}}","node":"{{Tenant.Root}}","type":"secretaries","topic":"碰头"}"""
+            )
+        ).Expect(HttpStatusCode.Created);
 
-        Assert.True((await secretary.EventAsync("news")).GetProperty("gathering").GetProperty("mine").GetProperty("expected").GetBoolean());
-        Assert.Equal(3, (await secretary.JoinAsync()).GetProperty("snapshot").GetProperty("proceedings").GetProperty("agenda").GetArrayLength());
-        (await caller.PostAsync($"/api/gatherings/{id}/current-item", """{"item":2}""")).Expect(HttpStatusCode.NoContent);
+        Assert.True(
+            (await secretary.EventAsync("news"))
+                .GetProperty("gathering")
+                .GetProperty("mine")
+                .GetProperty("expected")
+                .GetBoolean()
+        );
+        Assert.Equal(
+            3,
+            (await secretary.JoinAsync())
+                .GetProperty("snapshot")
+                .GetProperty("proceedings")
+                .GetProperty("agenda")
+                .GetArrayLength()
+        );
+        (await caller.PostAsync($"/api/gatherings/{id}/current-item", """{"item":2}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         var entry = await secretary.EntryAsync(static it => it.GetProperty("k").GetString() == "proceedings");
         Assert.Equal(2, entry.GetProperty("proceedings").GetProperty("current").GetInt32());
         using var member = await hub.CallAsync(Tenant.Member);
@@ -31,11 +51,18 @@ public sealed class MeetingKindTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var person = await hub.CallAsync(Tenant.NonRegistered);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
-        (await person.PostAsync("/api/me/privacy", """{"requestId":"r-1","audience":"nobody","conflicts":[]}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await person.PostAsync("/api/me/privacy", """{"requestId":"r-1","audience":"nobody","conflicts":[]}""")
+        ).Expect(HttpStatusCode.NoContent);
 
-        var preview = (await above.GetAsync($"/api/nodes/{Tenant.Root}/meeting-preview?type=branchMeeting")).Expect(HttpStatusCode.OK);
+        var preview = (await above.GetAsync($"/api/nodes/{Tenant.Root}/meeting-preview?type=branchMeeting")).Expect(
+            HttpStatusCode.OK
+        );
 
-        Assert.Equal((8, 7), (preview.Json.GetProperty("expected").GetInt32(), preview.Json.GetProperty("names").GetArrayLength()));
+        Assert.Equal(
+            (8, 7),
+            (preview.Json.GetProperty("expected").GetInt32(), preview.Json.GetProperty("names").GetArrayLength())
+        );
         Assert.DoesNotContain(Tenant.NonRegistered.Id, preview.Text, StringComparison.Ordinal);
     }
 
@@ -53,12 +80,33 @@ public sealed class MeetingKindTests(HubServer hub) : IClassFixture<HubServer>
         (await Enter(id, code)).Expect(HttpStatusCode.NoContent);
 
         await using var member = await RoomClient.EnterAsync(hub, Tenant.Member, id);
-        await hub.SubmitAsync(id, new Hide(await hub.ActorAsync(Tenant.Officer), (await member.PostAsync("c", "离题")).GetProperty("seq").GetInt64(), "离题"));
-        (await guest.PostAsync($"/api/guest/{id}/say", """{"clientId":"a","text":"大家好"}""")).Expect(HttpStatusCode.NoContent);
-        (await guest.PostAsync($"/api/guest/{id}/say", """{"clientId":"b","text":"几点结束","question":true}""")).Expect(HttpStatusCode.NoContent);
-        Assert.Equal("周经理（来宾）", (await member.EntryAsync(static it => it.GetProperty("k").GetString() == "question")).GetProperty("name").GetString());
-        var room = (await guest.PostAsync($"/api/guest/{id}/follow")).Expect(HttpStatusCode.OK).Json.GetProperty("room");
-        Assert.Equal("大家好", Assert.Single(room.GetProperty("messages").EnumerateArray()).GetProperty("text").GetString());
+        await hub.SubmitAsync(
+            id,
+            new Hide(
+                await hub.ActorAsync(Tenant.Officer),
+                (await member.PostAsync("c", "离题")).GetProperty("seq").GetInt64(),
+                "离题"
+            )
+        );
+        (await guest.PostAsync($"/api/guest/{id}/say", """{"clientId":"a","text":"大家好"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+        (
+            await guest.PostAsync($"/api/guest/{id}/say", """{"clientId":"b","text":"几点结束","question":true}""")
+        ).Expect(HttpStatusCode.NoContent);
+        Assert.Equal(
+            "周经理（来宾）",
+            (await member.EntryAsync(static it => it.GetProperty("k").GetString() == "question"))
+                .GetProperty("name")
+                .GetString()
+        );
+        var room = (await guest.PostAsync($"/api/guest/{id}/follow"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("room");
+        Assert.Equal(
+            "大家好",
+            Assert.Single(room.GetProperty("messages").EnumerateArray()).GetProperty("text").GetString()
+        );
 
         (await guest.PostAsync($"/api/guest/{other}/follow")).Expect(HttpStatusCode.NotFound);
         (await guest.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.Unauthorized);
@@ -67,10 +115,21 @@ public sealed class MeetingKindTests(HubServer hub) : IClassFixture<HubServer>
         (await Enter(id, code)).Expect(HttpStatusCode.Conflict, "gathering.not-open");
 
         async Task<string> Open() =>
-            (await officer.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId(), extra: ",\"guests\":true"))).Json.GetProperty("id").GetString()!;
+            (
+                await officer.PostAsync(
+                    "/api/gatherings",
+                    TestGatherings.Body(TestGatherings.NewId(), extra: ",\"guests\":true")
+                )
+            )
+                .Json.GetProperty("id")
+                .GetString()!;
 
-        async Task<string> Link(string gathering) => (await officer.PostAsync($"/api/gatherings/{gathering}/guest-link", """{"renew":true}""")).Json.GetProperty("code").GetString()!;
+        async Task<string> Link(string gathering) =>
+            (await officer.PostAsync($"/api/gatherings/{gathering}/guest-link", """{"renew":true}"""))
+                .Json.GetProperty("code")
+                .GetString()!;
 
-        Task<Reply> Enter(string gathering, string link, string name = "周经理") => guest.PostAsync($"/api/guest/{gathering}/enter", $$"""{"name":"{{name}}","code":"{{link}}"}""");
+        Task<Reply> Enter(string gathering, string link, string name = "周经理") =>
+            guest.PostAsync($"/api/guest/{gathering}/enter", $$"""{"name":"{{name}}","code":"{{link}}"}""");
     }
 }

@@ -23,10 +23,25 @@ public sealed class OfficerPagesTests(HubServer hub)
         foreach (var page in new[] { live, closed })
         {
             var lines = page.GetProperty("lines").EnumerateArray().ToArray();
-            Assert.Equal(lines.Select(static l => l.GetProperty("member").GetString()).Order(StringComparer.Ordinal), lines.Select(static l => l.GetProperty("member").GetString()));
+            Assert.Equal(
+                lines.Select(static l => l.GetProperty("member").GetString()).Order(StringComparer.Ordinal),
+                lines.Select(static l => l.GetProperty("member").GetString())
+            );
             Assert.Equal(5, lines.Length);
-            Assert.Equal("present", lines.Single(static l => l.GetProperty("member").GetString() == Tenant.Member.Id).GetProperty("presence").GetString());
-            Assert.Equal(Tenant.SpareName, lines.Single(static l => l.GetProperty("member").GetString() == Tenant.Spare.Id).GetProperty("name").GetString());
+            Assert.Equal(
+                "present",
+                lines
+                    .Single(static l => l.GetProperty("member").GetString() == Tenant.Member.Id)
+                    .GetProperty("presence")
+                    .GetString()
+            );
+            Assert.Equal(
+                Tenant.SpareName,
+                lines
+                    .Single(static l => l.GetProperty("member").GetString() == Tenant.Spare.Id)
+                    .GetProperty("name")
+                    .GetString()
+            );
             Assert.Equal(1, page.GetProperty("counts").GetProperty("present").GetInt32());
             Assert.Equal(5, page.GetProperty("counts").GetProperty("expected").GetInt32());
         }
@@ -50,11 +65,16 @@ public sealed class OfficerPagesTests(HubServer hub)
                 await hub.SubmitAsync(id, new Close(await hub.ActorAsync(Tenant.Officer)));
             }
 
-            var page = (await officer.GetAsync($"/api/gatherings/{id}/roster?only={only}")).Expect(HttpStatusCode.OK).Json;
+            var page = (await officer.GetAsync($"/api/gatherings/{id}/roster?only={only}"))
+                .Expect(HttpStatusCode.OK)
+                .Json;
             Assert.Equal(expected, page.GetProperty("lines").GetArrayLength());
         }
 
-        (await officer.GetAsync($"/api/gatherings/{id}/roster?only=some")).Expect(HttpStatusCode.BadRequest, "request.invalid");
+        (await officer.GetAsync($"/api/gatherings/{id}/roster?only=some")).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
     }
 
     [Fact]
@@ -77,13 +97,20 @@ public sealed class OfficerPagesTests(HubServer hub)
         var reply = (await officer.GetAsync($"/api/gatherings/{id}/attendance.csv")).Expect(HttpStatusCode.OK);
         Assert.Equal([0xEF, 0xBB, 0xBF], reply.Bytes[..3]);
         Assert.Equal("text/csv", reply.ContentHeaders.ContentType!.MediaType);
-        Assert.Equal($"attachment; filename=attendance-{id}.csv", reply.ContentHeaders.ContentDisposition!.ToString().Split("; filename*")[0]);
-        Assert.Matches(@"^img src=x onerror=alert\(1\)支部-测试结束-到会情况-\d{4}-\d\d-\d\d\.csv$",
-            reply.ContentHeaders.ContentDisposition.FileNameStar);
+        Assert.Equal(
+            $"attachment; filename=attendance-{id}.csv",
+            reply.ContentHeaders.ContentDisposition!.ToString().Split("; filename*")[0]
+        );
+        Assert.Matches(
+            @"^img src=x onerror=alert\(1\)支部-测试结束-到会情况-\d{4}-\d\d-\d\d\.csv$",
+            reply.ContentHeaders.ContentDisposition.FileNameStar
+        );
         var lines = Encoding.UTF8.GetString(reply.Bytes.AsSpan(3)).Split("\r\n");
         Assert.StartsWith("姓名,单位", lines[0], StringComparison.Ordinal);
         Assert.Equal(1 + 5 + 1, lines.Length);
-        Assert.Contains(lines, static line => line.StartsWith("\"'=HYPERLINK(\"\"http://x\"\")\",", StringComparison.Ordinal));
+        Assert.Contains(lines, static line =>
+            line.StartsWith("\"'=HYPERLINK(\"\"http://x\"\")\",", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -93,9 +120,20 @@ public sealed class OfficerPagesTests(HubServer hub)
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var reply = (await officer.GetAsync($"/api/gatherings/{id}/attendance.xlsx")).Expect(HttpStatusCode.OK);
         using var zip = new ZipArchive(new MemoryStream(reply.Bytes));
-        using var reader = new StreamReader(zip.Entries.Single(static e => e.FullName.Contains("sheet", StringComparison.Ordinal) && e.FullName.EndsWith(".xml", StringComparison.Ordinal) && e.FullName.Contains("worksheets", StringComparison.Ordinal)).Open());
+        using var reader = new StreamReader(
+            zip.Entries.Single(static e =>
+                    e.FullName.Contains("sheet", StringComparison.Ordinal)
+                    && e.FullName.EndsWith(".xml", StringComparison.Ordinal)
+                    && e.FullName.Contains("worksheets", StringComparison.Ordinal)
+                )
+                .Open()
+        );
         var sheet = await reader.ReadToEndAsync();
-        Assert.Contains("t=\"inlineStr\"><x:is><x:t xml:space=\"preserve\">=HYPERLINK", sheet, StringComparison.Ordinal);
+        Assert.Contains(
+            "t=\"inlineStr\"><x:is><x:t xml:space=\"preserve\">=HYPERLINK",
+            sheet,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("<x:f>", sheet, StringComparison.Ordinal);
         Assert.Equal(6, sheet.Split("<x:row").Length - 1);
     }
@@ -114,7 +152,10 @@ public sealed class OfficerPagesTests(HubServer hub)
         Assert.Equal(1, minutes.Sum(static m => m.GetProperty("joined").GetInt32()));
         Assert.Equal(1, minutes.Sum(static m => m.GetProperty("left").GetInt32()));
         Assert.Equal(1, reply.Json.GetProperty("speakers").GetProperty("one").GetInt32());
-        Assert.Equal(5, reply.Json.GetProperty("byCategory").EnumerateArray().Sum(static c => c.GetProperty("expected").GetInt32()));
+        Assert.Equal(
+            5,
+            reply.Json.GetProperty("byCategory").EnumerateArray().Sum(static c => c.GetProperty("expected").GetInt32())
+        );
         Assert.DoesNotContain(Tenant.Member.Name, reply.Text, StringComparison.Ordinal);
     }
 
@@ -124,20 +165,45 @@ public sealed class OfficerPagesTests(HubServer hub)
         var id = await hub.CloseAsync();
         using var officer = await hub.SignInAsync(Tenant.Officer);
         using var member = await hub.SignInAsync(Tenant.Member);
-        var draft = Assert.Single((await officer.GetAsync($"/api/gatherings/{id}/minutes")).Json.GetProperty("versions").EnumerateArray());
-        Assert.Empty((await member.GetAsync($"/api/gatherings/{id}/minutes")).Json.GetProperty("versions").EnumerateArray());
+        var draft = Assert.Single(
+            (await officer.GetAsync($"/api/gatherings/{id}/minutes")).Json.GetProperty("versions").EnumerateArray()
+        );
+        Assert.Empty(
+            (await member.GetAsync($"/api/gatherings/{id}/minutes")).Json.GetProperty("versions").EnumerateArray()
+        );
         var version = draft.GetProperty("version").GetInt32();
 
-        var signed = (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")).Expect(HttpStatusCode.OK).Json;
+        var signed = (
+            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json;
         Assert.Equal(Tenant.Officer.Name, signed.GetProperty("signedBy").GetString());
-        var again = (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")).Expect(HttpStatusCode.OK).Json;
+        var again = (
+            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"无"}""")
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json;
         Assert.Equal(signed.GetProperty("version").GetInt32(), again.GetProperty("version").GetInt32());
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"旧"}""")).Expect(HttpStatusCode.Conflict, "minutes.version");
+        (
+            await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{version}},"remarks":"旧"}""")
+        ).Expect(HttpStatusCode.Conflict, "minutes.version");
         var next = signed.GetProperty("version").GetInt32();
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{next}},"remarks":"改"}""")).Expect(HttpStatusCode.BadRequest, "minutes.reason");
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{next}},"remarks":"改","reason":"笔误"}""")).Expect(HttpStatusCode.OK);
+        (await officer.PostAsync($"/api/gatherings/{id}/minutes", $$"""{"version":{{next}},"remarks":"改"}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "minutes.reason"
+        );
+        (
+            await officer.PostAsync(
+                $"/api/gatherings/{id}/minutes",
+                $$"""{"version":{{next}},"remarks":"改","reason":"笔误"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
 
-        var versions = (await member.GetAsync($"/api/gatherings/{id}/minutes")).Json.GetProperty("versions").EnumerateArray().ToArray();
+        var versions = (await member.GetAsync($"/api/gatherings/{id}/minutes"))
+            .Json.GetProperty("versions")
+            .EnumerateArray()
+            .ToArray();
         Assert.Equal(2, versions.Length);
         Assert.Equal("笔误", versions[0].GetProperty("reason").GetString());
         Assert.Equal("signed", (await member.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("state").GetString());
@@ -148,7 +214,10 @@ public sealed class OfficerPagesTests(HubServer hub)
     {
         var id = await hub.OpenAsync();
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        (await officer.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(HttpStatusCode.Conflict, "minutes.not-closed");
+        (await officer.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(
+            HttpStatusCode.Conflict,
+            "minutes.not-closed"
+        );
     }
 
     [Fact]
@@ -158,7 +227,10 @@ public sealed class OfficerPagesTests(HubServer hub)
         using var member = await hub.SignInAsync(Tenant.Member);
         foreach (var page in new[] { "roster", "timeline", "attendance.csv", "attendance.xlsx" })
         {
-            (await member.GetAsync($"/api/gatherings/{id}/{page}")).Expect(HttpStatusCode.Forbidden, "right.officer-only");
+            (await member.GetAsync($"/api/gatherings/{id}/{page}")).Expect(
+                HttpStatusCode.Forbidden,
+                "right.officer-only"
+            );
         }
     }
 }

@@ -11,11 +11,22 @@ namespace Web.Tests.Gatherings;
 public sealed partial class PollTests(HubServer server)
 {
     private static object Form(bool anonymous, string electorate = "everyone") =>
-        new { id = "p-1", title = "=活动时间", options = new[] { "周三", "周五" }, most = 1, anonymous, electorate };
+        new
+        {
+            id = "p-1",
+            title = "=活动时间",
+            options = new[] { "周三", "周五" },
+            most = 1,
+            anonymous,
+            electorate,
+        };
 
     private static bool IsOk(JsonElement answer) => answer.GetProperty("ok").GetBoolean();
 
-    private async Task<(string Gathering, RoomClient Officer, RoomClient Member)> OpenAsync(bool anonymous, string electorate = "everyone")
+    private async Task<(string Gathering, RoomClient Officer, RoomClient Member)> OpenAsync(
+        bool anonymous,
+        string electorate = "everyone"
+    )
     {
         var gathering = await server.OpenAsync(activists: true);
         var officer = await RoomClient.EnterAsync(server, Tenant.Officer, gathering);
@@ -53,15 +64,30 @@ public sealed partial class PollTests(HubServer server)
         await using var __ = member;
         await member.Hub.Ask("Vote", gathering, "p-1", "b-1", new[] { 1 });
         using var person = await server.SignInAsync(Tenant.Member);
-        (await person.PostAsync("/api/me/privacy", $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"nobody","conflicts":[]}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await person.PostAsync(
+                "/api/me/privacy",
+                $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"nobody","conflicts":[]}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
         using var desk = await server.SignInAsync(Tenant.Officer);
         using var above = await server.SignInAsync(Tenant.OfficerAbove);
 
         foreach (var (reader, named) in new[] { (desk, Tenant.Member.Id), (above, "") })
         {
-            var ballot = Assert.Single((await reader.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots")).Expect(HttpStatusCode.OK).Json.GetProperty("ballots").EnumerateArray());
-            Assert.Equal((named, "[1]"), (ballot.GetProperty("member").GetString(), ballot.GetProperty("choices").GetRawText()));
-            var file = (await reader.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.csv")).Expect(HttpStatusCode.OK).Text;
+            var ballot = Assert.Single(
+                (await reader.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots"))
+                    .Expect(HttpStatusCode.OK)
+                    .Json.GetProperty("ballots")
+                    .EnumerateArray()
+            );
+            Assert.Equal(
+                (named, "[1]"),
+                (ballot.GetProperty("member").GetString(), ballot.GetProperty("choices").GetRawText())
+            );
+            var file = (await reader.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.csv"))
+                .Expect(HttpStatusCode.OK)
+                .Text;
             Assert.Equal(named.Length > 0, file.Contains(Tenant.Member.Name, StringComparison.Ordinal));
         }
     }
@@ -75,7 +101,9 @@ public sealed partial class PollTests(HubServer server)
         await member.Hub.Ask("Vote", gathering, "p-1", "b-1", new[] { 1 });
         var tally = await officer.EntryAsync(static e => e.GetProperty("k").GetString() == "pollTally");
         using var desk = await server.SignInAsync(Tenant.Officer);
-        var ballots = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots")).Expect(HttpStatusCode.OK).Json;
+        var ballots = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots"))
+            .Expect(HttpStatusCode.OK)
+            .Json;
         var open = (await desk.GetAsync($"/api/gatherings/{gathering}/polls")).Expect(HttpStatusCode.OK).Json;
 
         await officer.Hub.Ask("Vote", gathering, "p-1", "b-2", new[] { 1 });
@@ -91,7 +119,11 @@ public sealed partial class PollTests(HubServer server)
         Assert.False(tally.TryGetProperty("c", out var _));
         Assert.Equal(1, tally.GetProperty("v").GetInt32());
         Assert.Empty(ballots.GetProperty("ballots").EnumerateArray());
-        Assert.Empty((await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots")).Json.GetProperty("ballots").EnumerateArray());
+        Assert.Empty(
+            (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots"))
+                .Json.GetProperty("ballots")
+                .EnumerateArray()
+        );
         Assert.False(open.GetProperty("polls")[0].TryGetProperty("counts", out var _));
         Assert.Equal("[3,2]", closed.GetProperty("polls")[0].GetProperty("counts").GetRawText());
         Assert.True(closed.GetProperty("polls")[0].GetProperty("closed").GetBoolean());
@@ -110,14 +142,19 @@ public sealed partial class PollTests(HubServer server)
         using var desk = await server.SignInAsync(Tenant.Officer);
 
         var csv = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.csv")).Expect(HttpStatusCode.OK);
-        var xlsx = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.xlsx")).Expect(HttpStatusCode.OK);
+        var xlsx = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.xlsx")).Expect(
+            HttpStatusCode.OK
+        );
 
         var text = Encoding.UTF8.GetString(csv.Bytes);
         Assert.Contains("投票,\"'=活动时间\"", text, StringComparison.Ordinal);
         Assert.Contains(anonymous ? "周五,未公布" : "周五,1", text, StringComparison.Ordinal);
         Assert.Equal(!anonymous, text.Contains(Tenant.Member.Name, StringComparison.Ordinal));
         Assert.Equal("PK"u8.ToArray(), xlsx.Bytes[..2]);
-        (await desk.GetAsync($"/api/gatherings/{gathering}/polls/none/result.csv")).Expect(HttpStatusCode.NotFound, "request.not-found");
+        (await desk.GetAsync($"/api/gatherings/{gathering}/polls/none/result.csv")).Expect(
+            HttpStatusCode.NotFound,
+            "request.not-found"
+        );
         Assert.Contains((Tenant.Officer.Id, "poll.export"), await Audit.OfAsync(server, gathering));
     }
 

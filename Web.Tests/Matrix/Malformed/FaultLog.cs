@@ -27,11 +27,17 @@ internal sealed class FaultLog : ILoggerProvider, ILogger
     public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
 
     public void Log<TState>(
-        LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    )
     {
         var line = IsEnabled(logLevel) ? $"{formatter(state, exception)} {exception}" : "";
         // Kestrel's own warning about a connection that ends after its answer (dotnet/aspnetcore#52324).
-        var isKestrels = line.StartsWith("Connection processing ended abnormally", StringComparison.Ordinal)
+        var isKestrels =
+            line.StartsWith("Connection processing ended abnormally", StringComparison.Ordinal)
             && line.Contains("Reading is already in progress", StringComparison.Ordinal);
         if (logLevel >= LogLevel.Error || (line.Contains("Exception", StringComparison.Ordinal) && !isKestrels))
         {
@@ -39,7 +45,5 @@ internal sealed class FaultLog : ILoggerProvider, ILogger
         }
     }
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

@@ -18,25 +18,26 @@ internal sealed class Keys(Setting on)
 
     private readonly string _code = Scene.NewReceipt();
 
-    public Task GiveAsync() => on.Operation.Path.Split('/').Skip(2).ToArray() switch
-    {
-        ["setup", var step, ..] => SetupAsync(step),
-        ["sign-in", "second-step"] => SecondStepAsync(),
-        ["admin", "key" or "sign-in"] => OperatorAsync(),
-        ["guest", ..] => GuestAsync(),
-        ["join", "slip", ..] => SlipAsync(),
-        ["join", .. var steps] => ClaimAsync(steps[^1]),
-        ["box", "open" or "add" or "picture"] => ReportAsync(),
-        ["sealed", var step] => SealedAsync(step),
-        ["case-code", "mediation", ..] => MediationAsync(),
-        ["case-code", ..] => VisitorAsync(_code),
-        ["agency-link" or "agency-duty", ..] => AgencyAsync(),
-        ["enterprise-contact", ..] => ContactAsync(),
-        ["applicant", ..] => ApplicantAsync(),
-        ["declarations", "status"] => DeclarationAsync(),
-        ["calendars", ..] => CalendarAsync(),
-        _ => Task.CompletedTask,
-    };
+    public Task GiveAsync() =>
+        on.Operation.Path.Split('/').Skip(2).ToArray() switch
+        {
+            ["setup", var step, ..] => SetupAsync(step),
+            ["sign-in", "second-step"] => SecondStepAsync(),
+            ["admin", "key" or "sign-in"] => OperatorAsync(),
+            ["guest", ..] => GuestAsync(),
+            ["join", "slip", ..] => SlipAsync(),
+            ["join", .. var steps] => ClaimAsync(steps[^1]),
+            ["box", "open" or "add" or "picture"] => ReportAsync(),
+            ["sealed", var step] => SealedAsync(step),
+            ["case-code", "mediation", ..] => MediationAsync(),
+            ["case-code", ..] => VisitorAsync(_code),
+            ["agency-link" or "agency-duty", ..] => AgencyAsync(),
+            ["enterprise-contact", ..] => ContactAsync(),
+            ["applicant", ..] => ApplicantAsync(),
+            ["declarations", "status"] => DeclarationAsync(),
+            ["calendars", ..] => CalendarAsync(),
+            _ => Task.CompletedTask,
+        };
 
     private async Task SetupAsync(string step)
     {
@@ -48,13 +49,21 @@ internal sealed class Keys(Setting on)
         var link = await on.Get<SetupLinks>().Issue(alone: true);
         Assert.NotNull(link);
         on.Headers[SetupRoutes.Header] = link;
-        var root = await on.Database.First<string>($"select id from node where parent is null") ??
-            (await on.PostAsync(null, "/api/setup/organisation", new { name = "第二支部", kind = "branch" }))
-            .GetProperty("organisation").Text("id");
+        var root = await on.Database.First<string>($"select id from node where parent is null")
+            ?? (await on.PostAsync(null, "/api/setup/organisation", new { name = "第二支部", kind = "branch" }))
+                .GetProperty("organisation")
+                .Text("id");
         if (step == "secretary")
         {
             var serial = 100 + await on.Database.First<int>($"select count(*) from member");
-            var first = new Person($"first{serial}", serial, root, Category.Full, Relation.Registered, MustChange: true);
+            var first = new Person(
+                $"first{serial}",
+                serial,
+                root,
+                Category.Full,
+                Relation.Registered,
+                MustChange: true
+            );
             await on.Get<RosterWriter>().ImportAsync(new RosterPlan([], [Tenant.RowOf(first)], []));
             on.Given["member"] = first.Id;
         }
@@ -80,9 +89,18 @@ internal sealed class Keys(Setting on)
     private async Task GuestAsync()
     {
         var id = TestGatherings.NewId();
-        var gathering = new { id, node = Tenant.Branch, type = "flash", topic = "开放日", guests = true };
+        var gathering = new
+        {
+            id,
+            node = Tenant.Branch,
+            type = "flash",
+            topic = "开放日",
+            guests = true,
+        };
         await on.PostAsync(Tenant.Officer, "/api/gatherings", gathering);
-        var code = (await on.PostAsync(Tenant.Officer, $"/api/gatherings/{id}/guest-link", new { renew = true })).Text("code");
+        var code = (await on.PostAsync(Tenant.Officer, $"/api/gatherings/{id}/guest-link", new { renew = true })).Text(
+            "code"
+        );
         await on.PostAsync(null, $"/api/guest/{id}/enter", new { name = "周经理", code });
         (on.Given["/id"], on.Given["code"]) = (id, code);
     }
@@ -97,23 +115,54 @@ internal sealed class Keys(Setting on)
     {
         using var branch = await NewBranch.FoundAsync(on.Hub);
         var (member, code, ticket) = (await branch.AddAsync("卢博"), await branch.GroupCodeAsync(), Moves.NewId(""));
-        (on.Given["code"], on.Given["ticket"], on.Given["name"], on.Given["phone"]) = (code, ticket, member.Name, member.Phone);
+        (on.Given["code"], on.Given["ticket"], on.Given["name"], on.Given["phone"]) = (
+            code,
+            ticket,
+            member.Name,
+            member.Phone
+        );
         if (step is "status" or "enter")
         {
-            await on.PostAsync(null, "/api/join/claim", new { code, ticket, member.Name, member.Phone, NewBranch.Password });
+            await on.PostAsync(
+                null,
+                "/api/join/claim",
+                new
+                {
+                    code,
+                    ticket,
+                    member.Name,
+                    member.Phone,
+                    NewBranch.Password,
+                }
+            );
             await branch.DecideAsync(confirm: true, await branch.ClaimsAsync());
         }
     }
 
-    /// <summary>Returns its reader: a new one each time, because each may try only a few passphrases a minute.</summary>
+    /// <summary>
+    /// Returns its reader: a new one each time, because each may try only a few passphrases a minute.
+    /// </summary>
     private async Task<Person> ReportAsync()
     {
         var reader = await on.Hub.AddSecretaryAsync();
-        await on.Database.Execute($"delete from office where member = {reader.Id} or (node = {Tenant.Root} and role = {Role.Discipline})");
-        await on.Get<RosterWriter>().ImportAsync(new RosterPlan([], [], [new RosterOffice(reader.Id, Role.Discipline, Tenant.Root)]));
+        await on.Database.Execute(
+            $"delete from office where member = {reader.Id} or (node = {Tenant.Root} and role = {Role.Discipline})"
+        );
+        await on.Get<RosterWriter>()
+            .ImportAsync(new RosterPlan([], [], [new RosterOffice(reader.Id, Role.Discipline, Tenant.Root)]));
         await on.PostAsync(reader, "/api/sealed/key", new { text = Passphrase, anew = true });
         string[] names = [Tenant.Officer.Name];
-        await on.PostAsync(null, "/api/box/send", new { receipt = _code, unit = Tenant.Branch, names, text = "虚报了四千八百元的租车费，请予核查" });
+        await on.PostAsync(
+            null,
+            "/api/box/send",
+            new
+            {
+                receipt = _code,
+                unit = Tenant.Branch,
+                names,
+                text = "虚报了四千八百元的租车费，请予核查",
+            }
+        );
         on.Given["receipt"] = on.Headers["X-Receipt"] = _code;
         return reader;
     }
@@ -125,42 +174,70 @@ internal sealed class Keys(Setting on)
         // A report reaches its reader at the next full hour.
         on.Hub.Clock.Advance(TimeSpan.FromHours(1));
         await on.Caller.SignInAsync(reader.Number, Person.Password);
-        on.Headers[SealedRoutes.TokenHeader] = (await on.PostAsync(null, "/api/sealed/unlock", new { text = Passphrase })).Text("token");
+        on.Headers[SealedRoutes.TokenHeader] = (
+            await on.PostAsync(null, "/api/sealed/unlock", new { text = Passphrase })
+        ).Text("token");
         var id = (await on.PostAsync(null, "/api/sealed/list", new { })).Texts("own", "id")[0];
         (on.Given["id"], on.Given["text"]) = (id, Passphrase);
         if (step == "picture")
         {
-            on.Given["about"] = (await on.PostAsync(null, "/api/sealed/open", new { id })).GetProperty("pictures")[0].GetString();
+            on.Given["about"] = (await on.PostAsync(null, "/api/sealed/open", new { id }))
+                .GetProperty("pictures")[0]
+                .GetString();
         }
     }
 
     private async Task MediationAsync()
     {
         var id = await new Subjects(on).MediationAsync();
-        await on.Database.Execute($"update case_party set secret = {CaseCodes.SecretOf(_code)} where file = {id} and name = '邻居'");
+        await on.Database.Execute(
+            $"update case_party set secret = {CaseCodes.SecretOf(_code)} where file = {id} and name = '邻居'"
+        );
         on.Given["code"] = _code;
     }
 
     private async Task<string> VisitorAsync(string code)
     {
-        var visitor = new { name = "陈先生", phone = NewBranch.NewPhone(), code };
+        var visitor = new
+        {
+            name = "陈先生",
+            phone = NewBranch.NewPhone(),
+            code,
+        };
         (on.Given["code"], on.Given["next"]) = (code, Scene.NewReceipt());
-        return (await on.PostAsync(Tenant.Officer, "/api/service-requests", new { subject = "装修", text = "加隔断", visitor })).Text("id");
+        return (
+            await on.PostAsync(
+                Tenant.Officer,
+                "/api/service-requests",
+                new
+                {
+                    subject = "装修",
+                    text = "加隔断",
+                    visitor,
+                }
+            )
+        ).Text("id");
     }
 
     private async Task AgencyAsync()
     {
         var id = (await BookingScene.SetAsync(on.Hub, static _ => true)).Id;
-        await on.Database.Execute($"""
+        await on.Database.Execute(
+            $"""
             insert into agency_contact (id, agency, name, phone, secret, created_at)
             values ({id}, {id}, '王科长', '', {CaseCodes.SecretOf(_code)}, 0)
-            """);
+            """
+        );
         (on.Given["id"], on.Given["code"], on.Given["next"]) = (id, _code, Scene.NewReceipt());
         (on.Given["agency"], on.Given["with"]) = (id, id);
         if (on.Operation.Path == "/api/agency-link/answers")
         {
             var request = await VisitorAsync(Scene.NewReceipt());
-            await on.PostAsync(Tenant.Officer, $"/api/service-requests/{request}/parts", new { agencies = new[] { id }, text = "加隔断" });
+            await on.PostAsync(
+                Tenant.Officer,
+                $"/api/service-requests/{request}/parts",
+                new { agencies = new[] { id }, text = "加隔断" }
+            );
             (on.Given["case"], on.Given["code"]) = (request, _code);
         }
     }
@@ -174,18 +251,38 @@ internal sealed class Keys(Setting on)
     private async Task ApplicantAsync()
     {
         var link = Moves.NewId("");
-        var application = new { name = "赵新", phone = NewBranch.NewPhone(), statement = "经历", link };
+        var application = new
+        {
+            name = "赵新",
+            phone = NewBranch.NewPhone(),
+            statement = "经历",
+            link,
+        };
         await on.PostAsync(null, $"/api/vacancies/{ContactScene.Id}/apply", application);
         on.Given["link"] = link;
-        on.Given["application"] = await on.Database.First<string>($"select id from selection_application where name = '赵新'");
+        on.Given["application"] = await on.Database.First<string>(
+            $"select id from selection_application where name = '赵新'"
+        );
     }
 
     private async Task DeclarationAsync()
     {
-        await on.PostAsync(null, "/api/declarations", new { receipt = _code, name = "赵新", category = "applicant", place = "东湖街道" });
+        await on.PostAsync(
+            null,
+            "/api/declarations",
+            new
+            {
+                receipt = _code,
+                name = "赵新",
+                category = "applicant",
+                place = "东湖街道",
+            }
+        );
         on.Given["receipt"] = _code;
     }
 
     private async Task CalendarAsync() =>
-        on.Given["/secret"] = (await on.PostAsync(Tenant.Member, "/api/me/calendar", new { })).Text("secret").Split('/')[^2];
+        on.Given["/secret"] = (await on.PostAsync(Tenant.Member, "/api/me/calendar", new { }))
+            .Text("secret")
+            .Split('/')[^2];
 }

@@ -8,7 +8,9 @@ namespace Web.Tests.Matrix.Malformed;
 /// </summary>
 public sealed class MalformedValueTests(ITestOutputHelper output)
 {
-    private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("HUB_FAULT_SEED"), out var seed) ? seed : 1;
+    private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("HUB_FAULT_SEED"), out var seed)
+        ? seed
+        : 1;
     private static readonly int Guesses = Extent.Of(16, inEveryRun: 8);
     private static readonly int Edges = Extent.Of(int.MaxValue, inEveryRun: 8);
     private static readonly int Variants = Extent.Of(4, inEveryRun: 0);
@@ -21,8 +23,11 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
         await using var stage = new Stage();
         var shut = new List<string>();
         // A noun is read after it was written, so that what was wrongly stored shows too.
-        var operations = Operation.All()
-            .OrderBy(static it => it.NeedsEmptyHub).ThenBy(static it => it.Noun, StringComparer.Ordinal).ThenBy(static it => it.Reads);
+        var operations = Operation
+            .All()
+            .OrderBy(static it => it.NeedsEmptyHub)
+            .ThenBy(static it => it.Noun, StringComparer.Ordinal)
+            .ThenBy(static it => it.Reads);
         foreach (var operation in operations)
         {
             var best = await FurthestAsync(stage, operation);
@@ -74,8 +79,12 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
         }
 
         // A wrong shape may be refused before the door, so it proves nothing of a caller who was also turned away.
-        var turnedAway = attempts.Where(static it => it.Verdict.Reach == Reach.Door).Select(static it => it.Column).ToHashSet();
-        return attempts.Where(it => it.Verdict.Reach != Reach.Shape || !turnedAway.Contains(it.Column))
+        var turnedAway = attempts
+            .Where(static it => it.Verdict.Reach == Reach.Door)
+            .Select(static it => it.Column)
+            .ToHashSet();
+        return attempts
+            .Where(it => it.Verdict.Reach != Reach.Shape || !turnedAway.Contains(it.Column))
             .MaxBy(static it => it.Verdict.Reach)!;
     }
 
@@ -84,7 +93,10 @@ public sealed class MalformedValueTests(ITestOutputHelper output)
         var spoils = Spoil.All(operation).ToArray();
         // Seeded by the row too, so that a new operation leaves the samples of the others as they are.
         new Random(Seed + operation.Row.Sum(static letter => letter)).Shuffle(spoils);
-        return spoils.Where(static it => it.IsEdge).Take(Edges).Concat(spoils.Where(static it => !it.IsEdge).Take(Others));
+        return spoils
+            .Where(static it => it.IsEdge)
+            .Take(Edges)
+            .Concat(spoils.Where(static it => !it.IsEdge).Take(Others));
     }
 
     private sealed record Attempt(string Column, int Guess, Verdict Verdict);

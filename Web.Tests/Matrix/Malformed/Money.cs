@@ -14,16 +14,17 @@ internal sealed class Money(Setting on)
 
     private DateOnly Month => HubCalendar.Usual.DateOf(on.Now).FirstOfMonth();
 
-    public Task MakeAsync() => on.Operation.Path.Split('/').Skip(2).ToArray() switch
-    {
-        ["dues", "link", ..] => PayLinkAsync(),
-        ["dues", "requests", _] => DuesRequestAsync(),
-        ["me", "dues", "receipts", _] => ReceiptAsync(),
-        ["me", "dues", ..] or ["members", _, "dues", "cash"] when !on.Operation.Reads => PayerAsync(),
-        ["funds", "entries", _, ..] => FundEntryAsync(),
-        ["books", _, "closed"] => ClosedMonthAsync(),
-        _ => Task.CompletedTask,
-    };
+    public Task MakeAsync() =>
+        on.Operation.Path.Split('/').Skip(2).ToArray() switch
+        {
+            ["dues", "link", ..] => PayLinkAsync(),
+            ["dues", "requests", _] => DuesRequestAsync(),
+            ["me", "dues", "receipts", _] => ReceiptAsync(),
+            ["me", "dues", ..] or ["members", _, "dues", "cash"] when !on.Operation.Reads => PayerAsync(),
+            ["funds", "entries", _, ..] => FundEntryAsync(),
+            ["books", _, "closed"] => ClosedMonthAsync(),
+            _ => Task.CompletedTask,
+        };
 
     /// <summary>Somebody who owes this month's 50 yuan.</summary>
     private async Task<string> PayerAsync()
@@ -38,7 +39,16 @@ internal sealed class Money(Setting on)
             await on.Caller.SignInAsync(payer.Number, Person.Password);
         }
 
-        await on.PostAsync(Callers.Finance, $"/api/members/{member}/dues/base", new { income = "monthly", fen = 500_000, since = Month });
+        await on.PostAsync(
+            Callers.Finance,
+            $"/api/members/{member}/dues/base",
+            new
+            {
+                income = "monthly",
+                fen = 500_000,
+                since = Month,
+            }
+        );
         await on.Get<Billing>().Run();
         (on.Given["/id"], on.Given["fen"]) = (member, 5_000);
         return member;
@@ -53,14 +63,33 @@ internal sealed class Money(Setting on)
     private async Task DuesRequestAsync()
     {
         var member = await on.Hub.AddSecretaryAsync();
-        await on.PostAsync(member, "/api/me/dues/requests", new { kind = "base", income = "monthly", fen = 500_000, since = Month });
+        await on.PostAsync(
+            member,
+            "/api/me/dues/requests",
+            new
+            {
+                kind = "base",
+                income = "monthly",
+                fen = 500_000,
+                since = Month,
+            }
+        );
         await on.FindAsync($"select id from dues_request where member = {member.Id}");
     }
 
     private async Task ReceiptAsync()
     {
         var member = await PayerAsync();
-        await on.PostAsync(Callers.Finance, $"/api/members/{member}/dues/cash", new { upTo = Month, fen = 5_000, note = "老党员" });
+        await on.PostAsync(
+            Callers.Finance,
+            $"/api/members/{member}/dues/cash",
+            new
+            {
+                upTo = Month,
+                fen = 5_000,
+                note = "老党员",
+            }
+        );
         await on.FindAsync($"select id from dues_receipt where member = {member}");
     }
 
@@ -70,7 +99,15 @@ internal sealed class Money(Setting on)
         using var bytes = new MemoryStream(Pictures.Png(4, 4));
         var upload = new NewMedia(maker.Id, id, MediaPurpose.Invoice, null, "image/png", 4, 4);
         var invoice = await on.Get<MediaStore>().SaveAsync(upload, bytes);
-        var income = new { kind = "income", source = "company", account = "other", fen = 100, memo = "拨款", document = id };
+        var income = new
+        {
+            kind = "income",
+            source = "company",
+            account = "other",
+            fen = 100,
+            memo = "拨款",
+            document = id,
+        };
         var entry = (await on.PostAsync(maker, $"/api/nodes/{Tenant.Root}/funds/entries", income)).Text("id");
         await on.Database.Execute($"update fund_entry set attachment = {invoice.Id} where id = {entry}");
         on.Given["/id"] = entry;
@@ -79,10 +116,12 @@ internal sealed class Money(Setting on)
     private async Task ClosedMonthAsync()
     {
         var month = Month.AddMonths(-1);
-        await on.Database.Execute($"""
+        await on.Database.Execute(
+            $"""
             insert into books_month (books, month, sha256, closed_by, at)
             values ({Tenant.Root}, {month}, '', {Callers.Finance.Id}, {on.Now}) on conflict do nothing
-            """);
+            """
+        );
         on.Given["?month"] = $"{month:O}";
     }
 }

@@ -5,16 +5,20 @@ namespace Web.Tests.Matrix.Malformed;
 /// <summary>A JSON schema, with its references into the API's document followed.</summary>
 internal sealed class Schema(JsonNode written)
 {
-    public static readonly JsonNode Document =
-        JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root(), "Web", "ClientApp", "openapi.json")))!;
+    public static readonly JsonNode Document = JsonNode.Parse(
+        File.ReadAllText(Path.Combine(Repository.Root(), "Web", "ClientApp", "openapi.json"))
+    )!;
 
-    public JsonNode Node { get; } = (string?)written["$ref"] is { } reference
-        ? Document["components"]!["schemas"]![reference.Split('/')[^1]]!
-        : written;
+    public JsonNode Node { get; } =
+        (string?)written["$ref"] is { } reference
+            ? Document["components"]!["schemas"]![reference.Split('/')[^1]]!
+            : written;
 
     /// <summary>"enum", or else the format, or else the type.</summary>
-    public string Kind => Node["enum"] is not null ? "enum"
-        : (string?)(Node["format"] ?? (Node["type"] is JsonArray types ? types[0] : Node["type"])) ?? "string";
+    public string Kind =>
+        Node["enum"] is not null
+            ? "enum"
+            : (string?)(Node["format"] ?? (Node["type"] is JsonArray types ? types[0] : Node["type"])) ?? "string";
 
     public string[] Choices => [.. Node["enum"]!.AsArray().OfType<JsonNode>().Select(static it => it.ToString())];
 
@@ -22,7 +26,8 @@ internal sealed class Schema(JsonNode written)
 
     public IEnumerable<string> Fields => (Node["properties"]?.AsObject() ?? []).Select(static it => it.Key);
 
-    public Schema? Field(string name) => (Node["properties"]?[name] ?? Node["additionalProperties"]) is { } found ? new(found) : null;
+    public Schema? Field(string name) =>
+        (Node["properties"]?[name] ?? Node["additionalProperties"]) is { } found ? new(found) : null;
 
     public bool Requires(string name) => Node["required"]?.AsArray().Any(it => (string?)it == name) == true;
 
@@ -38,6 +43,13 @@ internal sealed class Schema(JsonNode written)
             }
         }
 
-        return new(new JsonObject { ["type"] = "object", ["properties"] = properties, ["required"] = required });
+        return new(
+            new JsonObject
+            {
+                ["type"] = "object",
+                ["properties"] = properties,
+                ["required"] = required,
+            }
+        );
     }
 }

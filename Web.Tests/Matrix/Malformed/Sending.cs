@@ -32,27 +32,43 @@ internal sealed class Sending(Setting setting, int guess, Spoil? spoil)
             await socket.InvokeAsync("Join", Rehearsals.Arguments("Join", setting.Scene));
         }
 
-        var answer = await socket.InvokeAsync(_operation.Row, [.. _operation.Values.Fields.Select(name => Json(_values[name]))]);
+        var answer = await socket.InvokeAsync(
+            _operation.Row,
+            [.. _operation.Values.Fields.Select(name => Json(_values[name]))]
+        );
         return Verdict.OfLive(HubSocket.OutcomeOf(answer));
     }
 
     private string Address()
     {
-        var path = _operation.Path.Split('/').Select(part => part is ['{', .. var name, '}'] ? Escaped(_values[$"/{name}"]) : part);
-        var query = _values.Where(static it => it is { Key: ['?', ..], Value: not null })
+        var path = _operation
+            .Path.Split('/')
+            .Select(part => part is ['{', .. var name, '}'] ? Escaped(_values[$"/{name}"]) : part);
+        var query = _values
+            .Where(static it => it is { Key: ['?', ..], Value: not null })
             .Select(it => $"{it.Key[1..]}={Escaped(it.Value)}");
         return $"{string.Join('/', path)}?{string.Join('&', query)}";
     }
 
-    private HttpContent? Content() => _operation.ContentType switch
-    {
-        _ when _operation.Method != "POST" => null,
-        _ when _operation.Path == "/api/media" => Pictures.Upload(setting.Scene.Gathering, Pictures.Png(8, 8)).Content,
-        Operation.Form => Table(),
-        Operation.Json or null when _operation.Path != "/api/box/picture" => HubCaller.Json(Json(new JsonObject(
-            from it in _values where !Operation.IsInAddress(it.Key) select KeyValuePair.Create(it.Key, it.Value?.DeepClone())))),
-        _ => Picture(),
-    };
+    private HttpContent? Content() =>
+        _operation.ContentType switch
+        {
+            _ when _operation.Method != "POST" => null,
+            _ when _operation.Path == "/api/media" => Pictures
+                .Upload(setting.Scene.Gathering, Pictures.Png(8, 8))
+                .Content,
+            Operation.Form => Table(),
+            Operation.Json or null when _operation.Path != "/api/box/picture" => HubCaller.Json(
+                Json(
+                    new JsonObject(
+                        from it in _values
+                        where !Operation.IsInAddress(it.Key)
+                        select KeyValuePair.Create(it.Key, it.Value?.DeepClone())
+                    )
+                )
+            ),
+            _ => Picture(),
+        };
 
     public static ByteArrayContent Picture()
     {
@@ -61,15 +77,14 @@ internal sealed class Sending(Setting setting, int guess, Spoil? spoil)
         return new(png.ToArray()) { Headers = { ContentType = new("application/octet-stream") } };
     }
 
-    public static ByteArrayContent Roster() => new(Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期\n集团党委/第二支部,新来者,正式党员,2016-07-01\n"));
+    public static ByteArrayContent Roster() =>
+        new(Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期\n集团党委/第二支部,新来者,正式党员,2016-07-01\n"));
 
-    private MultipartFormDataContent Table() => new()
-    {
-        { HubCaller.Json(Json(_values["choices"])), "choices" },
-        { Roster(), "file", "table.csv" },
-    };
+    private MultipartFormDataContent Table() =>
+        new() { { HubCaller.Json(Json(_values["choices"])), "choices" }, { Roster(), "file", "table.csv" } };
 
-    private string Escaped(JsonNode? value) => $"{value}" == Spoil.Mark ? spoil!.Text : Uri.EscapeDataString($"{value}");
+    private string Escaped(JsonNode? value) =>
+        $"{value}" == Spoil.Mark ? spoil!.Text : Uri.EscapeDataString($"{value}");
 
     private string Json(JsonNode? value) =>
         (value?.ToJsonString() ?? "null").Replace($"\"{Spoil.Mark}\"", spoil?.Text, StringComparison.Ordinal);

@@ -7,7 +7,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;
 
-/// <summary>All that one operation needs in order to succeed once: a scene, a caller, and the values that point into the scene.</summary>
+/// <summary>
+/// All that one operation needs in order to succeed once: a scene, a caller, and the values that point into the scene.
+/// </summary>
 internal sealed record Setting(HubServer Hub, Operation Operation, Scene Scene, HubCaller Caller) : IDisposable
 {
     private readonly JsonObject _rehearsed = [];
@@ -27,13 +29,20 @@ internal sealed record Setting(HubServer Hub, Operation Operation, Scene Scene, 
         if (operation.Noun == "corrections")
         {
             // The scene asks for a new name, which an earlier request may have granted.
-            await hub.Services.GetRequiredService<HubDatabase>().Execute(
-                $"update member set name = {Tenant.Member.Name} where id = {Tenant.Member.Id}");
+            await hub
+                .Services.GetRequiredService<HubDatabase>()
+                .Execute($"update member set name = {Tenant.Member.Name} where id = {Tenant.Member.Id}");
         }
 
         var scene = operation.NeedsEmptyHub
             ? new Scene("g-none", 1, 1, 1, "p-none", "q-none", "v-none")
-            : await Scene.SetAsync(hub, Rehearsals.NeedsClosed(row), Rehearsals.NeedsSettled(row), Rehearsals.NeedsVirtual(row), row);
+            : await Scene.SetAsync(
+                hub,
+                Rehearsals.NeedsClosed(row),
+                Rehearsals.NeedsSettled(row),
+                Rehearsals.NeedsVirtual(row),
+                row
+            );
         var setting = new Setting(hub, operation, scene, await Callers.CallAsync(hub, column));
         await setting.RehearseAsync(Callers.PersonOf(column));
         await new Keys(setting).GiveAsync();
@@ -103,14 +112,21 @@ internal sealed record Setting(HubServer Hub, Operation Operation, Scene Scene, 
 
         using var request = Rehearsals.Request(Operation.Row, Scene, person, Caller.Token);
         var address = request.RequestUri!.OriginalString.Split('?');
-        foreach (var (part, value) in Operation.Path.Split('/').Zip(address[0].Split('/')).Where(static it => it.First.StartsWith('{')))
+        foreach (
+            var (part, value) in Operation
+                .Path.Split('/')
+                .Zip(address[0].Split('/'))
+                .Where(static it => it.First.StartsWith('{'))
+        )
         {
             _rehearsed[$"/{part[1..^1]}"] = value;
         }
 
         var query = HttpUtility.ParseQueryString(address.ElementAtOrDefault(1) ?? "");
         Array.ForEach(query.AllKeys, name => _rehearsed[$"?{name}"] = query[name]);
-        var body = request.Content is StringContent json ? JsonNode.Parse(await json.ReadAsStringAsync())!.AsObject() : [];
+        var body = request.Content is StringContent json
+            ? JsonNode.Parse(await json.ReadAsStringAsync())!.AsObject()
+            : [];
         foreach (var (name, value) in body.Where(static it => it.Key != "requestId" && it.Value?.ToString() != ""))
         {
             _rehearsed[name] = value?.DeepClone();

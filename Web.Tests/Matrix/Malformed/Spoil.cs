@@ -4,9 +4,13 @@ using Web.Tests.Support;
 namespace Web.Tests.Matrix.Malformed;
 
 /// <summary>One malformed value at one place of a request.</summary>
-/// <param name="Place">The names of fields, from the outside in; <see cref="Item"/> is the first item of a list.</param>
+/// <param name="Place">
+/// The names of fields, from the outside in; <see cref="Item"/> is the first item of a list.
+/// </param>
 /// <param name="Text">As it is sent, because no JSON writer or URI builder would let all of it through.</param>
-/// <param name="IsEdge">Whether it is a number, a day or a hole, on which code trips far more often than on a text.</param>
+/// <param name="IsEdge">
+/// Whether it is a number, a day or a hole, on which code trips far more often than on a text.
+/// </param>
 internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
 {
     /// <summary>Stands for <see cref="Text"/> until the request is written.</summary>
@@ -19,10 +23,28 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
     private static readonly string[] Small = ["-1", "0", "9999", $"{int.MaxValue}", $"{int.MinValue}"];
 
     // With the first and the last millisecond that a moment can hold.
-    private static readonly string[] Large = ["-1", "0", "-62135596800000", "253402300799999", $"{long.MaxValue}", $"{long.MinValue}"];
+    private static readonly string[] Large =
+    [
+        "-1",
+        "0",
+        "-62135596800000",
+        "253402300799999",
+        $"{long.MaxValue}",
+        $"{long.MinValue}",
+    ];
 
     // Texts that the hub takes apart: periods and the cursors of pages.
-    private static readonly string[] Parsed = ["0000", "9999", "0001-01", "9999-12", "-1", $"{int.MaxValue}", $"{long.MaxValue}", .. Days];
+    private static readonly string[] Parsed =
+    [
+        "0000",
+        "9999",
+        "0001-01",
+        "9999-12",
+        "-1",
+        $"{int.MaxValue}",
+        $"{long.MaxValue}",
+        .. Days,
+    ];
 
     public static IEnumerable<Spoil> All(Operation operation) =>
         operation.Values.Fields.SelectMany(name => Within([name], operation.Values.Field(name)!));
@@ -34,7 +56,8 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
         {
             schema = name == Item ? schema.Item : schema.Field(name)!;
             var present = values is JsonArray items ? items.FirstOrDefault() : values[name];
-            var next = depth == Place.Length - 1 ? (JsonNode)Mark : present?.DeepClone() ?? plausible.Value(name, schema);
+            var next =
+                depth == Place.Length - 1 ? (JsonNode)Mark : present?.DeepClone() ?? plausible.Value(name, schema);
             if (values is JsonArray list)
             {
                 list.Remove(present);
@@ -53,44 +76,65 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
 
     private static IEnumerable<Spoil> Within(string[] place, Schema schema)
     {
-        var own = (Operation.IsInAddress(place[0]) ? InAddress(place[0], schema) : InJson(place[^1], schema).Append("null"))
-            .Select(text => new Spoil(place, text, schema.Kind is not ("string" or "enum" or "boolean") || place[^1] == Item));
+        var own = (
+            Operation.IsInAddress(place[0]) ? InAddress(place[0], schema) : InJson(place[^1], schema).Append("null")
+        ).Select(text => new Spoil(
+            place,
+            text,
+            schema.Kind is not ("string" or "enum" or "boolean") || place[^1] == Item
+        ));
         var fields = schema.Node["additionalProperties"] is null ? schema.Fields : [Tenant.Member.Id];
-        return own.Concat(schema.Kind == "array"
-            ? Within([.. place, Item], schema.Item)
-            : fields.SelectMany(name => Within([.. place, name], schema.Field(name)!)));
+        return own.Concat(
+            schema.Kind == "array"
+                ? Within([.. place, Item], schema.Item)
+                : fields.SelectMany(name => Within([.. place, name], schema.Field(name)!))
+        );
     }
 
-    private static string[] InAddress(string name, Schema schema) => schema.Kind switch
-    {
-        "date" => Days,
-        "enum" => ["99", .. schema.Choices],
-        "string" when name == "/id" => ["x", "%EF%BF%BE"],
-        "string" => ["%20", "a%00b", "%ED%A0%80", "%EF%BF%BE", "%22%27%25%5C*(", Long, .. Parsed],
-        _ => Numbers(schema),
-    };
+    private static string[] InAddress(string name, Schema schema) =>
+        schema.Kind switch
+        {
+            "date" => Days,
+            "enum" => ["99", .. schema.Choices],
+            "string" when name == "/id" => ["x", "%EF%BF%BE"],
+            "string" => ["%20", "a%00b", "%ED%A0%80", "%EF%BF%BE", "%22%27%25%5C*(", Long, .. Parsed],
+            _ => Numbers(schema),
+        };
 
-    private static string[] InJson(string name, Schema schema) => schema.Kind switch
-    {
-        "object" => ["{}"],
-        "array" => ["[]", "[null,null]"],
-        "boolean" => ["true", "false"],
-        "date" => Quoted(Days),
-        // The binder reads names with commas between them as flags, which may add up to a value without a name.
-        "enum" => Quoted([string.Join(',', schema.Choices), .. schema.Choices]),
-        "string" when name is "period" or "after" or "joined" or "wanted" or "value" => Quoted(["", @"a\u0000b", .. Parsed]),
-        "string" => Quoted(["", @"a\u0000b", @"\ud800", @"\ufffe", Long, "x" + string.Concat(Enumerable.Repeat("😀", 150))]),
-        _ => Numbers(schema),
-    };
+    private static string[] InJson(string name, Schema schema) =>
+        schema.Kind switch
+        {
+            "object" => ["{}"],
+            "array" => ["[]", "[null,null]"],
+            "boolean" => ["true", "false"],
+            "date" => Quoted(Days),
+            // The binder reads names with commas between them as flags, which may add up to a value without a name.
+            "enum" => Quoted([string.Join(',', schema.Choices), .. schema.Choices]),
+            "string" when name is "period" or "after" or "joined" or "wanted" or "value" => Quoted([
+                "",
+                @"a\u0000b",
+                .. Parsed,
+            ]),
+            "string" => Quoted([
+                "",
+                @"a\u0000b",
+                @"\ud800",
+                @"\ufffe",
+                Long,
+                "x" + string.Concat(Enumerable.Repeat("😀", 150)),
+            ]),
+            _ => Numbers(schema),
+        };
 
-    private static string[] Numbers(Schema schema) => schema.Kind switch
-    {
-        "int32" => Small,
-        "int64" => Large,
-        "integer" => [.. Small.Union(Large)],
-        "double" or "number" => ["-1", "0.5", "79228162514264337593543950335", "1e308", "\"NaN\""],
-        _ => ["2"],
-    };
+    private static string[] Numbers(Schema schema) =>
+        schema.Kind switch
+        {
+            "int32" => Small,
+            "int64" => Large,
+            "integer" => [.. Small.Union(Large)],
+            "double" or "number" => ["-1", "0.5", "79228162514264337593543950335", "1e308", "\"NaN\""],
+            _ => ["2"],
+        };
 
     private static string[] Quoted(string[] texts) => [.. texts.Select(static text => $"\"{text}\"")];
 }

@@ -78,7 +78,11 @@ internal sealed class Stage : IAsyncDisposable
         }
 
         await ClearAsync();
-        _hub = new HubServer { Restore = needsEmpty ? EmptyAsync : null, Adjust = it => it.AddSingleton<ILoggerProvider>(_log) };
+        _hub = new HubServer
+        {
+            Restore = needsEmpty ? EmptyAsync : null,
+            Adjust = it => it.AddSingleton<ILoggerProvider>(_log),
+        };
         _hub.Clock.Advance(Start - _hub.Clock.GetUtcNow());
         await _hub.InitializeAsync();
         _hub.Services.GetRequiredService<IOptions<RoomOptions>>().Value.MemberRate = 0;
@@ -94,7 +98,11 @@ internal sealed class Stage : IAsyncDisposable
         foreach (var reader in readers.Take(Extent.Of(readers.Length, inEveryRun: 1)))
         {
             using var caller = await hub.CallAsync(reader);
-            foreach (var path in paths.Select(it => it.Replace("/nodes/{id}", $"/nodes/{reader.Node}", StringComparison.Ordinal)))
+            foreach (
+                var path in paths.Select(it =>
+                    it.Replace("/nodes/{id}", $"/nodes/{reader.Node}", StringComparison.Ordinal)
+                )
+            )
             {
                 if (!path.Contains('{', StringComparison.Ordinal) && (int)(await caller.GetAsync(path)).Status >= 500)
                 {

@@ -13,24 +13,27 @@ internal enum Reach
 /// <summary>What the hub answered.</summary>
 internal sealed record Verdict(int Status, string? Rule)
 {
-    public Reach Reach => Status switch
-    {
-        < 400 => Reach.Done,
-        401 or 403 or 404 or 429 => Reach.Door,
-        409 => Reach.State,
-        _ => Rule is null or "request.invalid" ? Reach.Shape : Reach.Rule,
-    };
+    public Reach Reach =>
+        Status switch
+        {
+            < 400 => Reach.Done,
+            401 or 403 or 404 or 429 => Reach.Door,
+            409 => Reach.State,
+            _ => Rule is null or "request.invalid" ? Reach.Shape : Reach.Rule,
+        };
 
     /// <summary>The live hub tells no status, so its rules are given the nearest.</summary>
-    public static Verdict OfLive(string outcome) => new(
-        outcome.Split('.') switch
-        {
-            ["ok"] => 200,
-            ["hub", _] => 503,
-            ["right", _] or [_, "not-found" or "not-inside" or "other"] => 403,
-            _ => 400,
-        },
-        outcome);
+    public static Verdict OfLive(string outcome) =>
+        new(
+            outcome.Split('.') switch
+            {
+                ["ok"] => 200,
+                ["hub", _] => 503,
+                ["right", _] or [_, "not-found" or "not-inside" or "other"] => 403,
+                _ => 400,
+            },
+            outcome
+        );
 
     public override string ToString() => $"{Status} {Rule}";
 }

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 
 namespace Web.Tests.Notifications;
 
@@ -43,7 +43,8 @@ public sealed class MailTests : IAsyncLifetime
     [InlineData("gu@[IPv6:::1]", null)]
     [InlineData("gu@mail.example.cn", "gu@mail.example.cn")]
     [InlineData("", null)]
-    public void An_address_is_one_address(string typed, string? read) => Assert.Equal(read, Grains.Notifications.Mail.Read(typed));
+    public void An_address_is_one_address(string typed, string? read) =>
+        Assert.Equal(read, Grains.Notifications.Mail.Read(typed));
 
     [Fact]
     public async Task Who_has_no_mailbox_is_named_and_the_others_get_a_mail_each()
@@ -52,7 +53,10 @@ public sealed class MailTests : IAsyncLifetime
 
         var delivery = await Mail().Send(["a@example.cn", "b@example.cn", "c@example.cn"], "提醒", "text");
 
-        Assert.Equal(("b@example.cn", Miss.Refused), Assert.Single(delivery.Missed.Select(static one => (one.Key, one.Value))));
+        Assert.Equal(
+            ("b@example.cn", Miss.Refused),
+            Assert.Single(delivery.Missed.Select(static one => (one.Key, one.Value)))
+        );
         Assert.Equal(["a@example.cn", "c@example.cn"], _provider.Rung.Select(static it => it.User));
     }
 
@@ -100,7 +104,9 @@ public sealed class MailTests : IAsyncLifetime
         Assert.NotNull(outside.Read("https://203.0.113.8/hub"));
         await Assert.ThrowsAsync<HttpRequestException>(() => outside.Http.GetAsync(new Uri("https://203.0.113.7/hub")));
 
-        using var trusted = new Outside(Options.Create(new OutsideOptions { Trusted = "203.0.113.7" }), machine: () => [own]);
+        using var trusted = new Outside(Options.Create(new OutsideOptions { Trusted = "203.0.113.7" }), machine: () =>
+            [own]
+        );
         Assert.NotNull(trusted.Read("https://203.0.113.7/hub"));
     }
 
@@ -132,7 +138,10 @@ public sealed class MailTests : IAsyncLifetime
     {
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
-        using var outside = new Outside(Options.Create(new OutsideOptions()), new Always(new Uri($"http://{proxy.LocalEndpoint}")));
+        using var outside = new Outside(
+            Options.Create(new OutsideOptions()),
+            new Always(new Uri($"http://{proxy.LocalEndpoint}"))
+        );
         await Assert.ThrowsAsync<HttpRequestException>(() => outside.Http.GetAsync(new Uri("https://localhost/x")));
         Assert.False(proxy.Pending());
 
@@ -167,18 +176,28 @@ public sealed class MailTests : IAsyncLifetime
         var open = http.PostAsync(new Uri($"http://{server.LocalEndpoint}"), two, end.Token);
         using var silent = await server.AcceptTcpClientAsync();
         using var reader = new StreamReader(silent.GetStream());
-        while (await reader.ReadLineAsync() is { Length: > 0 })
-        {
-        }
+        while (await reader.ReadLineAsync() is { Length: > 0 }) { }
 
         Assert.Equal('a', (char)reader.Read());
         await end.CancelAsync();
         Assert.False(ProviderCalls.IsUnsent(await Assert.ThrowsAnyAsync<OperationCanceledException>(() => open)));
     }
 
-    private Mail Mail(bool tls = false) => new(
-        Options.Create(new MailOptions { Host = "127.0.0.1", Port = _provider.Mail.Port, Tls = tls, From = "hub@example.cn" }),
-        Options.Create(new InboxOptions()), _clock, NullLogger<Mail>.Instance);
+    private Mail Mail(bool tls = false) =>
+        new(
+            Options.Create(
+                new MailOptions
+                {
+                    Host = "127.0.0.1",
+                    Port = _provider.Mail.Port,
+                    Tls = tls,
+                    From = "hub@example.cn",
+                }
+            ),
+            Options.Create(new InboxOptions()),
+            _clock,
+            NullLogger<Mail>.Instance
+        );
 
     private sealed class Always(Uri proxy) : IWebProxy
     {

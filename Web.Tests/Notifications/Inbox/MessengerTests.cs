@@ -1,9 +1,9 @@
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 
 namespace Web.Tests.Notifications;
 
@@ -153,7 +153,10 @@ public sealed class MessengerTests : IAsyncLifetime
 
         Assert.Equal([("p3", Miss.Refused)], Missed(await feishu.Send([.. People(20)], Summons)));
         Assert.Equal(20, _provider.Calls.Count(static call => call == "/open-apis/im/v1/messages"));
-        Assert.Equal([("p3", Miss.Refused)], Missed(await feishu.Send([.. People(200)], Summons with { Text = "你有一条提醒 · 19:40:00" })));
+        Assert.Equal(
+            [("p3", Miss.Refused)],
+            Missed(await feishu.Send([.. People(200)], Summons with { Text = "你有一条提醒 · 19:40:00" }))
+        );
 
         Assert.Equal("/open-apis/message/v4/batch_send/", _provider.Calls[^1]);
         Assert.Equal(19 + 199, _provider.Rung.Count);
@@ -242,7 +245,10 @@ public sealed class MessengerTests : IAsyncLifetime
     {
         Messenger messenger = channel == Way.DingTalk ? DingTalk() : Feishu();
         using var phone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
-        using var tap = new HttpRequestMessage(HttpMethod.Get, messenger.Ask("s1")) { Headers = { { "Cookie", $"phone={Uri.EscapeDataString("顾心萱")}" } } };
+        using var tap = new HttpRequestMessage(HttpMethod.Get, messenger.Ask("s1"))
+        {
+            Headers = { { "Cookie", $"phone={Uri.EscapeDataString("顾心萱")}" } },
+        };
 
         using var back = await phone.SendAsync(tap);
 
@@ -250,16 +256,42 @@ public sealed class MessengerTests : IAsyncLifetime
         Assert.Equal("顾心萱", (await messenger.Who(code, ""))?.Subject);
     }
 
-    private static IEnumerable<(string, Miss)> Missed(Delivery delivery) => delivery.Missed.Select(static one => (one.Key, one.Value)).OrderBy(static one => one.Key.Length).ThenBy(static one => one.Key, StringComparer.Ordinal);
+    private static IEnumerable<(string, Miss)> Missed(Delivery delivery) =>
+        delivery
+            .Missed.Select(static one => (one.Key, one.Value))
+            .OrderBy(static one => one.Key.Length)
+            .ThenBy(static one => one.Key, StringComparer.Ordinal);
 
     private static IEnumerable<string> People(int count) => Enumerable.Range(0, count).Select(static nth => $"p{nth}");
 
-    private WeCom WeCom() => new(
-        Options.Create(new WeComOptions { Base = Base, Secret = "a-secret" }), Options.Create(new InboxOptions()), _clock, NullLogger<WeCom>.Instance);
+    private WeCom WeCom() =>
+        new(
+            Options.Create(new WeComOptions { Base = Base, Secret = "a-secret" }),
+            Options.Create(new InboxOptions()),
+            _clock,
+            NullLogger<WeCom>.Instance
+        );
 
-    private DingTalk DingTalk() => new(
-        Options.Create(new DingTalkOptions { Base = Base, Secret = "a-secret" }), Options.Create(new InboxOptions()), _clock, NullLogger<DingTalk>.Instance);
+    private DingTalk DingTalk() =>
+        new(
+            Options.Create(new DingTalkOptions { Base = Base, Secret = "a-secret" }),
+            Options.Create(new InboxOptions()),
+            _clock,
+            NullLogger<DingTalk>.Instance
+        );
 
-    private Feishu Feishu() => new(
-        Options.Create(new FeishuOptions { Base = Base, Secret = "a-secret", Tenant = "demo" }), Options.Create(new InboxOptions()), _clock, NullLogger<Feishu>.Instance);
+    private Feishu Feishu() =>
+        new(
+            Options.Create(
+                new FeishuOptions
+                {
+                    Base = Base,
+                    Secret = "a-secret",
+                    Tenant = "demo",
+                }
+            ),
+            Options.Create(new InboxOptions()),
+            _clock,
+            NullLogger<Feishu>.Instance
+        );
 }

@@ -21,7 +21,9 @@ internal sealed class Phone(string user, string provider) : IDisposable
     public async Task<string?> WhoAsync(string hub)
     {
         using var me = await _http.GetAsync(new Uri($"{hub}/api/me"));
-        return me.IsSuccessStatusCode ? JsonDocument.Parse(await me.Content.ReadAsStringAsync()).RootElement.GetProperty("member").GetString() : null;
+        return me.IsSuccessStatusCode
+            ? JsonDocument.Parse(await me.Content.ReadAsStringAsync()).RootElement.GetProperty("member").GetString()
+            : null;
     }
 
     public async Task<HttpStatusCode> StatusAsync(string url)
@@ -31,7 +33,14 @@ internal sealed class Phone(string user, string provider) : IDisposable
     }
 
     public async Task SignInAsync(string hub, Person person) =>
-        Assert.Equal(HttpStatusCode.OK, await PostAsync(hub, "/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{Person.Password}}","phone":true}"""));
+        Assert.Equal(
+            HttpStatusCode.OK,
+            await PostAsync(
+                hub,
+                "/api/sign-in",
+                $$"""{"number":"{{person.Number}}","password":"{{Person.Password}}","phone":true}"""
+            )
+        );
 
     public async Task<HttpStatusCode> PostAsync(string hub, string path, string json)
     {

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Web;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -41,16 +41,29 @@ public sealed partial class PhoneTests
         using var phone = new Phone("E17", Company);
         await phone.TapAsync($"{OidcDoor}?to=/points");
 
-        Assert.Equal(HttpStatusCode.Conflict, await phone.PostAsync(hub.Origin, "/api/me/identities/unlink", """{"provider":"oidc"}"""));
+        Assert.Equal(
+            HttpStatusCode.Conflict,
+            await phone.PostAsync(hub.Origin, "/api/me/identities/unlink", """{"provider":"oidc"}""")
+        );
         var asked = await IsAskedAsync();
-        HttpStatusCode[] answers = [await phone.PostAsync(hub.Origin, "/api/password", First), await phone.PostAsync(hub.Origin, "/api/password", First)];
+        HttpStatusCode[] answers =
+        [
+            await phone.PostAsync(hub.Origin, "/api/password", First),
+            await phone.PostAsync(hub.Origin, "/api/password", First),
+        ];
         Assert.Equal((true, false), (asked, await IsAskedAsync()));
 
-        await Database.Execute($"update credential set hash = {before.Hash}, must_change = 1 where member = {before.Member}");
+        await Database.Execute(
+            $"update credential set hash = {before.Hash}, must_change = 1 where member = {before.Member}"
+        );
         Assert.Equal([HttpStatusCode.NoContent, HttpStatusCode.BadRequest], answers);
 
-        async Task<bool> IsAskedAsync() => (await hub.Services.GetRequiredService<OwnNotices>().Read(await hub.ActorAsync(Tenant.MustChange), default))
-            .Notices.Any(static it => it.Kind == NoticeKind.NoPassword);
+        async Task<bool> IsAskedAsync() =>
+            (
+                await hub
+                    .Services.GetRequiredService<OwnNotices>()
+                    .Read(await hub.ActorAsync(Tenant.MustChange), default)
+            ).Notices.Any(static it => it.Kind == NoticeKind.NoPassword);
     }
 
     [Fact]
@@ -58,8 +71,16 @@ public sealed partial class PhoneTests
     {
         await OidcOnAsync(Tenant.Spare);
         await Database.Execute($"update member set phone = {Mobile} where id = {Tenant.Member.Id}");
-        await Database.Execute($"insert into contact (channel, address, member) values ('Mail', 'member@example.cn', {Tenant.Member.Id})");
-        _provider.Staff["alike"] = new Employee(null, Tenant.Member.Name, Mobile, IsPhoneVerified: false, "member@example.cn");
+        await Database.Execute(
+            $"insert into contact (channel, address, member) values ('Mail', 'member@example.cn', {Tenant.Member.Id})"
+        );
+        _provider.Staff["alike"] = new Employee(
+            null,
+            Tenant.Member.Name,
+            Mobile,
+            IsPhoneVerified: false,
+            "member@example.cn"
+        );
         using var phone = new Phone("alike", Company);
         Assert.Equal("/sign-in?from=Oidc&to=%2F", (await phone.TapAsync(OidcDoor)).PathAndQuery);
         await phone.SignInAsync(hub.Origin, Tenant.Member);
@@ -70,7 +91,9 @@ public sealed partial class PhoneTests
 
         using var member = await hub.CallAsync(Tenant.Member);
         Assert.Contains("\"oidc\"", (await member.GetAsync("/api/me/identities")).Text, StringComparison.Ordinal);
-        (await member.PostAsync("/api/me/identities/unlink", """{"provider":"oidc"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/identities/unlink", """{"provider":"oidc"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         Assert.Null(await again.WhoAsync(hub.Origin));
         Assert.Equal("/sign-in", (await again.TapAsync(OidcDoor)).AbsolutePath);
     }
@@ -84,13 +107,19 @@ public sealed partial class PhoneTests
         using var http = new HttpClient(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });
         var (own, other) = (await GoAsync($"{OidcDoor}?to=//evil.example", ""), await GoAsync(OidcDoor, ""));
         var asked = HttpUtility.ParseQueryString(new Uri(own.To).Query);
-        Assert.Equal(("code", "query", "S256", $"{OidcDoor}/back"), (asked["response_type"], asked["response_mode"], asked["code_challenge_method"], asked["redirect_uri"]));
+        Assert.Equal(
+            ("code", "query", "S256", $"{OidcDoor}/back"),
+            (asked["response_type"], asked["response_mode"], asked["code_challenge_method"], asked["redirect_uri"])
+        );
         var back = (await GoAsync(own.To, "phone=E17")).To.Replace(hub.Origin, node.Origin, StringComparison.Ordinal);
 
         // A stolen code fails by its state, and under the thief's own state by PKCE.
         Assert.DoesNotContain("hub-session", (await GoAsync(back, other.Cookies)).Cookies, StringComparison.Ordinal);
         var state = HttpUtility.ParseQueryString(new Uri(other.To).Query)["state"];
-        Assert.Equal("/sign-in?failed=Oidc&to=%2F", (await GoAsync(back.Replace(asked["state"]!, state, StringComparison.Ordinal), other.Cookies)).To);
+        Assert.Equal(
+            "/sign-in?failed=Oidc&to=%2F",
+            (await GoAsync(back.Replace(asked["state"]!, state, StringComparison.Ordinal), other.Cookies)).To
+        );
         var entered = await GoAsync(back, own.Cookies);
         Assert.Contains("hub-session=", entered.Cookies, StringComparison.Ordinal);
         Assert.Equal("/", entered.To);
@@ -100,21 +129,38 @@ public sealed partial class PhoneTests
             using var request = new HttpRequestMessage(HttpMethod.Get, url);
             request.Headers.TryAddWithoutValidation("Cookie", cookies);
             using var answer = await http.SendAsync(request);
-            return (answer.Headers.Location!.OriginalString, string.Join("; ", answer.Headers.TryGetValues("Set-Cookie", out var set) ? set.Select(static it => it.Split(';')[0]) : []));
+            return (
+                answer.Headers.Location!.OriginalString,
+                string.Join(
+                    "; ",
+                    answer.Headers.TryGetValues("Set-Cookie", out var set)
+                        ? set.Select(static it => it.Split(';')[0])
+                        : []
+                )
+            );
         }
     }
 
     [Fact]
     public async Task An_issuer_in_the_own_network_is_not_called_unless_it_is_listed()
     {
-        var settings = new OidcOptions { Issuer = new Uri(Company + OidcPlayed.Path), Client = OidcPlayed.Client, Secret = OidcPlayed.Secret };
+        var settings = new OidcOptions
+        {
+            Issuer = new Uri(Company + OidcPlayed.Path),
+            Client = OidcPlayed.Client,
+            Secret = OidcPlayed.Secret,
+        };
 
         Assert.Null(await AskAsync(""));
         Assert.NotNull(await AskAsync("127.0.0.1"));
 
         async Task<Uri?> AskAsync(string trusted)
         {
-            using var oidc = ActivatorUtilities.CreateInstance<Oidc>(hub.Services, Options.Create(settings), Options.Create(new OutsideOptions { Trusted = trusted }));
+            using var oidc = ActivatorUtilities.CreateInstance<Oidc>(
+                hub.Services,
+                Options.Create(settings),
+                Options.Create(new OutsideOptions { Trusted = trusted })
+            );
             return await oidc.Ask("s", "v", inApp: false);
         }
     }
@@ -130,8 +176,16 @@ public sealed partial class PhoneTests
         Assert.Equal([("oidc", true), ("weCom", false)], (await ProvidersAsync()).Take(2));
 
         async Task<IEnumerable<(string? Provider, bool IsOwnApp)>> ProvidersAsync() =>
-            (await caller.SendAsync(new HttpRequestMessage(HttpMethod.Get, "/api/sign-in/providers") { Headers = { { "User-Agent", "Mozilla/5.0 StaffApp/3.1" } } }))
-                .Json.EnumerateArray().Select(static it => (it.GetProperty("provider").GetString(), it.GetProperty("isOwnApp").GetBoolean()));
+            (
+                await caller.SendAsync(
+                    new HttpRequestMessage(HttpMethod.Get, "/api/sign-in/providers")
+                    {
+                        Headers = { { "User-Agent", "Mozilla/5.0 StaffApp/3.1" } },
+                    }
+                )
+            )
+                .Json.EnumerateArray()
+                .Select(static it => (it.GetProperty("provider").GetString(), it.GetProperty("isOwnApp").GetBoolean()));
     }
 
     [Fact]
@@ -144,10 +198,15 @@ public sealed partial class PhoneTests
         }
 
         _provider.Faults = new ProviderFaults(Gone: ["Spare"]);
-        foreach (var (user, member) in new[] { ("Member", Tenant.Member.Id), ("Spare", null), ("wwPartner/Member", null) })
+        foreach (
+            var (user, member) in new[] { ("Member", Tenant.Member.Id), ("Spare", null), ("wwPartner/Member", null) }
+        )
         {
             using var desk = new Phone(user, Company);
-            Assert.Equal(member is null ? "/sign-in?failed=WeCom&to=%2F" : "/", (await desk.TapAsync(door)).PathAndQuery);
+            Assert.Equal(
+                member is null ? "/sign-in?failed=WeCom&to=%2F" : "/",
+                (await desk.TapAsync(door)).PathAndQuery
+            );
             Assert.Equal(member, await desk.WhoAsync(hub.Origin));
         }
     }
@@ -156,7 +215,10 @@ public sealed partial class PhoneTests
     [InlineData(Way.WeCom, false)]
     [InlineData(Way.DingTalk, true)]
     [InlineData(Way.Feishu, false)]
-    public async Task A_messenger_makes_the_first_link_by_staff_number_and_by_phone_only_if_it_has_verified_that(Way channel, bool byPhone)
+    public async Task A_messenger_makes_the_first_link_by_staff_number_and_by_phone_only_if_it_has_verified_that(
+        Way channel,
+        bool byPhone
+    )
     {
         await AlsoOnAsync(channel == Way.WeCom ? Way.Feishu : channel);
         Settings.UserIsStaffNumber = channel == Way.WeCom;
@@ -165,7 +227,9 @@ public sealed partial class PhoneTests
         await Database.Execute($"update member set phone = {Mobile} where id = {Tenant.Spare.Id}");
         _provider.Staff["caller"] = new Employee(null, Phone: Mobile);
 
-        foreach (var (user, member) in new[] { ("E17", Tenant.Member.Id), ("caller", byPhone ? Tenant.Spare.Id : null) })
+        foreach (
+            var (user, member) in new[] { ("E17", Tenant.Member.Id), ("caller", byPhone ? Tenant.Spare.Id : null) }
+        )
         {
             using var phone = new Phone(user, Company);
             await phone.TapAsync($"{hub.Origin}/api/sign-in/{channel}");
@@ -178,7 +242,9 @@ public sealed partial class PhoneTests
     {
         await OidcOnAsync(Forgetful);
         await VerifyPhoneAsync();
-        await Database.Execute($"insert into authenticator (member, secret, step, at) values ({Forgetful.Id}, {Authenticator.NewSecret()}, 0, 0)");
+        await Database.Execute(
+            $"insert into authenticator (member, secret, step, at) values ({Forgetful.Id}, {Authenticator.NewSecret()}, 0, 0)"
+        );
         using var phone = new Phone("E17", Company);
 
         Assert.Equal("/second-step?to=%2Fpoints", (await phone.TapAsync($"{OidcDoor}?to=/points")).PathAndQuery);
@@ -198,7 +264,13 @@ public sealed partial class PhoneTests
     private void Connect(IServiceProvider node)
     {
         var oidc = node.GetRequiredService<IOptions<OidcOptions>>().Value;
-        (oidc.Issuer, oidc.Inside, oidc.Client, oidc.Secret, oidc.App) = (new Uri(Company + OidcPlayed.Path), true, OidcPlayed.Client, OidcPlayed.Secret, "StaffApp");
+        (oidc.Issuer, oidc.Inside, oidc.Client, oidc.Secret, oidc.App) = (
+            new Uri(Company + OidcPlayed.Path),
+            true,
+            OidcPlayed.Client,
+            OidcPlayed.Secret,
+            "StaffApp"
+        );
         node.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new Uri(hub.Origin);
     }
 }

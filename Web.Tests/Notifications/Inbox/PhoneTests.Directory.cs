@@ -1,15 +1,17 @@
 using System.Net;
+using Demo.Simulate;
 using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 using Employee = Demo.Simulate.Employee;
 
 namespace Web.Tests.Notifications;
 
-/// <summary>The directory over LDAP, as the simulator plays it. What a run decides is tried with files, on both databases.</summary>
+/// <summary>
+/// The directory over LDAP, as the simulator plays it. What a run decides is tried with files, on both databases.
+/// </summary>
 public sealed partial class PhoneTests
 {
     private DirectoryRuns Runs => hub.Services.GetRequiredService<DirectoryRuns>();
@@ -53,34 +55,54 @@ public sealed partial class PhoneTests
         Assert.NotNull(await officer.WaitingAsync("leaver"));
         using (var system = await hub.OperatorAsync(Duty.System))
         {
-            Assert.DoesNotMatch($"E17|{Tenant.Member.Id}|{Tenant.Member.Name}", (await system.GetAsync("/api/admin/directory")).Expect(HttpStatusCode.OK).Text);
+            Assert.DoesNotMatch(
+                $"E17|{Tenant.Member.Id}|{Tenant.Member.Name}",
+                (await system.GetAsync("/api/admin/directory")).Expect(HttpStatusCode.OK).Text
+            );
         }
 
         var id = Moves.NewId("t-");
-        var asked = $$"""{"requestId":"{{Moves.Request()}}","id":"{{id}}","target":"{{Tenant.Elsewhere}}","reason":"work"}""";
+        var asked =
+            $$"""{"requestId":"{{Moves.Request()}}","id":"{{id}}","target":"{{Tenant.Elsewhere}}","reason":"work"}""";
         using var elsewhere = await hub.CallAsync(Tenant.OfficerElsewhere);
         (await elsewhere.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", asked)).Expect(HttpStatusCode.NotFound);
         (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", asked)).Expect(HttpStatusCode.NoContent);
         Assert.Null(await officer.WaitingAsync("leaver"));
         Assert.Contains(id, (await own.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
-        Assert.Equal("draft", (await own.GetAsync($"/api/transfers/{id}")).Json.GetProperty("transfer").GetProperty("state").GetString());
+        Assert.Equal(
+            "draft",
+            (await own.GetAsync($"/api/transfers/{id}")).Json.GetProperty("transfer").GetProperty("state").GetString()
+        );
         await own.PostAsync($"/api/transfers/{id}/withdraw", $$"""{"requestId":"{{Moves.Request()}}"}""");
         Assert.NotNull(await officer.WaitingAsync("leaver"));
-        (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/keep", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await officer.PostAsync(
+                $"/api/leavers/{Tenant.Member.Id}/keep",
+                $$"""{"requestId":"{{Moves.Request()}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
         Assert.Null(await officer.WaitingAsync("leaver"));
     }
 
     [Fact]
-    public void Values_in_a_directory_filter_are_escaped() => Assert.Equal(
-        @"(&(objectClass=\2a\29\28uid=\2a)(employeeNumber=*)(memberOf=cn=Staff \28all\29,ou=a\5c,b))",
-        LdapStaff.Filter(new DirectoryOptions { Class = "*)(uid=*", Group = @"cn=Staff (all),ou=a\,b" }));
+    public void Values_in_a_directory_filter_are_escaped() =>
+        Assert.Equal(
+            @"(&(objectClass=\2a\29\28uid=\2a)(employeeNumber=*)(memberOf=cn=Staff \28all\29,ou=a\5c,b))",
+            LdapStaff.Filter(new DirectoryOptions { Class = "*)(uid=*", Group = @"cn=Staff (all),ou=a\,b" })
+        );
 
     private async Task<DirectoryOptions> DirectoryOnAsync()
     {
         await OidcOnAsync(Tenant.Member);
         _provider.Staff["E17"] = new Employee("E17");
         var settings = hub.Services.GetRequiredService<IOptions<DirectoryOptions>>().Value;
-        (settings.Url, settings.Tls, settings.Base, settings.User, settings.Password) = (_provider.Directory.Url, false, DirectoryPlayed.Base, DirectoryPlayed.User, DirectoryPlayed.Password);
+        (settings.Url, settings.Tls, settings.Base, settings.User, settings.Password) = (
+            _provider.Directory.Url,
+            false,
+            DirectoryPlayed.Base,
+            DirectoryPlayed.User,
+            DirectoryPlayed.Password
+        );
         return settings;
     }
 

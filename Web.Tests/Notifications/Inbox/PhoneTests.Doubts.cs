@@ -1,10 +1,10 @@
 using System.Net;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -25,7 +25,10 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from inbox");
         await LinesAsync(People, gathering, "Feishu");
         // Whoever has a token already.
-        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.Feishu).Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
+        await hub
+            .Services.GetServices<IChannel>()
+            .Single(static it => it.Way == Way.Feishu)
+            .Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         _provider.Faults = new ProviderFaults(Loses: true);
         await RoundAsync();
         Assert.Equal(1 + People, _provider.Rung.Count);
@@ -48,11 +51,15 @@ public sealed partial class PhoneTests
     public async Task Who_waits_for_a_lost_answer_holds_up_nobody_who_was_not_tried_yet()
     {
         var gathering = await hub.OpenAsync();
-        await Database.Execute($"update inbox set next_at = next_at - 1 where member <> {Tenant.Member.Id} and place = {gathering}");
-        await Database.Execute($"""
+        await Database.Execute(
+            $"update inbox set next_at = next_at - 1 where member <> {Tenant.Member.Id} and place = {gathering}"
+        );
+        await Database.Execute(
+            $"""
             insert into reach (member, event, place, channel, at, outcome)
             select member, event, place, {Way.WeCom}, at, {Outcome.Unknown} from inbox where member = {Tenant.Member.Id} and place = {gathering}
-            """);
+            """
+        );
 
         Assert.Equal(Everybody.Length, (await RoundAsync()).Count);
     }
@@ -69,14 +76,31 @@ public sealed partial class PhoneTests
         var shown = hub.Clock.Now().AddMinutes(-1).ToUnixTimeMilliseconds();
         await hub.SubmitAsync(gathering, new SummonAgain(await hub.ActorAsync(Tenant.Officer)));
 
-        (await member.PostAsync("/api/me/inbox/read", $$"""{"place":"{{gathering}}","until":{{shown}}}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/inbox/read", $$"""{"place":"{{gathering}}","until":{{shown}}}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
-        Assert.Equal(1, await Database.First<long>($"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"));
+        Assert.Equal(
+            1,
+            await Database.First<long>(
+                $"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"
+            )
+        );
         using var page = await HubSocket.OpenAsync(hub.Origin, member.Token, hub.Origin);
         await page.InvokeAsync("Shown", $"\"{gathering}\"", $"{shown}");
-        Assert.Equal(1, await Database.First<long>($"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"));
+        Assert.Equal(
+            1,
+            await Database.First<long>(
+                $"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"
+            )
+        );
         await page.InvokeAsync("Shown", $"\"{gathering}\"", $"{hub.Clock.Now().ToUnixTimeMilliseconds()}");
-        Assert.Equal(0, await Database.First<long>($"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"));
+        Assert.Equal(
+            0,
+            await Database.First<long>(
+                $"select count(*) from inbox where member = {Tenant.Member.Id} and next_at is not null"
+            )
+        );
     }
 
     [Fact]
@@ -86,13 +110,20 @@ public sealed partial class PhoneTests
         hub.Services.GetRequiredService<IOptions<OutsideOptions>>().Value.Trusted = "127.0.0.1";
         var browser = _provider.Push.Browser(Nowhere, "li");
         await Database.Execute($"delete from contact where member = {Tenant.Member.Id}");
-        await Database.Execute($"""
+        await Database.Execute(
+            $"""
             insert into push_browser (endpoint, member, p256dh, auth, at) values ({browser.Endpoint}, {Tenant.Member.Id}, {browser.P256dh}, {browser.Auth}, 0)
-            """);
-        await Database.Execute($"insert into contact (channel, address, member) values ('WebPush', {Tenant.Member.Id}, {Tenant.Member.Id}), ('Mail', 'li@example.cn', {Tenant.Member.Id})");
+            """
+        );
+        await Database.Execute(
+            $"insert into contact (channel, address, member) values ('WebPush', {Tenant.Member.Id}, {Tenant.Member.Id}), ('Mail', 'li@example.cn', {Tenant.Member.Id})"
+        );
         await hub.OpenAsync();
 
-        Assert.Equal("li@example.cn", Assert.Single(await RoundAsync(), static it => it.Channel is Way.Mail or Way.WebPush).User);
+        Assert.Equal(
+            "li@example.cn",
+            Assert.Single(await RoundAsync(), static it => it.Channel is Way.Mail or Way.WebPush).User
+        );
 
         await Database.Execute($"delete from push_browser");
     }
@@ -110,7 +141,11 @@ public sealed partial class PhoneTests
         }
 
         await RoundAsync();
-        Assert.StartsWith("""{"notified":0,"unreachable":5,""", await ReachedAsync(gathering), StringComparison.Ordinal);
+        Assert.StartsWith(
+            """{"notified":0,"unreachable":5,""",
+            await ReachedAsync(gathering),
+            StringComparison.Ordinal
+        );
 
         _provider.Faults = new ProviderFaults();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -124,7 +159,10 @@ public sealed partial class PhoneTests
     {
         await AlsoOnAsync(Way.DingTalk, Tenant.Member);
         // Whoever has a token already.
-        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.WeCom).Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
+        await hub
+            .Services.GetServices<IChannel>()
+            .Single(static it => it.Way == Way.WeCom)
+            .Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         var before = _provider.Rung.Count;
         _provider.Faults = new ProviderFaults(Loses: true, Swallows: true, Only: Way.WeCom);
         await hub.OpenAsync();
@@ -211,11 +249,13 @@ public sealed partial class PhoneTests
         sms.Daily = 20;
         var gathering = await SummonAsync();
         await Database.Execute($"delete from inbox");
-        await Database.Execute($"""
+        await Database.Execute(
+            $"""
             insert into member (id, name, number, node, category, relation, phone, created_at)
             with recursive n (i) as (select 1 union all select i + 1 from n where i < {People})
             select 'p-' || i, 'p', 'p-' || i, {Tenant.Branch}, 'Full', 'Registered', '1380013' || (1000 + i), 0 from n
-            """);
+            """
+        );
         await LinesAsync(People, gathering, channel: null);
         await RoundAsync();
         hub.Clock.Advance(Escalation.SmsAfter);
@@ -244,8 +284,12 @@ public sealed partial class PhoneTests
     {
         MailOn();
         await Database.Execute($"delete from contact where member = {Tenant.Spare.Id}");
-        await Database.Execute($"insert into contact (channel, address, member) values ('Mail', 'spare@example.cn', {Tenant.Spare.Id})");
-        await Database.Execute($"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing");
+        await Database.Execute(
+            $"insert into contact (channel, address, member) values ('Mail', 'spare@example.cn', {Tenant.Spare.Id})"
+        );
+        await Database.Execute(
+            $"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing"
+        );
         await hub.OpenAsync();
         Assert.DoesNotContain(await RoundAsync(), static it => it.Channel == Way.Mail);
 
@@ -258,8 +302,12 @@ public sealed partial class PhoneTests
     }
 
     private static async Task<IEnumerable<string>> LogAsync(HubCaller member) =>
-        (await member.GetAsync("/api/me/phone")).Expect(HttpStatusCode.OK).Json.GetProperty("attempts").EnumerateArray()
-            .Select(static it => $"{it.GetProperty("channel")} {it.GetProperty("outcome")} {it.GetProperty("times")}").Order(StringComparer.Ordinal);
+        (await member.GetAsync("/api/me/phone"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("attempts")
+            .EnumerateArray()
+            .Select(static it => $"{it.GetProperty("channel")} {it.GetProperty("outcome")} {it.GetProperty("times")}")
+            .Order(StringComparer.Ordinal);
 
     private async Task<string> ReachedAsync(string gathering)
     {
@@ -272,16 +320,20 @@ public sealed partial class PhoneTests
     {
         if (channel is not null)
         {
-            await Database.Execute($"""
+            await Database.Execute(
+                $"""
                 insert into contact (channel, address, member)
                 with recursive n (i) as (select 1 union all select i + 1 from n where i < {people}) select {channel}, 'p' || i, 'p-' || i from n
-                """);
+                """
+            );
         }
 
         var now = hub.Clock.Now();
-        await Database.Execute($"""
+        await Database.Execute(
+            $"""
             insert into inbox (member, event, urgency, place, at, next_at)
             with recursive n (i) as (select 1 union all select i + 1 from n where i < {people}) select 'p-' || i, 'e-1', 'Now', {gathering}, {now}, {now} from n
-            """);
+            """
+        );
     }
 }

@@ -1,8 +1,8 @@
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Faults;
 
 namespace Web.Tests.Notifications;
@@ -12,7 +12,13 @@ public sealed partial class PhoneTests
 {
     private const int RoundsMost = 10;
     private static readonly Way[] FirstStep = [Way.WeCom, Way.DingTalk, Way.Feishu, Way.WebPush, Way.Mail];
-    private static readonly ProviderFaults[] Faults = [new(Hangs: true), new(Busy: true), new(Swallows: true), new(Loses: true)];
+    private static readonly ProviderFaults[] Faults =
+    [
+        new(Hangs: true),
+        new(Busy: true),
+        new(Swallows: true),
+        new(Loses: true),
+    ];
 
     [Fact]
     public async Task R26_whichever_provider_hangs_refuses_swallows_or_loses_its_answer_everyone_is_reached_once()
@@ -42,13 +48,19 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from contact");
         foreach (var person in Branch)
         {
-            var ways = FirstStep.Where(other => person == Branch[0] ? other < way : other == way || (other > way && random.Next(2) == 0)).Select(static it => it.ToString());
-            await Database.Execute($"""
+            var ways = FirstStep
+                .Where(other =>
+                    person == Branch[0] ? other < way : other == way || (other > way && random.Next(2) == 0)
+                )
+                .Select(static it => it.ToString());
+            await Database.Execute(
+                $"""
                 insert into contact (channel, address, member)
                 select channel, case channel when 'WebPush' then id when 'Mail' then phone || '@example.cn' else phone end, id
                 from member, (select 'WeCom' as channel union select 'DingTalk' union select 'Feishu' union select 'WebPush' union select 'Mail') ways
                 where id = {person.Id} and channel in {ways.ToArray()}
-                """);
+                """
+            );
         }
 
         var before = _provider.Rung.Count;
@@ -62,7 +74,11 @@ public sealed partial class PhoneTests
         }
 
         await first;
-        for (var waited = TimeSpan.Zero; waited <= Escalation.SmsAfter + TimeSpan.FromMinutes(1); waited += TimeSpan.FromMinutes(1))
+        for (
+            var waited = TimeSpan.Zero;
+            waited <= Escalation.SmsAfter + TimeSpan.FromMinutes(1);
+            waited += TimeSpan.FromMinutes(1)
+        )
         {
             // Whose phone has rung comes; an SMS follows for the others.
             foreach (var rung in _provider.Rung.Skip(before))
@@ -75,13 +91,18 @@ public sealed partial class PhoneTests
         }
 
         Assert.True(
-            Enumerable.Range(0, Branch.Length).SequenceEqual(_provider.Rung.Skip(before).Select(static rung => rung.User[10] - '0').Order()),
-            $"{way} {fault}: {string.Join(' ', _provider.Rung.Skip(before).Select(static rung => $"{rung.Channel} {rung.User}"))}");
+            Enumerable
+                .Range(0, Branch.Length)
+                .SequenceEqual(_provider.Rung.Skip(before).Select(static rung => rung.User[10] - '0').Order()),
+            $"{way} {fault}: {string.Join(' ', _provider.Rung.Skip(before).Select(static rung => $"{rung.Channel} {rung.User}"))}"
+        );
         _provider.Faults = new ProviderFaults();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
     }
 
-    /// <summary>Every channel is set up, everybody has a phone that is never silent, and is known by its number.</summary>
+    /// <summary>
+    /// Every channel is set up, everybody has a phone that is never silent, and is known by its number.
+    /// </summary>
     private async Task EverywhereAsync()
     {
         await AlsoOnAsync(Way.DingTalk);
@@ -96,9 +117,11 @@ public sealed partial class PhoneTests
             var browser = _provider.Push.Browser(_app!.Urls.First(), phone);
             await Database.Execute($"update member set phone = {phone} where id = {id}");
             await Database.Execute($"insert into quiet_hours (member, starts, ends) values ({id}, 0, 0)");
-            await Database.Execute($"""
+            await Database.Execute(
+                $"""
                 insert into push_browser (endpoint, member, p256dh, auth, at) values ({browser.Endpoint}, {id}, {browser.P256dh}, {browser.Auth}, 0)
-                """);
+                """
+            );
         }
     }
 }

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.Json;
+using Demo.Simulate;
 using Grains.Admin;
 using Grains.Core;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -24,10 +24,18 @@ public sealed partial class PhoneTests
 
         Assert.Equal(Everybody.Length, (await RoundAsync()).Count);
 
-        Assert.Equal("Disaster", await Database.First<string>($"select detail from audit where action = 'room.emergency' and subject = {id} and actor = {Tenant.Officer.Id}"));
+        Assert.Equal(
+            "Disaster",
+            await Database.First<string>(
+                $"select detail from audit where action = 'room.emergency' and subject = {id} and actor = {Tenant.Officer.Id}"
+            )
+        );
 
-        Task<Reply> CallAsync(string why) => officer.PostAsync(
-            "/api/gatherings", $$"""{"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"防汛","emergency":"{{why}}"}""");
+        Task<Reply> CallAsync(string why) =>
+            officer.PostAsync(
+                "/api/gatherings",
+                $$"""{"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"防汛","emergency":"{{why}}"}"""
+            );
     }
 
     [Fact]
@@ -35,10 +43,16 @@ public sealed partial class PhoneTests
     {
         MailOn();
         await Database.Execute($"delete from contact where member in ({Tenant.Member.Id}, {Tenant.Spare.Id})");
-        await Database.Execute($"insert into contact (channel, address, member) values ('Mail', 'li@example.cn', {Tenant.Member.Id})");
+        await Database.Execute(
+            $"insert into contact (channel, address, member) values ('Mail', 'li@example.cn', {Tenant.Member.Id})"
+        );
         // This one has chosen the messenger, and still nobody there is to read what it is about.
-        await Database.Execute($"insert into contact (channel, address, member, chosen) values ('WeCom', 'Spare', {Tenant.Spare.Id}, 1)");
-        await Database.Execute($"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing");
+        await Database.Execute(
+            $"insert into contact (channel, address, member, chosen) values ('WeCom', 'Spare', {Tenant.Spare.Id}, 1)"
+        );
+        await Database.Execute(
+            $"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing"
+        );
         // A session of its own: one from before may run out within the day that goes by here.
         using var secretary = await hub.SignInAsync(Tenant.OfficerAbove);
         var tomorrow = hub.Clock.Now().AddDays(1);
@@ -58,9 +72,13 @@ public sealed partial class PhoneTests
         var seen = (await secretary.GetAsync("/api/operate/messages")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal("沪组〔2026〕3 号", seen.GetProperty("policy").GetProperty("source").GetString());
 
-        Task<Reply> DecideAsync(int version, string reason) => secretary.PostAsync("/api/operate/messages", $$"""
-            {"requestId":"r-{{Guid.NewGuid():N}}","version":{{version}},"topic":true,"founded":2,"reason":"{{reason}}","source":"沪组〔2026〕3 号","since":{{tomorrow.ToUnixTimeMilliseconds()}}}
-            """);
+        Task<Reply> DecideAsync(int version, string reason) =>
+            secretary.PostAsync(
+                "/api/operate/messages",
+                $$"""
+                {"requestId":"r-{{Guid.NewGuid():N}}","version":{{version}},"topic":true,"founded":2,"reason":"{{reason}}","source":"沪组〔2026〕3 号","since":{{tomorrow.ToUnixTimeMilliseconds()}}}
+                """
+            );
     }
 
     [Fact]
@@ -72,17 +90,14 @@ public sealed partial class PhoneTests
         do
         {
             At("07:30");
-        }
-        while (calendar.DateOf(hub.Clock.GetUtcNow()).DayOfWeek != DayOfWeek.Saturday);
+        } while (calendar.DateOf(hub.Clock.GetUtcNow()).DayOfWeek != DayOfWeek.Saturday);
         await Database.Execute($"delete from inbox");
         var duties = hub.Services.GetRequiredService<MorningDigest>();
         Assert.False(await duties.Next());
 
         At("07:30");
         At("07:30");
-        while (await duties.Next())
-        {
-        }
+        while (await duties.Next()) { }
 
         hub.Clock.Advance(TimeSpan.FromMinutes(59));
         Assert.Empty(await RoundAsync());
@@ -101,18 +116,21 @@ public sealed partial class PhoneTests
         do
         {
             At("09:00");
-        }
-        while (!hub.Services.GetRequiredService<WorkingDays>().IsWorking(new HubCalendar().DateOf(hub.Clock.GetUtcNow())));
+        } while (
+            !hub.Services.GetRequiredService<WorkingDays>().IsWorking(new HubCalendar().DateOf(hub.Clock.GetUtcNow()))
+        );
         await Database.Execute($"delete from inbox");
         Assert.False(await Started().Next());
-        await Database.Execute($"""
-            insert into inbox (member, event, urgency, place, at) values ({Tenant.Officer.Id}, 'desk/earlier', {Urgency.Digest}, 'desk', {hub.Clock.GetUtcNow().AddDays(-1)})
-            """);
+        await Database.Execute(
+            $"""
+            insert into inbox (member, event, urgency, place, at) values ({Tenant.Officer.Id}, 'desk/earlier', {Urgency.Digest}, 'desk', {hub.Clock.GetUtcNow().AddDays(
+                -1
+            )})
+            """
+        );
 
         var late = Started();
-        while (await late.Next())
-        {
-        }
+        while (await late.Next()) { }
 
         Assert.Single(await RoundAsync(), static it => it.User == "Officer");
         Assert.False(await Started().Next());
@@ -153,8 +171,13 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from operator_address");
         var alarm = Assert.Single(_provider.Rung, static it => it.User == "It");
         Assert.Equal((Way.DingTalk, true), (alarm.Channel, alarm.Url.EndsWith("/admin", StringComparison.Ordinal)));
-        var weCom = (await operators.GetAsync("/api/admin/channels")).Expect(HttpStatusCode.OK).Json.GetProperty("channels")[0];
-        Assert.Equal(("weCom", "60020 203.0.113.7"), (weCom.GetProperty("channel").GetString(), weCom.GetProperty("why").GetString()));
+        var weCom = (await operators.GetAsync("/api/admin/channels"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("channels")[0];
+        Assert.Equal(
+            ("weCom", "60020 203.0.113.7"),
+            (weCom.GetProperty("channel").GetString(), weCom.GetProperty("why").GetString())
+        );
         Assert.Equal(weCom.GetProperty("tried").GetInt64(), weCom.GetProperty("failed").GetInt64());
     }
 
@@ -162,7 +185,9 @@ public sealed partial class PhoneTests
     public async Task Operators_send_a_message_to_themselves_and_read_what_the_provider_says()
     {
         using var operators = await hub.OperatorAsync();
-        (await operators.PostAsync("/api/admin/channels/address", """{"channel":"weCom","address":"@all"}""")).Expect(HttpStatusCode.BadRequest);
+        (await operators.PostAsync("/api/admin/channels/address", """{"channel":"weCom","address":"@all"}""")).Expect(
+            HttpStatusCode.BadRequest
+        );
         await AddressAsync(operators, "weCom", "It");
         Assert.Equal("{}", await TryAsync("weCom"));
         Assert.Equal("It", Assert.Single(_provider.Rung).User);
@@ -174,7 +199,9 @@ public sealed partial class PhoneTests
         await AddressAsync(operators, "weCom", "");
 
         async Task<string> TryAsync(string channel) =>
-            (await operators.PostAsync("/api/admin/channels/try", $$"""{"channel":"{{channel}}"}""")).Expect(HttpStatusCode.OK).Text;
+            (await operators.PostAsync("/api/admin/channels/try", $$"""{"channel":"{{channel}}"}"""))
+                .Expect(HttpStatusCode.OK)
+                .Text;
     }
 
     [Fact]
@@ -184,12 +211,23 @@ public sealed partial class PhoneTests
         using var operators = await hub.OperatorAsync();
         var browser = _provider.Push.Browser(_app!.Urls.First(), "it");
 
-        var trial = await operators.PostAsync("/api/admin/channels/try", JsonSerializer.Serialize(new { channel = "webPush", browser }, JsonSerializerOptions.Web));
+        var trial = await operators.PostAsync(
+            "/api/admin/channels/try",
+            JsonSerializer.Serialize(new { channel = "webPush", browser }, JsonSerializerOptions.Web)
+        );
 
         Assert.Equal(("{}", "it"), (trial.Text, Assert.Single(_provider.Rung).User));
-        Assert.Equal(0, await Database.First<long>($"select count(*) from push_browser where endpoint = {browser.Endpoint}"));
+        Assert.Equal(
+            0,
+            await Database.First<long>($"select count(*) from push_browser where endpoint = {browser.Endpoint}")
+        );
     }
 
     private static async Task AddressAsync(HubCaller operators, string channel, string address) =>
-        (await operators.PostAsync("/api/admin/channels/address", $$"""{"channel":"{{channel}}","address":"{{address}}"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await operators.PostAsync(
+                "/api/admin/channels/address",
+                $$"""{"channel":"{{channel}}","address":"{{address}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
 }

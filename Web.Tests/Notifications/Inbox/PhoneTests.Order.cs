@@ -1,9 +1,9 @@
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -26,7 +26,10 @@ public sealed partial class PhoneTests
         Assert.All(_provider.Rung, static it => Assert.Equal(Way.WeCom, it.Channel));
         Assert.Equal(
             ["WeCom", "DingTalk", "Feishu"],
-            await Database.Query<string>($"select channel from reach where member = {Tenant.Spare.Id} and outcome = 'Refused' order by length(channel) = 5 desc, channel"));
+            await Database.Query<string>(
+                $"select channel from reach where member = {Tenant.Spare.Id} and outcome = 'Refused' order by length(channel) = 5 desc, channel"
+            )
+        );
 
         _provider.Faults = new ProviderFaults(Gone: ["Spare"], Only: Way.WeCom);
         hub.Clock.Advance(Escalation.Apart);
@@ -63,7 +66,10 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromSeconds(10));
         await RoundAsync();
         Assert.All(_provider.Rung.Skip(before + 2), static it => Assert.Equal(Way.WeCom, it.Channel));
-        Assert.Equal(Everybody.Length - 1, _provider.Rung.Skip(before + 2).Select(static it => it.User).Distinct().Count());
+        Assert.Equal(
+            Everybody.Length - 1,
+            _provider.Rung.Skip(before + 2).Select(static it => it.User).Distinct().Count()
+        );
     }
 
     [Fact]
@@ -78,7 +84,10 @@ public sealed partial class PhoneTests
         _provider.Faults = new ProviderFaults();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await RoundAsync();
-        Assert.Equal(Everybody, _provider.Rung.Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Everybody,
+            _provider.Rung.Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal)
+        );
     }
 
     [Theory]
@@ -130,8 +139,12 @@ public sealed partial class PhoneTests
     public async Task Whoever_reads_a_summons_on_an_open_page_stands_for_officers_where_all_others_do()
     {
         // One of them keeps the membership to themselves, and has nothing but the employer's messenger.
-        await Database.Execute($"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing");
-        await hub.GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch).Report("w-test", [.. Branch.Select(static it => it.Id)]);
+        await Database.Execute(
+            $"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing"
+        );
+        await hub
+            .GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch)
+            .Report("w-test", [.. Branch.Select(static it => it.Id)]);
         var gathering = await hub.OpenAsync();
         await RoundAsync();
         Assert.Equal("""{"notified":0,"unreachable":0,"members":[]}""", await ReachedAsync(gathering));
@@ -161,9 +174,13 @@ public sealed partial class PhoneTests
         MessengerOptions settings = channel == Way.DingTalk ? Of<DingTalkOptions>() : Of<FeishuOptions>();
         (settings.Base, settings.Secret) = (url, "a-secret");
         Of<FeishuOptions>().Tenant = "demo";
-        await Database.Execute($"""
-            insert into contact (channel, address, member) select {channel}, address, member from contact where channel = 'WeCom' and member in {people.Select(static it => it.Id).ToArray()}
-            """);
+        await Database.Execute(
+            $"""
+            insert into contact (channel, address, member) select {channel}, address, member from contact where channel = 'WeCom' and member in {people.Select(
+                static it => it.Id
+            ).ToArray()}
+            """
+        );
 
         T Of<T>()
             where T : class => hub.Services.GetRequiredService<IOptions<T>>().Value;

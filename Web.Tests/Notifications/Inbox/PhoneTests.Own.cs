@@ -1,11 +1,11 @@
 using System.Buffers.Text;
 using System.Globalization;
 using System.Net;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -18,14 +18,24 @@ public sealed partial class PhoneTests
     {
         MailOn();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"li.hong@example.cn"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"li.hong@example.cn"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         var mail = Assert.Single(_provider.Rung);
         Assert.Equal(("li.hong@example.cn", "验证码 "), (mail.User, mail.Title[..4]));
-        (await member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"another@example.cn"}""")).Expect(HttpStatusCode.TooManyRequests);
-        (await member.PostAsync("/api/me/phone/confirm", """{"channel":"mail","code":"abc"}""")).Expect(HttpStatusCode.BadRequest);
+        (await member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"another@example.cn"}""")).Expect(
+            HttpStatusCode.TooManyRequests
+        );
+        (await member.PostAsync("/api/me/phone/confirm", """{"channel":"mail","code":"abc"}""")).Expect(
+            HttpStatusCode.BadRequest
+        );
 
-        (await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"mail","code":"{{mail.Title[4..]}}"}""")).Expect(HttpStatusCode.NoContent);
-        (await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"mail","code":"{{mail.Title[4..]}}"}""")).Expect(HttpStatusCode.BadRequest);
+        (
+            await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"mail","code":"{{mail.Title[4..]}}"}""")
+        ).Expect(HttpStatusCode.NoContent);
+        (
+            await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"mail","code":"{{mail.Title[4..]}}"}""")
+        ).Expect(HttpStatusCode.BadRequest);
 
         _provider.Faults = new ProviderFaults(Gone: ["Member"], Only: Way.WeCom);
         var gathering = await hub.OpenAsync("换届选举");
@@ -33,7 +43,11 @@ public sealed partial class PhoneTests
         var summons = Assert.Single(_provider.Rung.Skip(1), static it => it.Channel == Way.Mail);
         Assert.Equal($"{hub.Origin}/room/{gathering}", summons.Url);
         (await member.PostAsync("/api/me/phone/forget", """{"channel":"mail"}""")).Expect(HttpStatusCode.NoContent);
-        Assert.DoesNotContain("mail", (await member.GetAsync("/api/me/phone")).Json.GetProperty("accounts").GetRawText(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "mail",
+            (await member.GetAsync("/api/me/phone")).Json.GetProperty("accounts").GetRawText(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -65,8 +79,13 @@ public sealed partial class PhoneTests
         Assert.Equal(0, await Database.First<long>($"select count(*) from push_browser"));
         Assert.Equal(0, await Database.First<long>($"select count(*) from contact where channel = 'WebPush'"));
 
-        async Task AddAsync(string endpoint, HttpStatusCode expected) => (await member.PostAsync(
-            "/api/me/phone/push", $$"""{"endpoint":"{{endpoint}}","p256dh":"{{browser.P256dh}}","auth":"{{browser.Auth}}"}""")).Expect(expected);
+        async Task AddAsync(string endpoint, HttpStatusCode expected) =>
+            (
+                await member.PostAsync(
+                    "/api/me/phone/push",
+                    $$"""{"endpoint":"{{endpoint}}","p256dh":"{{browser.P256dh}}","auth":"{{browser.Auth}}"}"""
+                )
+            ).Expect(expected);
     }
 
     [Fact]
@@ -79,7 +98,10 @@ public sealed partial class PhoneTests
             Assert.Null(await hub.Services.GetRequiredService<WebPush>().Add(person.Id, browser));
         }
 
-        Assert.Equal([Tenant.Spare.Id], await Database.Query<string>($"select member from contact where channel = 'WebPush'"));
+        Assert.Equal(
+            [Tenant.Spare.Id],
+            await Database.Query<string>($"select member from contact where channel = 'WebPush'")
+        );
         await Database.Execute($"delete from push_browser");
     }
 
@@ -117,7 +139,10 @@ public sealed partial class PhoneTests
         }
 
         Assert.Equal(2, _provider.Calls.Count(static call => call == "/sms"));
-        Assert.Equal("Unknown", await Database.First<string>($"select outcome from reach where channel = 'Sms' order by at desc limit 1"));
+        Assert.Equal(
+            "Unknown",
+            await Database.First<string>($"select outcome from reach where channel = 'Sms' order by at desc limit 1")
+        );
         // Two of two: the day's budget.
         _provider.Faults = new ProviderFaults();
         sms.Daily = 2;
@@ -137,12 +162,17 @@ public sealed partial class PhoneTests
         using var member = await hub.SignInAsync(Tenant.Member);
         (await member.PostAsync("/api/me/phone/code", """{"channel":"sms"}""")).Expect(HttpStatusCode.NoContent);
         var code = Assert.Single(_provider.Rung).Title[4..];
-        (await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"sms","code":"{{code}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"sms","code":"{{code}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         await hub.OpenAsync();
         await RoundAsync();
 
-        Assert.Equal(Everybody, _provider.Rung.Skip(1).Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Everybody,
+            _provider.Rung.Skip(1).Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal)
+        );
         (await member.PostAsync("/api/me/phone/forget", """{"channel":"sms"}""")).Expect(HttpStatusCode.NoContent);
         await Database.Execute($"delete from address_code");
     }
@@ -159,8 +189,16 @@ public sealed partial class PhoneTests
         {
             await AskAsync(member);
             // How long to wait is told: a minute, then until the first of five is an hour old, then until the first of ten is a day old.
-            var seconds = int.Parse((await AskAsync(member)).Expect(HttpStatusCode.TooManyRequests).Header("Retry-After")!, CultureInfo.InvariantCulture);
-            var wait = TimeSpan.FromMinutes(minute < 4 ? 1 : minute < 60 ? 60 - minute : minute < 64 ? 1 : (24 * 60) - minute);
+            var seconds = int.Parse(
+                (await AskAsync(member)).Expect(HttpStatusCode.TooManyRequests).Header("Retry-After")!,
+                CultureInfo.InvariantCulture
+            );
+            var wait = TimeSpan.FromMinutes(
+                minute < 4 ? 1
+                : minute < 60 ? 60 - minute
+                : minute < 64 ? 1
+                : (24 * 60) - minute
+            );
             Assert.InRange(seconds, wait.TotalSeconds - 50, wait.TotalSeconds);
             Assert.Equal(minute < 60 ? Math.Min(minute + 1, 5) : Math.Min(minute - 54, 10), _provider.Rung.Count);
             hub.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -168,7 +206,8 @@ public sealed partial class PhoneTests
 
         await Database.Execute($"delete from address_code");
 
-        static Task<Reply> AskAsync(HubCaller member) => member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"li@example.cn"}""");
+        static Task<Reply> AskAsync(HubCaller member) =>
+            member.PostAsync("/api/me/phone/code", """{"channel":"mail","address":"li@example.cn"}""");
     }
 
     [Fact]
@@ -186,17 +225,22 @@ public sealed partial class PhoneTests
         Assert.Equal(20, await texts.Left());
         Assert.Contains("80 of the 100 SMS for today are used", hub.Logs.Text, StringComparison.Ordinal);
 
-        Task UseAsync(int first, int last) => Database.Execute($"""
-            insert into reach (member, event, place, channel, at, outcome)
-            with recursive n (i) as (select {first} union all select i + 1 from n where i < {last}) select 'p' || i, 'e', 'g', 'Sms', {hub.Clock.Now()}, 'Sent' from n
-            """);
+        Task UseAsync(int first, int last) =>
+            Database.Execute(
+                $"""
+                insert into reach (member, event, place, channel, at, outcome)
+                with recursive n (i) as (select {first} union all select i + 1 from n where i < {last}) select 'p' || i, 'e', 'g', 'Sms', {hub.Clock.Now()}, 'Sent' from n
+                """
+            );
     }
 
     [Fact]
     public async Task What_members_founded_rings_twice_a_day_and_not_where_it_is_muted()
     {
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":true}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":true}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         for (var nth = 1; nth <= 3; nth++)
         {
             var gathering = await hub.OpenAsync();
@@ -208,19 +252,30 @@ public sealed partial class PhoneTests
         }
 
         Assert.DoesNotContain("Member", _provider.Rung.Select(static it => it.User));
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":false}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":false}""")).Expect(
+            HttpStatusCode.NoContent
+        );
     }
 
     [Fact]
     public async Task Who_has_muted_a_group_finds_it_among_the_own_settings()
     {
         using var member = await hub.SignInAsync(Tenant.Member);
-        await Database.Execute($"insert into node (id, parent, path, name, kind, created_at) values ('v-quiet', null, '/v-quiet/', '夜读小组', 'Virtual', 0) on conflict do nothing");
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-quiet","muted":true}""")).Expect(HttpStatusCode.NoContent);
+        await Database.Execute(
+            $"insert into node (id, parent, path, name, kind, created_at) values ('v-quiet', null, '/v-quiet/', '夜读小组', 'Virtual', 0) on conflict do nothing"
+        );
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-quiet","muted":true}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
-        Assert.Equal("""[{"id":"v-quiet","name":"夜读小组"}]""", (await member.GetAsync("/api/me/phone")).Json.GetProperty("muted").GetRawText());
+        Assert.Equal(
+            """[{"id":"v-quiet","name":"夜读小组"}]""",
+            (await member.GetAsync("/api/me/phone")).Json.GetProperty("muted").GetRawText()
+        );
 
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-quiet","muted":false}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-quiet","muted":false}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         await Database.Execute($"delete from node where id = 'v-quiet'");
     }
 
@@ -236,7 +291,10 @@ public sealed partial class PhoneTests
 
         Assert.Equal("Member", Assert.Single(await RoundAsync()).User);
 
-        var notice = Assert.Single((await known.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static it => it.GetProperty("kind").GetString() == "device");
+        var notice = Assert.Single(
+            (await known.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(),
+            static it => it.GetProperty("kind").GetString() == "device"
+        );
         Assert.Equal(("test", true), (notice.GetProperty("name").GetString(), notice.GetProperty("new").GetBoolean()));
     }
 
@@ -245,14 +303,24 @@ public sealed partial class PhoneTests
     {
         hub.Services.GetRequiredService<IOptions<OutsideOptions>>().Value.Trusted = "127.0.0.1";
         var push = hub.Services.GetRequiredService<WebPush>();
-        foreach (var (endpoint, member) in new[] { ("push/li", Tenant.Member), ("not-there", Tenant.Spare), ("push/gone", Tenant.Officer) })
+        foreach (
+            var (endpoint, member) in new[]
+            {
+                ("push/li", Tenant.Member),
+                ("not-there", Tenant.Spare),
+                ("push/gone", Tenant.Officer),
+            }
+        )
         {
             var browser = _provider.Push.Browser("", "");
             await push.Add(member.Id, browser with { Endpoint = $"{_app!.Urls.First()}/{endpoint}" });
         }
 
         _provider.Faults = new ProviderFaults(Gone: ["gone"]);
-        var delivery = await push.Send([Tenant.Member.Id, Tenant.Spare.Id, Tenant.Officer.Id], new MessageCard(new string('中', 5_000), "/room/g-1", hub.Clock.Now().AddHours(1)));
+        var delivery = await push.Send(
+            [Tenant.Member.Id, Tenant.Spare.Id, Tenant.Officer.Id],
+            new MessageCard(new string('中', 5_000), "/room/g-1", hub.Clock.Now().AddHours(1))
+        );
 
         Assert.Equal([Tenant.Officer.Id, Tenant.Spare.Id], delivery.Missed.Keys.Order(StringComparer.Ordinal));
         Assert.StartsWith("中中中", Assert.Single(_provider.Rung).Title, StringComparison.Ordinal);
@@ -267,12 +335,22 @@ public sealed partial class PhoneTests
         var push = hub.Services.GetRequiredService<WebPush>();
         var service = _app!.Urls.First();
         // A closed port of the same host, and a path there that always errs.
-        foreach (var (endpoint, member) in new[] { ($"{Nowhere}/x", Tenant.Member), ($"{service}/sms", Tenant.Spare), ($"{service}/push/li", Tenant.Officer) })
+        foreach (
+            var (endpoint, member) in new[]
+            {
+                ($"{Nowhere}/x", Tenant.Member),
+                ($"{service}/sms", Tenant.Spare),
+                ($"{service}/push/li", Tenant.Officer),
+            }
+        )
         {
             Assert.Null(await push.Add(member.Id, _provider.Push.Browser("", "") with { Endpoint = endpoint }));
         }
 
-        Assert.Equal((Miss.Away, Miss.Away, null), (await SendAsync(Tenant.Member), await SendAsync(Tenant.Spare), await SendAsync(Tenant.Officer)));
+        Assert.Equal(
+            (Miss.Away, Miss.Away, null),
+            (await SendAsync(Tenant.Member), await SendAsync(Tenant.Spare), await SendAsync(Tenant.Officer))
+        );
 
         _provider.Faults = new ProviderFaults(Busy: true);
         Assert.Equal(Miss.Away, await SendAsync(Tenant.Officer));
@@ -283,7 +361,10 @@ public sealed partial class PhoneTests
         Assert.Null(await SendAsync(Tenant.Officer));
         await Database.Execute($"delete from push_browser");
 
-        async Task<Miss?> SendAsync(Person person) => (await push.Send([person.Id], new MessageCard("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Of(person.Id);
+        async Task<Miss?> SendAsync(Person person) =>
+            (await push.Send([person.Id], new MessageCard("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Of(
+                person.Id
+            );
     }
 
     [Fact]
@@ -303,7 +384,10 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromSeconds(10));
 
         Assert.Equal("13800138000", Assert.Single(await RoundAsync()).User);
-        Assert.Equal(3, await Database.First<long>($"select count(*) from reach where channel = 'Sms' and outcome = 'Sent'"));
+        Assert.Equal(
+            3,
+            await Database.First<long>($"select count(*) from reach where channel = 'Sms' and outcome = 'Sent'")
+        );
         await Database.Execute($"update member set phone = null");
     }
 
@@ -322,7 +406,12 @@ public sealed partial class PhoneTests
     {
         using var officer = await hub.CallAsync(Tenant.Officer);
         var id = "g-" + Guid.NewGuid().ToString("N")[..22];
-        (await officer.PostAsync("/api/gatherings", $$"""{"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"x","sms":true}""")).Expect(HttpStatusCode.Created);
+        (
+            await officer.PostAsync(
+                "/api/gatherings",
+                $$"""{"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"x","sms":true}"""
+            )
+        ).Expect(HttpStatusCode.Created);
         return id;
     }
 

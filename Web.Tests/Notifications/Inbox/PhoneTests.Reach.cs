@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Gatherings;
 using Demo.Simulate;
+using Grains.Gatherings;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;
@@ -18,7 +18,8 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from participation where member = {fresh}");
         await Database.Execute($"update credential set must_change = 1 where member = {fresh}");
         await Database.Execute(
-            $"update credential set must_change = 0 where member in {new[] { spare, Tenant.NonRegistered.Id, Tenant.Member.Id }}");
+            $"update credential set must_change = 0 where member in {new[] { spare, Tenant.NonRegistered.Id, Tenant.Member.Id }}"
+        );
         _provider.Faults = new ProviderFaults(Gone: ["Letter"]);
         var gathering = await hub.OpenAsync();
         var officer = await hub.ActorAsync(Tenant.Officer);
@@ -31,10 +32,14 @@ public sealed partial class PhoneTests
 
         var absent = await AbsentAsync(gathering);
         Assert.Equal((1, 0), (absent.GetProperty("reminded").GetInt32(), absent.GetProperty("waiting").GetInt32()));
-        Assert.Equal([$"{fresh} notJoined", "m-letter notDelivered", $"{spare} noChannel", "m-member reminded"], Reasons(absent));
+        Assert.Equal(
+            [$"{fresh} notJoined", "m-letter notDelivered", $"{spare} noChannel", "m-member reminded"],
+            Reasons(absent)
+        );
         Assert.Equal(
             """[{"why":"notJoined","count":1},{"why":"noChannel","count":1},{"why":"notDelivered","count":1}]""",
-            absent.GetProperty("reasons").GetRawText());
+            absent.GetProperty("reasons").GetRawText()
+        );
     }
 
     [Fact]
@@ -51,16 +56,20 @@ public sealed partial class PhoneTests
     }
 
     private static string[] Reasons(JsonElement absent) =>
-    [
-        .. absent.GetProperty("lines").EnumerateArray()
-            .Select(static it =>
-                $"{it.GetProperty("member")} {(it.TryGetProperty("remindedAt", out _) ? "reminded" : it.GetProperty("why"))}"),
-    ];
+        [
+            .. absent
+                .GetProperty("lines")
+                .EnumerateArray()
+                .Select(static it =>
+                    $"{it.GetProperty("member")} {(it.TryGetProperty("remindedAt", out _) ? "reminded" : it.GetProperty("why"))}"
+                ),
+        ];
 
     private async Task<JsonElement> AbsentAsync(string gathering)
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        return (await officer.GetAsync($"/api/gatherings/{gathering}/reached?detail=true")).Expect(HttpStatusCode.OK)
+        return (await officer.GetAsync($"/api/gatherings/{gathering}/reached?detail=true"))
+            .Expect(HttpStatusCode.OK)
             .Json.GetProperty("absent");
     }
 }

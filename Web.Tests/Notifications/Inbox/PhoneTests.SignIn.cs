@@ -24,7 +24,10 @@ public sealed partial class PhoneTests
     {
         await ListPhoneAsync();
 
-        Assert.Equal(Forgetful.Id, (await SignInAsync(typed, Person.Password)).Expect(HttpStatusCode.OK).Json.GetProperty("member").GetString());
+        Assert.Equal(
+            Forgetful.Id,
+            (await SignInAsync(typed, Person.Password)).Expect(HttpStatusCode.OK).Json.GetProperty("member").GetString()
+        );
     }
 
     [Fact]
@@ -36,7 +39,10 @@ public sealed partial class PhoneTests
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         using var member = await hub.CallAsync(Tenant.Member);
 
-        Assert.Equal((await SignInAsync(Forgetful.Number, "not the password")).Text, (await SignInAsync(Mobile, Person.Password)).Expect(HttpStatusCode.Unauthorized).Text);
+        Assert.Equal(
+            (await SignInAsync(Forgetful.Number, "not the password")).Text,
+            (await SignInAsync(Mobile, Person.Password)).Expect(HttpStatusCode.Unauthorized).Text
+        );
         (await SignInAsync(Forgetful.Number, Person.Password)).Expect(HttpStatusCode.OK);
         Assert.False(await SendsCodeAsync());
         Assert.Equal([Tenant.Member.Id], await SharingAsync(officer, Tenant.Branch));
@@ -45,7 +51,12 @@ public sealed partial class PhoneTests
         Assert.Contains(Tenant.Officer.Id, await SharingAsync(member, Tenant.Branch));
 
         static async Task<string[]> SharingAsync(HubCaller reader, string node) =>
-            [.. (await reader.GetAsync($"/api/nodes/{node}/members?sharedPhone=true")).Json.GetProperty("lines").EnumerateArray().Select(static it => it.GetProperty("member").GetString()!)];
+            [
+                .. (await reader.GetAsync($"/api/nodes/{node}/members?sharedPhone=true"))
+                    .Json.GetProperty("lines")
+                    .EnumerateArray()
+                    .Select(static it => it.GetProperty("member").GetString()!),
+            ];
     }
 
     [Fact]
@@ -54,7 +65,9 @@ public sealed partial class PhoneTests
         await ListPhoneAsync();
         for (var attempt = 0; attempt < SignInThrottle.Free; attempt++)
         {
-            (await SignInAsync(attempt % 2 == 0 ? Mobile : Forgetful.Number, "not the password")).Expect(HttpStatusCode.Unauthorized);
+            (await SignInAsync(attempt % 2 == 0 ? Mobile : Forgetful.Number, "not the password")).Expect(
+                HttpStatusCode.Unauthorized
+            );
         }
 
         // Each further try doubles the wait, so it outlasts a slow machine.
@@ -85,12 +98,18 @@ public sealed partial class PhoneTests
         (await ResetAsync(code, Forgetful.Number)).Expect(HttpStatusCode.BadRequest, "password.weak");
         var both = await Task.WhenAll(ResetAsync(code), ResetAsync(code));
 
-        Assert.Equal([HttpStatusCode.NoContent, HttpStatusCode.BadRequest], both.Select(static it => it.Status).Order());
+        Assert.Equal(
+            [HttpStatusCode.NoContent, HttpStatusCode.BadRequest],
+            both.Select(static it => it.Status).Order()
+        );
         (await before.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
         (await SignInAsync(Mobile, Person.Password)).Expect(HttpStatusCode.Unauthorized);
         using var after = hub.Anonymous();
         await after.SignInAsync(Mobile, Chosen);
-        Assert.Contains((await after.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static it => it.GetProperty("kind").GetString() == "reset");
+        Assert.Contains(
+            (await after.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(),
+            static it => it.GetProperty("kind").GetString() == "reset"
+        );
         Assert.Contains(await RoundAsync(), static it => it.User == "Off");
         Assert.DoesNotContain(Mobile, hub.Logs.Text, StringComparison.Ordinal);
     }
@@ -99,7 +118,11 @@ public sealed partial class PhoneTests
     [InlineData(4, 4, HttpStatusCode.NoContent)]
     [InlineData(5, 0, HttpStatusCode.BadRequest)]
     [InlineData(0, 5, HttpStatusCode.BadRequest)]
-    public async Task A_reset_code_has_6_digits_allows_5_tries_and_is_valid_for_5_minutes(int wrongTries, int minutes, HttpStatusCode answer)
+    public async Task A_reset_code_has_6_digits_allows_5_tries_and_is_valid_for_5_minutes(
+        int wrongTries,
+        int minutes,
+        HttpStatusCode answer
+    )
     {
         await VerifyPhoneAsync();
         var code = await ResetCodeAsync();
@@ -128,11 +151,19 @@ public sealed partial class PhoneTests
 
         await VerifyPhoneAsync();
         var due = hub.Clock.GetUtcNow().AddMonths(12);
-        Assert.InRange(await Database.First<DateTimeOffset>($"select proven_until from contact where address = {Mobile}"), due.AddDays(-4), due.AddDays(4));
+        Assert.InRange(
+            await Database.First<DateTimeOffset>($"select proven_until from contact where address = {Mobile}"),
+            due.AddDays(-4),
+            due.AddDays(4)
+        );
         await Database.Execute($"update contact set proven_until = {hub.Clock.GetUtcNow()} where address = {Mobile}");
         Assert.False(await SendsCodeAsync());
         using var member = await hub.SignInAsync(Forgetful);
-        Assert.DoesNotContain(Mobile, (await member.GetAsync("/api/me/phone")).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Mobile,
+            (await member.GetAsync("/api/me/phone")).Expect(HttpStatusCode.OK).Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -142,7 +173,9 @@ public sealed partial class PhoneTests
         await ResetCodeAsync();
         using var caller = hub.Anonymous();
 
-        (await caller.PostAsync("/api/password/reset/code", """{"phone":"13900000000"}""")).Expect(HttpStatusCode.NoContent);
+        (await caller.PostAsync("/api/password/reset/code", """{"phone":"13900000000"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         Assert.Equal((await ResetAsync("wrong")).Text, (await ResetAsync("wrong", phone: "13900000000")).Text);
     }
 
@@ -152,7 +185,10 @@ public sealed partial class PhoneTests
         await VerifyPhoneAsync();
         var sent = await ResetCodeAsync();
         using var officer = await hub.SignInAsync(Tenant.OfficerElsewhere);
-        var code = (await officer.PostAsync($"/api/members/{Forgetful.Id}/code", "{}")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!;
+        var code = (await officer.PostAsync($"/api/members/{Forgetful.Id}/code", "{}"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("code")
+            .GetString()!;
         (await ResetAsync(sent)).Expect(HttpStatusCode.BadRequest, "address.code");
         Assert.False(await SendsCodeAsync());
 
@@ -162,7 +198,10 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromMinutes(10));
 
         (await SignInAsync(Mobile, code)).Expect(HttpStatusCode.Forbidden, "sign-in.code-expired");
-        (await member.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(HttpStatusCode.Forbidden, "sign-in.code-expired");
+        (await member.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(
+            HttpStatusCode.Forbidden,
+            "sign-in.code-expired"
+        );
     }
 
     [Fact]
@@ -178,7 +217,11 @@ public sealed partial class PhoneTests
         await RoundAsync();
 
         Assert.Contains(_provider.Rung.Skip(before), static it => it.User == "Off");
-        Assert.StartsWith("你有一条提醒", Assert.Single(_provider.Rung.Skip(before), static it => it.User == Mobile).Title, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "你有一条提醒",
+            Assert.Single(_provider.Rung.Skip(before), static it => it.User == Mobile).Title,
+            StringComparison.Ordinal
+        );
         await ListPhoneAsync();
     }
 
@@ -188,7 +231,9 @@ public sealed partial class PhoneTests
         SmsOn();
         await Database.Execute($"delete from address_code");
         await Database.Execute($"update member set phone = {Mobile} where id = {Forgetful.Id}");
-        await Database.Execute($"update credential set hash = {InitialCode.Hash(Person.Password)}, must_change = 0 where member = {Forgetful.Id}");
+        await Database.Execute(
+            $"update credential set hash = {InitialCode.Hash(Person.Password)}, must_change = 0 where member = {Forgetful.Id}"
+        );
     }
 
     private async Task VerifyPhoneAsync()
@@ -196,7 +241,12 @@ public sealed partial class PhoneTests
         await ListPhoneAsync();
         using var member = await hub.SignInAsync(Forgetful);
         (await member.PostAsync("/api/me/phone/code", """{"channel":"sms"}""")).Expect(HttpStatusCode.NoContent);
-        (await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"sms","code":"{{_provider.Rung[^1].Title[4..]}}"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await member.PostAsync(
+                "/api/me/phone/confirm",
+                $$"""{"channel":"sms","code":"{{_provider.Rung[^1].Title[4..]}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
     }
 
@@ -212,7 +262,9 @@ public sealed partial class PhoneTests
     {
         using var caller = hub.Anonymous();
         var before = _provider.Rung.Count;
-        (await caller.PostAsync("/api/password/reset/code", """{"phone":"+86 139 1234 5678"}""")).Expect(HttpStatusCode.NoContent);
+        (await caller.PostAsync("/api/password/reset/code", """{"phone":"+86 139 1234 5678"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         return Assert.Single(await _provider.After(before, patience.Token)).Title[4..];
     }
@@ -220,7 +272,10 @@ public sealed partial class PhoneTests
     private async Task<Reply> ResetAsync(string code, string next = Chosen, string phone = Mobile)
     {
         using var caller = hub.Anonymous();
-        return await caller.PostAsync("/api/password/reset", $$"""{"phone":"{{phone}}","code":"{{code}}","next":"{{next}}"}""");
+        return await caller.PostAsync(
+            "/api/password/reset",
+            $$"""{"phone":"{{phone}}","code":"{{code}}","next":"{{next}}"}"""
+        );
     }
 
     private async Task<Reply> SignInAsync(string number, string password)

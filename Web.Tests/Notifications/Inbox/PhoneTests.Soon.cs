@@ -35,7 +35,9 @@ public sealed partial class PhoneTests
         async Task<IReadOnlyList<Demo.Simulate.Rung>> AfterAsync(int minutes)
         {
             hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
-            await hub.Services.GetRequiredService<ReadingReminders>().Wake(hub.GrainFactory, hub.Clock.GetUtcNow(), default);
+            await hub
+                .Services.GetRequiredService<ReadingReminders>()
+                .Wake(hub.GrainFactory, hub.Clock.GetUtcNow(), default);
             var before = _provider.Rung.Count;
             return [.. (await RoundAsync()).Skip(before)];
         }
@@ -55,9 +57,18 @@ public sealed partial class PhoneTests
         Assert.Equal($"{hub.Origin}/chat/{Talk}/{answer}", (await phone.TapAsync(card.Url)).AbsoluteUri);
         Assert.Equal(Tenant.Member.Id, await phone.WhoAsync(hub.Origin));
         using var member = await hub.SignInAsync(Tenant.Member);
-        var line = (await member.GetAsync("/api/me/notices")).Expect(HttpStatusCode.OK).Json.GetProperty("notices").EnumerateArray().First(static it => it.GetProperty("kind").GetString() == "answer");
-        Assert.Equal(($"{Talk}/{answer}", true), (line.GetProperty("id").GetString(), line.GetProperty("new").GetBoolean()));
-        var attempt = Assert.Single((await member.GetAsync("/api/me/phone")).Json.GetProperty("attempts").EnumerateArray());
+        var line = (await member.GetAsync("/api/me/notices"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("notices")
+            .EnumerateArray()
+            .First(static it => it.GetProperty("kind").GetString() == "answer");
+        Assert.Equal(
+            ($"{Talk}/{answer}", true),
+            (line.GetProperty("id").GetString(), line.GetProperty("new").GetBoolean())
+        );
+        var attempt = Assert.Single(
+            (await member.GetAsync("/api/me/phone")).Json.GetProperty("attempts").EnumerateArray()
+        );
         Assert.Equal(line.GetProperty("title").GetString(), attempt.GetProperty("about").GetString());
     }
 
@@ -71,10 +82,14 @@ public sealed partial class PhoneTests
         Assert.Empty(await RoundAsync());
 
         await AnswerAsync();
-        (await member.PostAsync("/api/me/own/muted", $$"""{"place":"{{Talk}}","muted":true}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", $$"""{"place":"{{Talk}}","muted":true}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         hub.Clock.Advance(Escalation.SoonAfter);
         Assert.Empty(await RoundAsync());
-        (await member.PostAsync("/api/me/own/muted", $$"""{"place":"{{Talk}}","muted":false}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", $$"""{"place":"{{Talk}}","muted":false}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         await AnswerAsync();
         hub.Clock.Advance(TimeSpan.FromDays(3));
@@ -96,14 +111,18 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await AnswerAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync("/api/me/inbox/read", $$"""{"place":"{{Talk}}","until":{{read}}}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/inbox/read", $$"""{"place":"{{Talk}}","until":{{read}}}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         await RingsAsync(2);
 
         var hidden = await AnswerAsync();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         var last = await AnswerAsync();
         // The officers' own words are hidden by those above; here the log says so.
-        await Database.Execute($"insert into message (gathering, seq, kind, at, author, target, body) values ({Talk}, 1000000, 'Hidden', 1, 'o', {hidden}, {'{' + "}"})");
+        await Database.Execute(
+            $"insert into message (gathering, seq, kind, at, author, target, body) values ({Talk}, 1000000, 'Hidden', 1, 'o', {hidden}, {'{' + "}"})"
+        );
         await RingsAsync(3);
         Assert.EndsWith($"/{last}", _provider.Rung[^1].Url, StringComparison.Ordinal);
         await Database.Execute($"delete from message where seq = 1000000");
@@ -131,17 +150,27 @@ public sealed partial class PhoneTests
         await Database.Execute($"update membership set until = null where member = {Tenant.Member.Id} and until = 1");
 
         // As if it were the chat of a group.
-        await Database.Execute($"insert into node (id, parent, path, name, kind, created_at) values ('v-hush', null, '/v-hush/', '夜跑小组', 'Virtual', 0)");
-        await Database.Execute($"insert into membership (member, node, kind, since) values ({Tenant.Member.Id}, 'v-hush', 'Virtual', 0)");
+        await Database.Execute(
+            $"insert into node (id, parent, path, name, kind, created_at) values ('v-hush', null, '/v-hush/', '夜跑小组', 'Virtual', 0)"
+        );
+        await Database.Execute(
+            $"insert into membership (member, node, kind, since) values ({Tenant.Member.Id}, 'v-hush', 'Virtual', 0)"
+        );
         await AnswerAsync();
         await Database.Execute($"update chat set node = 'v-hush' where id = {Talk}");
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-hush","muted":true}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-hush","muted":true}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         hub.Clock.Advance(Escalation.SoonAfter);
         Assert.Empty(await RoundAsync());
 
-        (await member.PostAsync("/api/me/own/muted", """{"place":"v-hush","muted":false}""")).Expect(HttpStatusCode.NoContent);
-        await Database.Execute($"update inbox set next_at = at where place = {Talk} and at = (select max(at) from inbox)");
+        (await member.PostAsync("/api/me/own/muted", """{"place":"v-hush","muted":false}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+        await Database.Execute(
+            $"update inbox set next_at = at where place = {Talk} and at = (select max(at) from inbox)"
+        );
         Assert.Single(await RoundAsync());
         await Database.Execute($"update chat set node = {Tenant.Branch} where id = {Talk}");
         await Database.Execute($"delete from membership where node = 'v-hush'");
@@ -153,7 +182,14 @@ public sealed partial class PhoneTests
     {
         var gathering = await hub.OpenAsync();
         var (officer, member) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.Member));
-        var said = (await hub.SubmitAsync(gathering, new Enter(officer, "d-1"), new Enter(member, "d-2"), new Post(member, "c-1", "我同意", null, null)))[^1].Seq;
+        var said = (
+            await hub.SubmitAsync(
+                gathering,
+                new Enter(officer, "d-1"),
+                new Enter(member, "d-2"),
+                new Post(member, "c-1", "我同意", null, null)
+            )
+        )[^1].Seq;
         await RoundAsync();
         var before = _provider.Rung.Count;
         var answer = (await hub.SubmitAsync(gathering, new Post(officer, "c-2", "记下了", said, null)))[0].Seq;
@@ -175,7 +211,10 @@ public sealed partial class PhoneTests
         Assert.Empty(_provider.Rung);
         Assert.True(await IsNewAsync(member, census));
         var line = (await member.GetAsync("/api/me/notices")).Json.GetProperty("notices")[0];
-        Assert.Equal(("census", "矩阵摸排"), (line.GetProperty("kind").GetString(), line.GetProperty("title").GetString()));
+        Assert.Equal(
+            ("census", "矩阵摸排"),
+            (line.GetProperty("kind").GetString(), line.GetProperty("title").GetString())
+        );
         (await other.PostAsync($"/api/censuses/{census}/answer", """{"answer":"pocket"}""")).Expect(HttpStatusCode.OK);
 
         hub.Clock.Advance(Escalation.SoonAfter);
@@ -203,8 +242,12 @@ public sealed partial class PhoneTests
         Assert.False(await IsNewAsync(member, seen));
     }
 
-    private static async Task<bool> IsNewAsync(HubCaller member, string census) => (await member.GetAsync("/api/censuses")).Json.EnumerateArray()
-        .First(it => it.GetProperty("census").GetProperty("id").GetString() == census).GetProperty("new").GetBoolean();
+    private static async Task<bool> IsNewAsync(HubCaller member, string census) =>
+        (await member.GetAsync("/api/censuses"))
+            .Json.EnumerateArray()
+            .First(it => it.GetProperty("census").GetProperty("id").GetString() == census)
+            .GetProperty("new")
+            .GetBoolean();
 
     [Fact]
     public async Task A_reminder_rings_fifty_minutes_before_a_planned_gathering_and_not_once_that_has_begun()
@@ -223,9 +266,15 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromMinutes(51));
         await hub.GrainFactory.GetGrain<IGatheringGrain>(second).Tick();
         Assert.Equal(Everybody.Length * 2, (await RoundAsync()).Count);
-        Assert.Equal(["Now"], await Database.Query<string>($"select distinct i.urgency from inbox i join reach r on r.member = i.member and r.event = i.event where i.place = {second}"));
+        Assert.Equal(
+            ["Now"],
+            await Database.Query<string>(
+                $"select distinct i.urgency from inbox i join reach r on r.member = i.member and r.event = i.event where i.place = {second}"
+            )
+        );
 
-        Task RemindAsync() => hub.Services.GetRequiredService<MeetingReminders>().Wake(hub.GrainFactory, hub.Clock.Now(), default);
+        Task RemindAsync() =>
+            hub.Services.GetRequiredService<MeetingReminders>().Wake(hub.GrainFactory, hub.Clock.Now(), default);
     }
 
     [Fact]
@@ -233,29 +282,55 @@ public sealed partial class PhoneTests
     {
         var id = await PlanAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         using var officer = await hub.CallAsync(Tenant.Officer);
         var opensAt = hub.Clock.Now().AddHours(5).ToUnixTimeMilliseconds();
 
-        (await officer.PostAsync($"/api/gatherings/{id}/time", $$"""{"opensAt":{{opensAt}}}""")).Expect(HttpStatusCode.NoContent);
+        (await officer.PostAsync($"/api/gatherings/{id}/time", $$"""{"opensAt":{{opensAt}}}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         hub.Clock.Advance(Escalation.SoonAfter);
-        Assert.Equal(Everybody.Except([Tenant.Officer.Key]), (await RoundAsync()).Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Everybody.Except([Tenant.Officer.Key]),
+            (await RoundAsync()).Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal)
+        );
         var brief = (await member.GetAsync($"/api/gatherings/{id}")).Json;
-        Assert.Equal((opensAt, opensAt + 1_800_000), (brief.GetProperty("opensAt").GetInt64(), brief.GetProperty("closesAt").GetInt64()));
-        var line = (await member.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray().Single(it => it.GetProperty("id").GetString() == id);
-        Assert.Equal(("moved", opensAt), (line.GetProperty("kind").GetString(), line.GetProperty("opensAt").GetInt64()));
-        (await officer.PostAsync($"/api/gatherings/{id}/time", """{"opensAt":1}""")).Expect(HttpStatusCode.BadRequest, "gathering.opens-at");
+        Assert.Equal(
+            (opensAt, opensAt + 1_800_000),
+            (brief.GetProperty("opensAt").GetInt64(), brief.GetProperty("closesAt").GetInt64())
+        );
+        var line = (await member.GetAsync("/api/me/notices"))
+            .Json.GetProperty("notices")
+            .EnumerateArray()
+            .Single(it => it.GetProperty("id").GetString() == id);
+        Assert.Equal(
+            ("moved", opensAt),
+            (line.GetProperty("kind").GetString(), line.GetProperty("opensAt").GetInt64())
+        );
+        (await officer.PostAsync($"/api/gatherings/{id}/time", """{"opensAt":1}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "gathering.opens-at"
+        );
     }
 
     private async Task<string> PlanAsync()
     {
         var id = "g-" + Guid.NewGuid().ToString("N")[..22];
         using var caller = await hub.CallAsync(Tenant.Officer);
-        (await caller.PostAsync("/api/gatherings", $$"""
-            {"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"学习","opensAt":{{hub.Clock.Now().AddHours(1).ToUnixTimeMilliseconds()}}}
-            """)).Expect(HttpStatusCode.Created);
+        (
+            await caller.PostAsync(
+                "/api/gatherings",
+                $$"""
+                {"id":"{{id}}","node":"{{Tenant.Branch}}","subtree":false,"type":"flash","topic":"学习","opensAt":{{hub.Clock.Now().AddHours(
+                    1
+                ).ToUnixTimeMilliseconds()}}}
+                """
+            )
+        ).Expect(HttpStatusCode.Created);
         return id;
     }
 
@@ -263,9 +338,19 @@ public sealed partial class PhoneTests
     private async Task<long> AnswerAsync()
     {
         var chat = hub.GrainFactory.GetGrain<IChatGrain>(Talk);
-        var said = Assert.Single(await chat.Submit("test", [new Post(await hub.ActorAsync(Tenant.Member), $"c-{Guid.NewGuid():N}", "周六谁有空", null, null)]));
+        var said = Assert.Single(
+            await chat.Submit(
+                "test",
+                [new Post(await hub.ActorAsync(Tenant.Member), $"c-{Guid.NewGuid():N}", "周六谁有空", null, null)]
+            )
+        );
         Assert.Null(said.Refusal);
-        var answer = Assert.Single(await chat.Submit("test", [new Post(await hub.ActorAsync(Tenant.Officer), $"c-{Guid.NewGuid():N}", "我有空", said.Seq, null)]));
+        var answer = Assert.Single(
+            await chat.Submit(
+                "test",
+                [new Post(await hub.ActorAsync(Tenant.Officer), $"c-{Guid.NewGuid():N}", "我有空", said.Seq, null)]
+            )
+        );
         Assert.Null(answer.Refusal);
         return answer.Seq;
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Notifications;
@@ -8,7 +9,6 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Storage;
 using Web.Tests.Support;
 
@@ -17,8 +17,18 @@ namespace Web.Tests.Notifications;
 /// <summary>A summons on its way into people's pockets: the whole hub, and 企业微信 as the simulator plays it.</summary>
 public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<RecordingHub>, IAsyncLifetime
 {
-    private static readonly Person[] Branch = [Tenant.Officer, Tenant.Member, Tenant.NonRegistered, Tenant.MustChange, Tenant.Spare];
-    private static readonly string[] Everybody = [.. Branch.Select(static person => person.Key).Order(StringComparer.Ordinal)];
+    private static readonly Person[] Branch =
+    [
+        Tenant.Officer,
+        Tenant.Member,
+        Tenant.NonRegistered,
+        Tenant.MustChange,
+        Tenant.Spare,
+    ];
+    private static readonly string[] Everybody =
+    [
+        .. Branch.Select(static person => person.Key).Order(StringComparer.Ordinal),
+    ];
     private const string Entrance = "/api/sign-in/wecom";
     private readonly Simulator _provider = new(hub.Clock);
     private WebApplication? _app;
@@ -47,7 +57,9 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         hub.Services.GetRequiredService<IOptions<OidcOptions>>().Value.Issuer = null;
         hub.Services.GetRequiredService<IOptions<SmsOptions>>().Value.Gateway = null;
         // As the company's directory spells them.
-        await Database.Execute($"insert into contact (channel, address, member) select 'WeCom', upper(substr(id, 3, 1)) || substr(id, 4), id from member");
+        await Database.Execute(
+            $"insert into contact (channel, address, member) select 'WeCom', upper(substr(id, 3, 1)) || substr(id, 4), id from member"
+        );
     }
 
     public async Task DisposeAsync()
@@ -69,7 +81,12 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
 
         var at = await Database.First<DateTimeOffset>($"select opened_at from gathering where id = {gathering}");
         Assert.Equal(Everybody, rung.Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal));
-        Assert.All(rung, it => Assert.Equal($"你有一条提醒 · {at.ToOffset(TimeSpan.FromHours(8)).ToString("HH:mm:ss", CultureInfo.InvariantCulture)}", it.Title));
+        Assert.All(rung, it =>
+            Assert.Equal(
+                $"你有一条提醒 · {at.ToOffset(TimeSpan.FromHours(8)).ToString("HH:mm:ss", CultureInfo.InvariantCulture)}",
+                it.Title
+            )
+        );
         Assert.All(rung, it => Assert.EndsWith($"/room/{gathering}", it.Url, StringComparison.Ordinal));
         await RoundAsync();
         Assert.Equal(Everybody.Length, _provider.Rung.Count);
@@ -136,7 +153,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     public async Task After_signing_in_a_browser_is_sent_only_to_a_path_of_the_hub(string to)
     {
         using var phone = new Phone("Member", _app!.Urls.First());
-        Assert.Equal($"{hub.Origin}/", (await phone.TapAsync($"{hub.Origin}{Entrance}?to={Uri.EscapeDataString(to)}")).AbsoluteUri);
+        Assert.Equal(
+            $"{hub.Origin}/",
+            (await phone.TapAsync($"{hub.Origin}{Entrance}?to={Uri.EscapeDataString(to)}")).AbsoluteUri
+        );
     }
 
     [Fact]
@@ -170,7 +190,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     {
         var gathering = await hub.OpenAsync();
         await hub.SubmitAsync(gathering, new Enter(await hub.ActorAsync(Tenant.Officer), "d-1"));
-        await hub.SubmitAsync(gathering, new ExcuseMember(await hub.ActorAsync(Tenant.Officer), Tenant.Member.Id, "出差"));
+        await hub.SubmitAsync(
+            gathering,
+            new ExcuseMember(await hub.ActorAsync(Tenant.Officer), Tenant.Member.Id, "出差")
+        );
 
         var rung = await RoundAsync();
 
@@ -181,11 +204,15 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     [Fact]
     public async Task An_open_page_has_ten_seconds_and_who_has_seen_the_summons_there_hears_nothing_more()
     {
-        await hub.GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch).Report("w-test", [Tenant.Member.Id, Tenant.Officer.Id]);
+        await hub
+            .GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch)
+            .Report("w-test", [Tenant.Member.Id, Tenant.Officer.Id]);
         var gathering = await hub.OpenAsync();
         Assert.Equal(Everybody.Length - 2, (await RoundAsync()).Count);
         using var page = await hub.SignInAsync(Tenant.Member);
-        (await page.PostAsync("/api/me/inbox/read", $$"""{"place":"{{gathering}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await page.PostAsync("/api/me/inbox/read", $$"""{"place":"{{gathering}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         hub.Clock.Advance(Escalation.ShownWithin);
         var rung = await RoundAsync();
@@ -202,7 +229,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
 
         Assert.Empty(_provider.Rung);
         var turn = await Database.First<DateTimeOffset>($"select min(next_at) from inbox");
-        Assert.Equal("07:00:00", turn.ToOffset(TimeSpan.FromHours(8)).ToString("HH:mm:ss", CultureInfo.InvariantCulture));
+        Assert.Equal(
+            "07:00:00",
+            turn.ToOffset(TimeSpan.FromHours(8)).ToString("HH:mm:ss", CultureInfo.InvariantCulture)
+        );
         At("07:00");
         await RoundAsync();
         Assert.Empty(_provider.Rung);
@@ -214,17 +244,32 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     {
         using var member = await hub.SignInAsync(Tenant.Member);
         var phone = (await member.GetAsync("/api/me/phone")).Expect(HttpStatusCode.OK).Json;
-        Assert.Equal("""{"starts":1320,"ends":420,"accounts":[{"channel":"weCom","address":"Member","silent":false}],"muted":[],"attempts":[]}""", phone.GetRawText());
-        (await member.PostAsync("/api/me/phone/quiet", """{"starts":0,"ends":1440}""")).Expect(HttpStatusCode.BadRequest);
-        (await member.PostAsync("/api/me/phone/quiet", """{"starts":60,"ends":300}""")).Expect(HttpStatusCode.NoContent);
+        Assert.Equal(
+            """{"starts":1320,"ends":420,"accounts":[{"channel":"weCom","address":"Member","silent":false}],"muted":[],"attempts":[]}""",
+            phone.GetRawText()
+        );
+        (await member.PostAsync("/api/me/phone/quiet", """{"starts":0,"ends":1440}""")).Expect(
+            HttpStatusCode.BadRequest
+        );
+        (await member.PostAsync("/api/me/phone/quiet", """{"starts":60,"ends":300}""")).Expect(
+            HttpStatusCode.NoContent
+        );
 
         At("23:10");
         await hub.OpenAsync();
         var rung = await RoundAsync();
 
         Assert.Equal("Member", Assert.Single(rung).User);
-        var attempt = Assert.Single((await member.GetAsync("/api/me/phone")).Expect(HttpStatusCode.OK).Json.GetProperty("attempts").EnumerateArray());
-        Assert.Equal(("weCom", "sent"), (attempt.GetProperty("channel").GetString(), attempt.GetProperty("outcome").GetString()));
+        var attempt = Assert.Single(
+            (await member.GetAsync("/api/me/phone"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("attempts")
+                .EnumerateArray()
+        );
+        Assert.Equal(
+            ("weCom", "sent"),
+            (attempt.GetProperty("channel").GetString(), attempt.GetProperty("outcome").GetString())
+        );
         await Database.Execute($"delete from quiet_hours");
     }
 
@@ -246,7 +291,9 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     {
         MailOn();
         await AlsoOnAsync(Way.DingTalk, Tenant.NonRegistered);
-        await Database.Execute($"insert into contact (channel, address, member) values ('Mail', 'letter@example.cn', {Tenant.NonRegistered.Id})");
+        await Database.Execute(
+            $"insert into contact (channel, address, member) values ('Mail', 'letter@example.cn', {Tenant.NonRegistered.Id})"
+        );
         using var officer = await hub.SignInAsync(Tenant.Officer);
         _provider.Faults = new ProviderFaults(Busy: true, Only: Way.DingTalk);
         (await officer.PostAsync($"/api/members/{Tenant.NonRegistered.Id}/code")).Expect(HttpStatusCode.OK);
@@ -262,7 +309,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         }
 
         Assert.Equal([Way.WeCom, Way.DingTalk, Way.Mail], _provider.Rung.Select(static it => it.Channel).Order());
-        Assert.Equal(1, await Database.First<long>($"select count(*) from inbox where member = {Tenant.NonRegistered.Id}"));
+        Assert.Equal(
+            1,
+            await Database.First<long>($"select count(*) from inbox where member = {Tenant.NonRegistered.Id}")
+        );
         Assert.Equal(0, await Database.First<long>($"select count(*) from inbox where next_at is not null"));
     }
 
@@ -299,7 +349,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         hub.Clock.Advance(Escalation.Apart);
         await hub.OpenAsync();
         await RoundAsync();
-        Assert.Equal(Everybody.Length + 2, await Database.First<long>($"select count(*) from reach where outcome = 'Refused'"));
+        Assert.Equal(
+            Everybody.Length + 2,
+            await Database.First<long>($"select count(*) from reach where outcome = 'Refused'")
+        );
     }
 
     [Fact]
@@ -332,7 +385,9 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     [Fact]
     public async Task Whose_membership_is_not_public_gets_nothing_through_the_employers_messenger()
     {
-        await Database.Execute($"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing");
+        await Database.Execute(
+            $"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing"
+        );
         await hub.OpenAsync();
 
         Assert.Equal(Everybody.Length - 1, (await RoundAsync()).Count);
@@ -353,13 +408,17 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         const int People = 10_730;
         var gathering = await hub.OpenAsync();
         var now = hub.Clock.Now();
-        await Database.Execute($"""
+        await Database.Execute(
+            $"""
             insert into contact (channel, address, member)
             with recursive n (i) as (select 1 union all select i + 1 from n where i < {People}) select 'WeCom', 'p' || i, 'p-' || i from n
-            """);
-        await Database.Execute($"""
+            """
+        );
+        await Database.Execute(
+            $"""
             insert into inbox (member, event, urgency, place, at, next_at) select member, 'e-1', 'Now', {gathering}, {now}, {now} from contact where member like 'p-%'
-            """);
+            """
+        );
 
         var watch = Stopwatch.StartNew();
         var rung = await RoundAsync();
@@ -381,7 +440,11 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     private async Task<IReadOnlyList<Rung>> RoundAsync()
     {
         await hub.Services.GetRequiredService<Dispatcher>().Round(hub.GrainFactory);
-        var faults = hub.Logs.Text.Split('\n').Where(static line => line.Contains("wait for the next round", StringComparison.Ordinal) || line.Contains("   at "));
+        var faults = hub
+            .Logs.Text.Split('\n')
+            .Where(static line =>
+                line.Contains("wait for the next round", StringComparison.Ordinal) || line.Contains("   at ")
+            );
         Assert.True(!faults.Any(), string.Join('\n', faults));
         return _provider.Rung;
     }

@@ -74,7 +74,10 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
         Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).Sign(officer, 1, "", null)).Refusal);
         await hub.Services.GetRequiredService<Webhooks>().Round();
 
-        Assert.Equal(["gathering.closed", "gathering.opened", "minutes.signed"], _calls.Select(static call => Parse(call.Body).GetProperty("type").GetString()).Order());
+        Assert.Equal(
+            ["gathering.closed", "gathering.opened", "minutes.signed"],
+            _calls.Select(static call => Parse(call.Body).GetProperty("type").GetString()).Order()
+        );
         Assert.All(_calls, call =>
         {
             var at = DateTimeOffset.FromUnixTimeSeconds(long.Parse(call.At, CultureInfo.InvariantCulture));
@@ -100,7 +103,11 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
         await webhooks.Round();
         Assert.Equal("500", (await webhooks.Read(default)).Single(it => it.Id == id).Why);
         string[] pauses = ["00:00:05", "00:05:00", "00:30:00", "02:00:00", "05:00:00", "10:00:00", "1.00:00:00"];
-        foreach (var (pause, nth) in pauses.Select(static (text, nth) => (TimeSpan.Parse(text, CultureInfo.InvariantCulture), nth)))
+        foreach (
+            var (pause, nth) in pauses.Select(
+                static (text, nth) => (TimeSpan.Parse(text, CultureInfo.InvariantCulture), nth)
+            )
+        )
         {
             hub.Clock.Advance(pause - TimeSpan.FromSeconds(2));
             await webhooks.Round();
@@ -111,10 +118,17 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
         }
 
         Assert.Single(_calls.Select(static call => call.Id).Distinct());
-        Assert.Equal([Tenant.OfficerAbove.Id], await Database.Query<string>($"select member from inbox where place = 'operate'"));
+        Assert.Equal(
+            [Tenant.OfficerAbove.Id],
+            await Database.Query<string>($"select member from inbox where place = 'operate'")
+        );
         // Two days have passed, and the session with them.
         operators.Operator = await hub.Services.OperatorSessionAsync();
-        Assert.Contains($"webhook/{id}", (await operators.GetAsync("/api/admin/overview")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"webhook/{id}",
+            (await operators.GetAsync("/api/admin/overview")).Text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("pausedAt", (await operators.GetAsync("/api/admin/webhooks")).Text, StringComparison.Ordinal);
 
         _answer = StatusCodes.Status204NoContent;
@@ -128,14 +142,20 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
     public async Task Of_an_answer_without_end_only_the_status_is_read()
     {
         using var operators = await hub.OperatorAsync();
-        var made = (await operators.PostAsync("/api/admin/webhooks", $$"""{"url":"{{_program.Urls.First()}}/endless"}""")).Expect(HttpStatusCode.Created).Json;
+        var made = (
+            await operators.PostAsync("/api/admin/webhooks", $$"""{"url":"{{_program.Urls.First()}}/endless"}""")
+        )
+            .Expect(HttpStatusCode.Created)
+            .Json;
         await hub.OpenAsync();
 
         await hub.Services.GetRequiredService<Webhooks>().Round();
 
         await _hungUp.Task;
         Assert.Equal(1, await Database.First<long>($"select count(*) from webhook_call where tries = 1"));
-        (await operators.DeleteAsync($"/api/admin/webhooks/{made.GetProperty("id").GetString()}")).Expect(HttpStatusCode.NoContent);
+        (await operators.DeleteAsync($"/api/admin/webhooks/{made.GetProperty("id").GetString()}")).Expect(
+            HttpStatusCode.NoContent
+        );
     }
 
     [Theory]
@@ -152,7 +172,9 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
 
     private async Task<(string Id, string Secret)> AddAsync(HubCaller operators)
     {
-        var made = (await operators.PostAsync("/api/admin/webhooks", $$"""{"url":"{{_program.Urls.First()}}/hub"}""")).Expect(HttpStatusCode.Created).Json;
+        var made = (await operators.PostAsync("/api/admin/webhooks", $$"""{"url":"{{_program.Urls.First()}}/hub"}"""))
+            .Expect(HttpStatusCode.Created)
+            .Json;
         return (made.GetProperty("id").GetString()!, made.GetProperty("secret").GetString()!);
     }
 }

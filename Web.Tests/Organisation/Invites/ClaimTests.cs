@@ -36,8 +36,9 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         var ticket = await ClaimAsync("卢 博", $"+86 {first.Phone}");
         await ClaimAsync("阿依古丽•买买提", second.Phone!);
         (await _phone.SendAsync("/api/join/claim/enter", new { ticket })).Expect(HttpStatusCode.NotFound);
-        (await _phone.SendAsync("/api/sign-in", new { number = first.Phone, password = NewBranch.Password }))
-            .Expect(HttpStatusCode.Unauthorized);
+        (await _phone.SendAsync("/api/sign-in", new { number = first.Phone, password = NewBranch.Password })).Expect(
+            HttpStatusCode.Unauthorized
+        );
         Assert.Equal(2, (await _branch.Officer.WaitingAsync("claim"))!.Value.GetProperty("count").GetInt32());
 
         var claims = await _branch.ClaimsAsync();
@@ -50,7 +51,11 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         Assert.Equal("active", Assert.Single(await _branch.ClaimsAsync()).Text("verdict"));
         (await _branch.DecideAsync(confirm: false, await _branch.ClaimsAsync())).Expect(HttpStatusCode.NoContent);
         Assert.Equal(
-            first.Id, (await _phone.SendAsync("/api/join/claim/enter", new { ticket })).Expect(HttpStatusCode.OK).Json.Text("member"));
+            first.Id,
+            (await _phone.SendAsync("/api/join/claim/enter", new { ticket }))
+                .Expect(HttpStatusCode.OK)
+                .Json.Text("member")
+        );
         (await _phone.SendAsync("/api/join/claim/enter", new { ticket })).Expect(HttpStatusCode.NotFound);
         await _phone.SignInAsync(second.Phone!, NewBranch.Password);
         Assert.Empty(await _branch.ClaimsAsync());
@@ -71,17 +76,37 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         var (member, deputy) = (await _branch.AddAsync("卢博"), await _branch.AddAsync("沈行莹", Role.Deputy));
         var answers = new List<string>();
 
-        foreach (var (name, phone) in new[] { ("卢博", member.Phone), ("卢博", "13900000000"), ("沈行莹", deputy.Phone), ("路人", "13900000001") })
+        foreach (
+            var (name, phone) in new[]
+            {
+                ("卢博", member.Phone),
+                ("卢博", "13900000000"),
+                ("沈行莹", deputy.Phone),
+                ("路人", "13900000001"),
+            }
+        )
         {
             var ticket = Moves.NewId("");
             // Only somebody who knows the roster could call this password too personal.
             var made = await _phone.SendAsync(
-                "/api/join/claim", new { code = _code, ticket, name, phone, password = $"w!{member.Number[4..]}Zq" });
+                "/api/join/claim",
+                new
+                {
+                    code = _code,
+                    ticket,
+                    name,
+                    phone,
+                    password = $"w!{member.Number[4..]}Zq",
+                }
+            );
             var status = await _phone.SendAsync("/api/join/claim/status", new { ticket });
             answers.Add(Regex.Replace($"{made.Status} {made.Text} {status.Text}", "[0-9]", "0"));
         }
 
-        Assert.Equal("""OK {"state":"waiting","digits":"0000"} {"state":"waiting","digits":"0000"}""", Assert.Single(answers.Distinct()));
+        Assert.Equal(
+            """OK {"state":"waiting","digits":"0000"} {"state":"waiting","digits":"0000"}""",
+            Assert.Single(answers.Distinct())
+        );
     }
 
     [Fact]
@@ -92,7 +117,9 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         var seen = Assert.Single(await _branch.ClaimsAsync());
         // With the committee's code, after the officer has read the list.
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
-        _code = (await above.PostAsync($"/api/nodes/{Tenant.Root}/group-code")).Expect(HttpStatusCode.OK).Json.Text("secret");
+        _code = (await above.PostAsync($"/api/nodes/{Tenant.Root}/group-code"))
+            .Expect(HttpStatusCode.OK)
+            .Json.Text("secret");
         var right = await ClaimAsync("卢博", member.Phone!);
 
         (await _branch.DecideAsync(confirm: true, seen)).Expect(HttpStatusCode.Conflict, "invitation.claim");
@@ -107,8 +134,11 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
     [Fact]
     public async Task No_claim_opens_an_officers_account_one_in_use_or_one_that_it_does_not_fit()
     {
-        var (deputy, active, reset) =
-            (await _branch.AddAsync("沈行莹", Role.Deputy), await _branch.AddAsync("卢博"), await _branch.AddAsync("何静"));
+        var (deputy, active, reset) = (
+            await _branch.AddAsync("沈行莹", Role.Deputy),
+            await _branch.AddAsync("卢博"),
+            await _branch.AddAsync("何静")
+        );
         await _branch.AddAsync("罗健");
         await _branch.AddAsync("吴桐", hasPhone: false);
         await _branch.AddAsync("王芳");
@@ -175,13 +205,21 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         var ticket = await ClaimAsync("卢博", NewBranch.NewPhone());
         Assert.Equal(_code, await _branch.GroupCodeAsync());
         var renewed = await _branch.GroupCodeAsync(renew: true);
-        (await _phone.SendAsync("/api/join/group", new { code = _code })).Expect(HttpStatusCode.NotFound, "invitation.group");
-        Assert.Equal($$"""{"organisation":"第{{_branch.Secretary.Serial}}支部"}""",
-            (await _phone.SendAsync("/api/join/group", new { code = renewed })).Text);
+        (await _phone.SendAsync("/api/join/group", new { code = _code })).Expect(
+            HttpStatusCode.NotFound,
+            "invitation.group"
+        );
+        Assert.Equal(
+            $$"""{"organisation":"第{{_branch.Secretary.Serial}}支部"}""",
+            (await _phone.SendAsync("/api/join/group", new { code = renewed })).Text
+        );
 
         hub.Clock.Advance(AccountLimits.CodeLife);
 
-        (await _phone.SendAsync("/api/join/group", new { code = renewed })).Expect(HttpStatusCode.NotFound, "invitation.group");
+        (await _phone.SendAsync("/api/join/group", new { code = renewed })).Expect(
+            HttpStatusCode.NotFound,
+            "invitation.group"
+        );
         (await _phone.SendAsync("/api/join/claim/status", new { ticket })).Expect(HttpStatusCode.NotFound);
         Assert.Empty(await _branch.ClaimsAsync());
     }
@@ -190,17 +228,45 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
     [InlineData("", "13900000000", NewBranch.Password, "invitation.name")]
     [InlineData("卢博", "139", NewBranch.Password, "phone.shape")]
     [InlineData("卢博", "13958472036", "lubo13958472036", "password.weak")]
-    public async Task What_is_typed_wrongly_is_said_and_not_kept(string name, string phone, string password, string rule)
+    public async Task What_is_typed_wrongly_is_said_and_not_kept(
+        string name,
+        string phone,
+        string password,
+        string rule
+    )
     {
-        (await _phone.SendAsync("/api/join/claim", new { code = _code, ticket = Moves.NewId(""), name, phone, password }))
-            .Expect(HttpStatusCode.BadRequest, rule);
+        (
+            await _phone.SendAsync(
+                "/api/join/claim",
+                new
+                {
+                    code = _code,
+                    ticket = Moves.NewId(""),
+                    name,
+                    phone,
+                    password,
+                }
+            )
+        ).Expect(HttpStatusCode.BadRequest, rule);
         Assert.Empty(await _branch.ClaimsAsync());
     }
 
     private async Task<string> ClaimAsync(string name, string phone, string password = NewBranch.Password)
     {
         var ticket = Moves.NewId("");
-        (await _phone.SendAsync("/api/join/claim", new { code = _code, ticket, name, phone, password })).Expect(HttpStatusCode.OK);
+        (
+            await _phone.SendAsync(
+                "/api/join/claim",
+                new
+                {
+                    code = _code,
+                    ticket,
+                    name,
+                    phone,
+                    password,
+                }
+            )
+        ).Expect(HttpStatusCode.OK);
         return ticket;
     }
 

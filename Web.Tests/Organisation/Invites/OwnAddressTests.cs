@@ -14,9 +14,15 @@ public sealed class OwnAddressTests
     [InlineData("http://localhost:8000", "http://0.0.0.0:5080", "http://localhost:8000", true)]
     [InlineData("http://[::1]:5080", null, "http://[::1]:5080", true)]
     public void An_invitation_has_an_address_that_phones_reach_or_says_that_it_has_none(
-        string opened, string? listening, string origin, bool isLocal) =>
+        string opened,
+        string? listening,
+        string origin,
+        bool isLocal
+    ) =>
         Assert.Equal(
             new PublicAddress(origin, isLocal),
-            OwnAddress.Choose(
-                new Uri(opened), listening is null ? null : new Uri(listening), static () => [IPAddress.Parse("192.168.1.20")]));
+            OwnAddress.Choose(new Uri(opened), listening is null ? null : new Uri(listening), static () =>
+                [IPAddress.Parse("192.168.1.20")]
+            )
+        );
 }

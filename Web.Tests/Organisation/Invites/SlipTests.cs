@@ -30,19 +30,30 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
         var code = await _branch.SlipAsync(member);
         using var phone = hub.Anonymous();
 
-        var invited = (await phone.SendAsync("/api/join/slip", new { code = code.ToLowerInvariant().Replace('-', ' ') }))
-            .Expect(HttpStatusCode.OK);
-        Assert.Equal($$"""{"name":"卢博","branch":"第{{_branch.Secretary.Serial}}支部","hasPhone":true}""", invited.Text);
-        (await AcceptAsync(phone, code, "lubo" + member.Phone)).Expect(HttpStatusCode.BadRequest, AccountRefusals.PasswordWeak.Rule);
+        var invited = (
+            await phone.SendAsync("/api/join/slip", new { code = code.ToLowerInvariant().Replace('-', ' ') })
+        ).Expect(HttpStatusCode.OK);
+        Assert.Equal(
+            $$"""{"name":"卢博","branch":"第{{_branch.Secretary.Serial}}支部","hasPhone":true}""",
+            invited.Text
+        );
+        (await AcceptAsync(phone, code, "lubo" + member.Phone)).Expect(
+            HttpStatusCode.BadRequest,
+            AccountRefusals.PasswordWeak.Rule
+        );
         Assert.Equal(member.Id, (await AcceptAsync(phone, code)).Expect(HttpStatusCode.OK).Json.Text("member"));
         (await phone.GetAsync("/api/now")).Expect(HttpStatusCode.OK);
 
         using var other = hub.Anonymous();
         (await AcceptAsync(other, code, "another quiet meadow 93")).Expect(HttpStatusCode.NotFound, "invitation.slip");
-        (await other.SendAsync("/api/sign-in", new { number = member.Number, password = Person.Password }))
-            .Expect(HttpStatusCode.Unauthorized);
+        (await other.SendAsync("/api/sign-in", new { number = member.Number, password = Person.Password })).Expect(
+            HttpStatusCode.Unauthorized
+        );
         await other.SignInAsync(member.Phone!, NewBranch.Password);
-        Assert.Equal([(_branch.Secretary.Id, "account.slip"), (member.Id, "account.join")], await Audit.OfAsync(hub, member.Id));
+        Assert.Equal(
+            [(_branch.Secretary.Id, "account.slip"), (member.Id, "account.join")],
+            await Audit.OfAsync(hub, member.Id)
+        );
     }
 
     [Fact]
@@ -50,11 +61,15 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
     {
         var code = await _branch.SlipAsync(await _branch.AddAsync("卢博"));
 
-        var replies = await Task.WhenAll(Enumerable.Range(0, 6).Select(async nth =>
-        {
-            using var phone = hub.Anonymous();
-            return await AcceptAsync(phone, code, NewBranch.Password + nth);
-        }));
+        var replies = await Task.WhenAll(
+            Enumerable
+                .Range(0, 6)
+                .Select(async nth =>
+                {
+                    using var phone = hub.Anonymous();
+                    return await AcceptAsync(phone, code, NewBranch.Password + nth);
+                })
+        );
 
         Assert.Single(replies, static it => it.Status == HttpStatusCode.OK);
         Assert.Equal(5, replies.Count(static it => it.Rule == "invitation.slip"));
@@ -86,13 +101,15 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
 
         await phone.SignInAsync(member.Number, Person.Password);
         Assert.False(await WorksAsync(code));
-        (await phone.SendAsync("/api/password", new { current = Person.Password, next = NewBranch.Password }))
-            .Expect(HttpStatusCode.NoContent);
+        (await phone.SendAsync("/api/password", new { current = Person.Password, next = NewBranch.Password })).Expect(
+            HttpStatusCode.NoContent
+        );
         (await phone.PostAsync("/api/sign-out")).Expect(HttpStatusCode.NoContent);
 
         Assert.False(await WorksAsync(code));
-        (await _branch.Officer.SendAsync($"/api/nodes/{_branch.Id}/slips", new { members = new[] { member.Id } }))
-            .Expect(HttpStatusCode.Conflict, "invitation.joined");
+        (
+            await _branch.Officer.SendAsync($"/api/nodes/{_branch.Id}/slips", new { members = new[] { member.Id } })
+        ).Expect(HttpStatusCode.Conflict, "invitation.joined");
     }
 
     [Fact]
@@ -105,10 +122,15 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
         var own = (await _branch.Officer.GetAsync($"/api/nodes/{_branch.Id}/invitees")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal(["卢博"], own.Texts("people", "name"));
         Assert.Equal(["沈行莹"], own.Texts("fromAbove", "name"));
-        (await _branch.Officer.SendAsync($"/api/nodes/{_branch.Id}/slips", new { members = new[] { member.Id, deputy.Id } }))
-            .Expect(HttpStatusCode.Forbidden, "account.above");
-        (await beside.SendAsync($"/api/nodes/{Tenant.Elsewhere}/slips", new { members = new[] { member.Id } }))
-            .Expect(HttpStatusCode.NotFound);
+        (
+            await _branch.Officer.SendAsync(
+                $"/api/nodes/{_branch.Id}/slips",
+                new { members = new[] { member.Id, deputy.Id } }
+            )
+        ).Expect(HttpStatusCode.Forbidden, "account.above");
+        (await beside.SendAsync($"/api/nodes/{Tenant.Elsewhere}/slips", new { members = new[] { member.Id } })).Expect(
+            HttpStatusCode.NotFound
+        );
 
         var committee = (await above.GetAsync($"/api/nodes/{Tenant.Root}/invitees")).Expect(HttpStatusCode.OK).Json;
         Assert.Contains(deputy.Id, committee.Texts("people", "member"));
@@ -117,8 +139,15 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
         Assert.True(await WorksAsync(await _branch.SlipAsync(deputy, above)));
 
         var code = await _branch.SlipAsync(member);
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(
-            await hub.ActorAsync(Tenant.OfficerAbove), _branch.Id, new(Moves.Request(), member.Id, Role.Organisation, 3, "届中调整")));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .Appoint(
+                    await hub.ActorAsync(Tenant.OfficerAbove),
+                    _branch.Id,
+                    new(Moves.Request(), member.Id, Role.Organisation, 3, "届中调整")
+                )
+        );
         Assert.False(await WorksAsync(code));
     }
 
@@ -130,8 +159,15 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
 
         await Database.Execute($"update credential set locked_at = 1 where member = {locked.Id}");
         Assert.Equal((false, true), (await WorksAsync(first), await WorksAsync(second)));
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().End(
-            await hub.ActorAsync(_branch.Secretary), _branch.Id, new(Moves.Request(), _branch.Secretary.Id, Role.Secretary, null, false)));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .End(
+                    await hub.ActorAsync(_branch.Secretary),
+                    _branch.Id,
+                    new(Moves.Request(), _branch.Secretary.Id, Role.Secretary, null, false)
+                )
+        );
         Assert.False(await WorksAsync(second));
     }
 
@@ -149,7 +185,11 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
     [Fact]
     public async Task Who_has_signed_in_once_has_joined_also_after_signing_out_and_a_new_code()
     {
-        var (forgetful, coded, _) = (await _branch.AddAsync("卢博"), await _branch.AddAsync("何静"), await _branch.AddAsync("罗健"));
+        var (forgetful, coded, _) = (
+            await _branch.AddAsync("卢博"),
+            await _branch.AddAsync("何静"),
+            await _branch.AddAsync("罗健")
+        );
         using var phone = hub.Anonymous();
         (await AcceptAsync(phone, await _branch.SlipAsync(forgetful))).Expect(HttpStatusCode.OK);
         await hub.GrainFactory.GetGrain<IMemberGrain>(forgetful.Id).Visit();
@@ -157,14 +197,17 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
         (await _branch.Officer.PostAsync($"/api/members/{forgetful.Id}/code")).Expect(HttpStatusCode.OK);
         (await _branch.Officer.PostAsync($"/api/members/{coded.Id}/code")).Expect(HttpStatusCode.OK);
 
-        var missing = (await _branch.Officer.GetAsync($"/api/nodes/{_branch.Id}/members?notJoined=true")).Expect(HttpStatusCode.OK).Json;
+        var missing = (await _branch.Officer.GetAsync($"/api/nodes/{_branch.Id}/members?notJoined=true"))
+            .Expect(HttpStatusCode.OK)
+            .Json;
         Assert.Equal(["何静", "罗健"], missing.Texts("lines", "name"));
         Assert.Equal(
             $$$"""
             {"turnout":{"node":"{{{_branch.Id}}}","name":"第{{{_branch.Secretary.Serial}}}支部","people":4,"joined":2},"claims":[],
             "hasGathered":false,"reachesClosedPhones":false,"address":{"origin":"{{{hub.Origin}}}","isLocal":true}}
             """.ReplaceLineEndings(""),
-            (await _branch.JoiningAsync()).GetRawText());
+            (await _branch.JoiningAsync()).GetRawText()
+        );
     }
 
     private static Task<Reply> AcceptAsync(HubCaller phone, string code, string password = NewBranch.Password) =>

@@ -24,18 +24,33 @@ public sealed class BirthdayTests(HubServer hub)
         await JoinedAsync(Tenant.Activist, new DateOnly(2001, month, 1));
         using var officer = await hub.SignInAsync(Tenant.Officer);
 
-        var lines = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/birthdays")).Expect(HttpStatusCode.OK).Json.GetProperty("birthdays").EnumerateArray();
+        var lines = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/birthdays"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("birthdays")
+            .EnumerateArray();
 
         Person[] asked = [Tenant.Member, Tenant.Spare, Tenant.Officer, Tenant.Activist];
         Assert.Equal(
             [(Tenant.Spare.Id, 1), (Tenant.Member.Id, year - 2001)],
-            lines.Select(static line => (line.GetProperty("member").GetString()!, line.GetProperty("years").GetInt32()))
-                .Where(line => asked.Any(one => one.Id == line.Item1)));
-        Assert.NotEqual(0, await database.First<long>($"select count(*) from audit where actor = {Tenant.Officer.Id} and action = {MemberActions.Look} and subject = {Tenant.Branch}"));
+            lines
+                .Select(static line => (line.GetProperty("member").GetString()!, line.GetProperty("years").GetInt32()))
+                .Where(line => asked.Any(one => one.Id == line.Item1))
+        );
+        Assert.NotEqual(
+            0,
+            await database.First<long>(
+                $"select count(*) from audit where actor = {Tenant.Officer.Id} and action = {MemberActions.Look} and subject = {Tenant.Branch}"
+            )
+        );
         using var member = await hub.CallAsync(Tenant.Member);
-        Assert.Contains($"\"{MemberActions.Look}\"", (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"\"{MemberActions.Look}\"",
+            (await member.GetAsync("/api/me/looks")).Text,
+            StringComparison.Ordinal
+        );
         (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/birthdays?month=13")).Expect(HttpStatusCode.BadRequest);
 
-        Task JoinedAsync(Person who, DateOnly day) => database.Execute($"update member set joined_on = {day} where id = {who.Id}");
+        Task JoinedAsync(Person who, DateOnly day) =>
+            database.Execute($"update member set joined_on = {day} where id = {who.Id}");
     }
 }

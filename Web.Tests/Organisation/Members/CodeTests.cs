@@ -10,7 +10,10 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>New sign-in codes for forgotten passwords, from an officer and from the operator. Each test has a member of its own, because sessions end.</summary>
+/// <summary>
+/// New sign-in codes for forgotten passwords, from an officer and from the operator. Each test has a member of its own,
+/// because sessions end.
+/// </summary>
 [Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class CodeTests(HubServer hub) : IAsyncLifetime
@@ -31,23 +34,54 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         using var thief = hub.Anonymous();
-        var code = (await officer.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!;
+        var code = (await officer.PostAsync($"/api/members/{person.Id}/code"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("code")
+            .GetString()!;
         await thief.SignInAsync(person.Number, code);
-        (await thief.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await thief.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         using var program = await thief.ProgramAsync("read");
-        var key = (await thief.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK).Json.GetProperty("key").GetString()!;
-        (await thief.PostAsync("/api/me/factors/app", $$"""{"code":"{{Authenticator.Code(key, hub.Clock.GetUtcNow())}}"}""")).Expect(HttpStatusCode.OK);
+        var key = (await thief.PostAsync("/api/me/factors/app/offer"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("key")
+            .GetString()!;
+        (
+            await thief.PostAsync(
+                "/api/me/factors/app",
+                $$"""{"code":"{{Authenticator.Code(key, hub.Clock.GetUtcNow())}}"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
 
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(
-            await hub.ActorAsync(Tenant.OfficerAbove), node, new(Moves.Request(), person.Id, Role.Deputy, 3, "届中调整")));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<OfficeService>()
+                .Appoint(
+                    await hub.ActorAsync(Tenant.OfficerAbove),
+                    node,
+                    new(Moves.Request(), person.Id, Role.Deputy, 3, "届中调整")
+                )
+        );
 
         // At once, although this node still believes the session.
         (await thief.PostAsync($"/api/members/{Tenant.Spare.Id}/code")).Expect(HttpStatusCode.Unauthorized);
         (await program.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
-        (await thief.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{Chosen}}"}""")).Expect(HttpStatusCode.Forbidden, "sign-in.code-expired");
+        (await thief.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{Chosen}}"}""")).Expect(
+            HttpStatusCode.Forbidden,
+            "sign-in.code-expired"
+        );
         // The factor that the thief planted does not keep the member out.
-        await thief.SignInAsync(person.Number, (await above.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!);
-        await hub.Services.GetRequiredService<Storage.HubDatabase>().Execute($"delete from office where member = {person.Id}");
+        await thief.SignInAsync(
+            person.Number,
+            (await above.PostAsync($"/api/members/{person.Id}/code"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("code")
+                .GetString()!
+        );
+        await hub
+            .Services.GetRequiredService<Storage.HubDatabase>()
+            .Execute($"delete from office where member = {person.Id}");
     }
 
     [Fact]
@@ -63,11 +97,21 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         // As it is dictated by phone.
         (await TryAsync(fresh, code.ToLowerInvariant().Replace('-', ' '))).Expect(HttpStatusCode.OK);
         (await fresh.GetAsync("/api/now")).Expect(HttpStatusCode.Forbidden, "password.must-change");
-        (await fresh.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"a long new password"}""")).Expect(HttpStatusCode.NoContent);
-        var notice = Assert.Single((await fresh.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static one => one.GetProperty("kind").GetString() == "code");
-        Assert.Equal((Tenant.Officer.Name, true), (notice.GetProperty("name").GetString(), notice.GetProperty("new").GetBoolean()));
+        (await fresh.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"a long new password"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+        var notice = Assert.Single(
+            (await fresh.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(),
+            static one => one.GetProperty("kind").GetString() == "code"
+        );
+        Assert.Equal(
+            (Tenant.Officer.Name, true),
+            (notice.GetProperty("name").GetString(), notice.GetProperty("new").GetBoolean())
+        );
         (await fresh.PostAsync("/api/me/inbox/read", """{"place":"me"}""")).Expect(HttpStatusCode.NoContent);
-        Assert.All((await fresh.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static one => Assert.False(one.GetProperty("new").GetBoolean()));
+        Assert.All((await fresh.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static one =>
+            Assert.False(one.GetProperty("new").GetBoolean())
+        );
         Assert.Contains((Tenant.Officer.Id, "account.code"), await Audit.OfAsync(hub, _member.Id));
         Assert.Empty(await Audit.HoldingAsync(hub, code));
     }
@@ -76,11 +120,34 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
     [InlineData(Role.Organisation, "/b-root/", true)]
     [InlineData(Role.Publicity, "/b-root/", false)]
     [InlineData(Role.Organisation, "/b-root/b-one/", false)]
-    public void At_the_root_another_officer_of_the_root_gives_the_code_and_never_the_own_branch(Role role, string path, bool may)
+    public void At_the_root_another_officer_of_the_root_gives_the_code_and_never_the_own_branch(
+        Role role,
+        string path,
+        bool may
+    )
     {
-        var secretary = new Actor("m-1", "", Category.Full, Relation.Registered, Tenant.Branch, "/b-root/b-one/", [new Office(Role.Secretary, Tenant.Root, "/b-root/")]);
+        var secretary = new Actor(
+            "m-1",
+            "",
+            Category.Full,
+            Relation.Registered,
+            Tenant.Branch,
+            "/b-root/b-one/",
+            [new Office(Role.Secretary, Tenant.Root, "/b-root/")]
+        );
 
-        Assert.Equal(may, AccountRules.AskCode(secretary with { Member = "m-2", Offices = [new Office(role, path.Split('/')[^2], path)] }, secretary) is null);
+        Assert.Equal(
+            may,
+            AccountRules.AskCode(
+                secretary with
+                {
+                    Member = "m-2",
+                    Offices = [new Office(role, path.Split('/')[^2], path)],
+                },
+                secretary
+            )
+                is null
+        );
     }
 
     [Fact]
@@ -109,8 +176,11 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         var code = (await GiveAsync(officer, _member)).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!;
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
 
-        await hub.Services.GetRequiredService<HubDatabase>().Execute(
-            $"insert into office (member, node, role, since) values ({_member.Id}, {Tenant.Root}, 'Deputy', {hub.Clock.GetUtcNow()})");
+        await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute(
+                $"insert into office (member, node, role, since) values ({_member.Id}, {Tenant.Root}, 'Deputy', {hub.Clock.GetUtcNow()})"
+            );
 
         using var caller = hub.Anonymous();
         (await TryAsync(caller, code)).Expect(HttpStatusCode.Forbidden, "sign-in.code-expired");
@@ -142,7 +212,16 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
 
         (await TryAsync(caller, Person.Password)).Expect(HttpStatusCode.TooManyRequests);
         var said = new StringWriter();
-        Assert.Equal(ExitCode.Done, await AccountCommand.GiveAsync(hub.Storage, $" {_member.Number[..6]} {_member.Number[6..]}", said, hub.Clock, default));
+        Assert.Equal(
+            ExitCode.Done,
+            await AccountCommand.GiveAsync(
+                hub.Storage,
+                $" {_member.Number[..6]} {_member.Number[6..]}",
+                said,
+                hub.Clock,
+                default
+            )
+        );
         var code = said.ToString().Split('\n')[0].Split(": ")[1].Trim();
 
         hub.Clock.Advance(hub.Settings.SessionTrust);
@@ -160,7 +239,9 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
     public async Task A_number_that_nobody_has_changes_nothing_and_is_told_by_its_exit_code(string? number, int code)
     {
         number ??= RegistrationNumber.Mint(110_108, 2019, 7, 777);
-        var fault = await Assert.ThrowsAsync<CommandException>(() => AccountCommand.GiveAsync(hub.Storage, number, TextWriter.Null, hub.Clock, default));
+        var fault = await Assert.ThrowsAsync<CommandException>(() =>
+            AccountCommand.GiveAsync(hub.Storage, number, TextWriter.Null, hub.Clock, default)
+        );
         Assert.Equal(code, fault.ExitCode);
     }
 

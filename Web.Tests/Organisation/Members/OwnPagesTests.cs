@@ -24,7 +24,8 @@ public sealed class OwnPagesTests(HubServer hub)
             Assert.Contains(closed, Ids("recent"));
             Assert.Equal(person.Node, now.GetProperty("branch").GetProperty("id").GetString());
 
-            IEnumerable<string?> Ids(string list) => now.GetProperty(list).EnumerateArray().Select(static b => b.GetProperty("id").GetString());
+            IEnumerable<string?> Ids(string list) =>
+                now.GetProperty(list).EnumerateArray().Select(static b => b.GetProperty("id").GetString());
         }
 
         using var off = await hub.SignInAsync(Tenant.OffRoster);
@@ -52,8 +53,13 @@ public sealed class OwnPagesTests(HubServer hub)
         Assert.Equal(5, node.GetProperty("subtreeMembers").GetInt32());
         Assert.Equal(5, node.GetProperty("registered").GetInt32() + node.GetProperty("unregistered").GetInt32());
         Assert.Equal(1, node.GetProperty("unregistered").GetInt32());
-        Assert.Equal(6, node.GetProperty("byCategory").EnumerateArray().Sum(static c => c.GetProperty("members").GetInt32()));
-        Assert.Contains(node.GetProperty("officers").EnumerateArray(), static o => o.GetProperty("role").GetString() == "secretary");
+        Assert.Equal(
+            6,
+            node.GetProperty("byCategory").EnumerateArray().Sum(static c => c.GetProperty("members").GetInt32())
+        );
+        Assert.Contains(node.GetProperty("officers").EnumerateArray(), static o =>
+            o.GetProperty("role").GetString() == "secretary"
+        );
         var root = (await member.GetAsync($"/api/nodes/{Tenant.Root}")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal(2, root.GetProperty("children").GetArrayLength());
         (await member.GetAsync("/api/nodes/b-none")).Expect(HttpStatusCode.NotFound);
@@ -70,7 +76,11 @@ public sealed class OwnPagesTests(HubServer hub)
         Assert.Empty(await NodesOf(member));
 
         static async Task<IEnumerable<string?>> NodesOf(HubCaller caller) =>
-            (await caller.GetAsync("/api/nodes")).Expect(HttpStatusCode.OK).Json.EnumerateArray().Select(static n => n.GetProperty("id").GetString()).ToArray();
+            (await caller.GetAsync("/api/nodes"))
+                .Expect(HttpStatusCode.OK)
+                .Json.EnumerateArray()
+                .Select(static n => n.GetProperty("id").GetString())
+                .ToArray();
     }
 
     [Fact]
@@ -82,13 +92,17 @@ public sealed class OwnPagesTests(HubServer hub)
         await hub.GrainFactory.GetGrain<IMemberGrain>(member.Member).Award([award]);
         using var caller = await hub.SignInAsync(Tenant.Member);
         var page = (await caller.GetAsync("/api/points?rule=spoke")).Expect(HttpStatusCode.OK).Json;
-        var entry = page.GetProperty("entries").EnumerateArray().First(e => e.GetProperty("source").TryGetProperty("gathering", out var g) && g.GetString() == id);
+        var entry = page.GetProperty("entries")
+            .EnumerateArray()
+            .First(e => e.GetProperty("source").TryGetProperty("gathering", out var g) && g.GetString() == id);
         Assert.Equal("积分来源", entry.GetProperty("source").GetProperty("topic").GetString());
         Assert.Equal(2, entry.GetProperty("source").GetProperty("seq").GetInt64());
         Assert.NotEmpty(entry.GetProperty("zh").GetString()!);
         Assert.True(page.GetProperty("total").GetInt32() >= 1);
         Assert.True(page.GetProperty("rules").GetArrayLength() >= 3);
-        Assert.Empty((await caller.GetAsync("/api/points?date=2001-01-01")).Json.GetProperty("entries").EnumerateArray());
+        Assert.Empty(
+            (await caller.GetAsync("/api/points?date=2001-01-01")).Json.GetProperty("entries").EnumerateArray()
+        );
         (await caller.GetAsync("/api/points?date=yesterday")).Expect(HttpStatusCode.BadRequest, "request.invalid");
         (await caller.GetAsync("/api/points?before=0")).Expect(HttpStatusCode.BadRequest, "request.invalid");
     }
@@ -97,9 +111,16 @@ public sealed class OwnPagesTests(HubServer hub)
     public async Task Own_attendance_is_listed()
     {
         var id = await hub.OpenAsync("到会");
-        await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(Tenant.NonRegistered), "d-1"), new Close(await hub.ActorAsync(Tenant.Officer)));
+        await hub.SubmitAsync(
+            id,
+            new Enter(await hub.ActorAsync(Tenant.NonRegistered), "d-1"),
+            new Close(await hub.ActorAsync(Tenant.Officer))
+        );
         using var caller = await hub.SignInAsync(Tenant.NonRegistered);
-        var mine = (await caller.GetAsync("/api/attendance")).Expect(HttpStatusCode.OK).Json.EnumerateArray().Single(a => a.GetProperty("gathering").GetString() == id);
+        var mine = (await caller.GetAsync("/api/attendance"))
+            .Expect(HttpStatusCode.OK)
+            .Json.EnumerateArray()
+            .Single(a => a.GetProperty("gathering").GetString() == id);
         Assert.Equal("present", mine.GetProperty("presence").GetString());
         Assert.InRange(mine.GetProperty("share").GetDouble(), 0, 1);
     }
@@ -108,7 +129,10 @@ public sealed class OwnPagesTests(HubServer hub)
     public async Task A_non_registered_member_is_told_why_voting_is_elsewhere()
     {
         using var caller = await hub.SignInAsync(Tenant.NonRegistered);
-        var vote = (await caller.GetAsync("/api/me")).Json.GetProperty("rights").EnumerateArray().Single(static r => r.GetProperty("right").GetString() == "vote");
+        var vote = (await caller.GetAsync("/api/me"))
+            .Json.GetProperty("rights")
+            .EnumerateArray()
+            .Single(static r => r.GetProperty("right").GetString() == "vote");
         Assert.False(vote.GetProperty("allowed").GetBoolean());
         Assert.Equal("right.relation-elsewhere", vote.GetProperty("rule").GetString());
     }
@@ -119,7 +143,9 @@ public sealed class OwnPagesTests(HubServer hub)
         using var caller = hub.Anonymous();
         var rules = (await caller.GetAsync("/api/rules")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal(Rulebook.All.Count, rules.GetArrayLength());
-        Assert.All(Rulebook.All, static rule => Assert.Contains(rule.Status, new[] { 400, 401, 403, 404, 409, 413, 415, 429, 503 }));
+        Assert.All(Rulebook.All, static rule =>
+            Assert.Contains(rule.Status, new[] { 400, 401, 403, 404, 409, 413, 415, 429, 503 })
+        );
     }
 
     [Fact]
@@ -132,6 +158,9 @@ public sealed class OwnPagesTests(HubServer hub)
         Assert.Equal("1", ready.GetProperty("protocol").GetString());
         Assert.Equal(hub.DatabaseKind, ready.GetProperty("database").GetString());
         // Nothing else: how many members there are is nobody's business.
-        Assert.Equal(["status", "database", "version", "protocol", "runtime"], ready.EnumerateObject().Select(static field => field.Name));
+        Assert.Equal(
+            ["status", "database", "version", "protocol", "runtime"],
+            ready.EnumerateObject().Select(static field => field.Name)
+        );
     }
 }

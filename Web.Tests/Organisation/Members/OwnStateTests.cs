@@ -20,23 +20,39 @@ public sealed class OwnStateTests(TalkativeHub hub)
     {
         using var phone = await hub.SignInAsync(Tenant.Member);
         await using var desk = await RoomClient.ConnectAsync(hub, Tenant.Member);
-        (await phone.PostAsync("/api/me/own/drafts", $$"""{"place":"g-begun","text":"{{Begun}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await phone.PostAsync("/api/me/own/drafts", $$"""{"place":"g-begun","text":"{{Begun}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         var notice = await desk.EventAsync("notice");
         Assert.Equal(("own", "drafts"), (notice.GetProperty("kind").GetString(), notice.GetProperty("id").GetString()));
 
         using var officer = await hub.SignInAsync(Tenant.Officer);
         using var operating = await hub.SignInAsync(Tenant.OfficerAbove);
-        Assert.Empty((await officer.GetAsync("/api/me/own")).Expect(HttpStatusCode.OK).Json.GetProperty("drafts").EnumerateArray());
-        (await operating.GetAsync($"/orleans/GrainState?grainId={Tenant.Member.Id}&grainType=Grains.Members.OwnStateGrain")).Expect(HttpStatusCode.NotFound);
+        Assert.Empty(
+            (await officer.GetAsync("/api/me/own"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("drafts")
+                .EnumerateArray()
+        );
+        (
+            await operating.GetAsync(
+                $"/orleans/GrainState?grainId={Tenant.Member.Id}&grainType=Grains.Members.OwnStateGrain"
+            )
+        ).Expect(HttpStatusCode.NotFound);
         Assert.Empty(await Audit.HoldingAsync(hub, "g-begun"));
         Assert.DoesNotContain(Begun, hub.Logs.Text, StringComparison.Ordinal);
-        (await phone.PostAsync("/api/me/own/drafts", """{"place":"b-one","text":"x"}""")).Expect(HttpStatusCode.BadRequest);
+        (await phone.PostAsync("/api/me/own/drafts", """{"place":"b-one","text":"x"}""")).Expect(
+            HttpStatusCode.BadRequest
+        );
     }
 
     [Fact]
     public async Task Grain_state_waits_for_the_one_writer_without_holding_a_thread()
     {
-        var (storage, id) = (hub.Services.GetRequiredService<Orleans.Storage.IGrainStorage>(), Orleans.Runtime.GrainId.Create("test", "m-queued"));
+        var (storage, id) = (
+            hub.Services.GetRequiredService<Orleans.Storage.IGrainStorage>(),
+            Orleans.Runtime.GrainId.Create("test", "m-queued")
+        );
         Task written;
         using (var lease = await hub.Services.GetRequiredService<HubDatabase>().WriteAsync(default))
         {
@@ -64,17 +80,29 @@ public sealed class OwnStateTests(TalkativeHub hub)
 
         await RunAsync(async caller =>
         {
-            (await caller.PostAsync("/api/me/own/drafts", $$"""{"place":"g-begun","text":"{{Begun}}"}""")).Expect(HttpStatusCode.NoContent);
-            (await caller.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":true}""")).Expect(HttpStatusCode.NoContent);
-            (await caller.PostAsync("/api/me/own/seen", """{"points":9223372036854775807}""")).Expect(HttpStatusCode.BadRequest, "request.invalid");
+            (await caller.PostAsync("/api/me/own/drafts", $$"""{"place":"g-begun","text":"{{Begun}}"}""")).Expect(
+                HttpStatusCode.NoContent
+            );
+            (await caller.PostAsync("/api/me/own/muted", """{"place":"v-loud","muted":true}""")).Expect(
+                HttpStatusCode.NoContent
+            );
+            (await caller.PostAsync("/api/me/own/seen", """{"points":9223372036854775807}""")).Expect(
+                HttpStatusCode.BadRequest,
+                "request.invalid"
+            );
             (await caller.PostAsync("/api/me/own/seen", """{"points":7}""")).Expect(HttpStatusCode.NoContent);
         });
         await RunAsync(async caller =>
         {
             var own = (await caller.GetAsync("/api/me/own")).Expect(HttpStatusCode.OK).Json;
             Assert.Equal(Begun, own.GetProperty("drafts")[0].GetProperty("text").GetString());
-            Assert.Equal(("v-loud", 7), (own.GetProperty("muted")[0].GetString(), own.GetProperty("points").GetInt64()));
-            using var zip = new System.IO.Compression.ZipArchive(new MemoryStream((await caller.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes));
+            Assert.Equal(
+                ("v-loud", 7),
+                (own.GetProperty("muted")[0].GetString(), own.GetProperty("points").GetInt64())
+            );
+            using var zip = new System.IO.Compression.ZipArchive(
+                new MemoryStream((await caller.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes)
+            );
             await using var file = zip.GetEntry("my-data.json")!.Open();
             using var data = await JsonDocument.ParseAsync(file);
             Assert.Equal(Begun, data.RootElement.GetProperty("own")[0].GetProperty("text").GetString());
@@ -83,7 +111,14 @@ public sealed class OwnStateTests(TalkativeHub hub)
 
         async Task RunAsync(Func<HubCaller, Task> story)
         {
-            await using var process = HubProcess.Start(TestDatabase.Settings(postgres), "run", "--port", "0", "--data", folder.Path);
+            await using var process = HubProcess.Start(
+                TestDatabase.Settings(postgres),
+                "run",
+                "--port",
+                "0",
+                "--data",
+                folder.Path
+            );
             using var caller = new HubCaller((await process.ReadLineAsync())!["listening on ".Length..]);
             await caller.SignInAsync(Tenant.Member.Number, Person.Password);
             await story(caller);

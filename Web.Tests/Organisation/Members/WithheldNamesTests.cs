@@ -13,14 +13,15 @@ namespace Web.Tests.Organisation;
 [Trait("Database", "Both")]
 public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
 {
-    public static TheoryData<string, string> Lists => new()
-    {
-        { $"/api/nodes/{Tenant.Root}/members", "members" },
-        { $"/api/nodes/{Tenant.Branch}/counts/names?category=activist&relation=registered", "people" },
-        { $"/api/org/nodes/{Tenant.Branch}/roster?day=", "members" },
-        { $"/api/nodes/{Tenant.Branch}/people.csv?numbers=true", "" },
-        { $"/api/nodes/{Tenant.Branch}/development", "lines" },
-    };
+    public static TheoryData<string, string> Lists =>
+        new()
+        {
+            { $"/api/nodes/{Tenant.Root}/members", "members" },
+            { $"/api/nodes/{Tenant.Branch}/counts/names?category=activist&relation=registered", "people" },
+            { $"/api/org/nodes/{Tenant.Branch}/roster?day=", "members" },
+            { $"/api/nodes/{Tenant.Branch}/people.csv?numbers=true", "" },
+            { $"/api/nodes/{Tenant.Branch}/development", "lines" },
+        };
 
     [Theory]
     [MemberData(nameof(Lists))]
@@ -47,14 +48,37 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
             Assert.Equal(Count(open) - (path.EndsWith("/members", StringComparison.Ordinal) ? 1 : 0), Count(seen));
             if (!path.Contains(Tenant.Root, StringComparison.Ordinal))
             {
-                Assert.Contains(Tenant.Activist.Name, Plain((await officer.GetAsync(path)).Expect(HttpStatusCode.OK)), StringComparison.Ordinal);
+                Assert.Contains(
+                    Tenant.Activist.Name,
+                    Plain((await officer.GetAsync(path)).Expect(HttpStatusCode.OK)),
+                    StringComparison.Ordinal
+                );
             }
         }
 
-        int Count(Reply reply) => lines.Length == 0 ? reply.Text.Count(static sign => sign == '\n') : reply.Json.GetProperty(lines == "members" && path.EndsWith("/members", StringComparison.Ordinal) ? "lines" : lines).GetArrayLength();
+        int Count(Reply reply) =>
+            lines.Length == 0
+                ? reply.Text.Count(static sign => sign == '\n')
+                : reply
+                    .Json.GetProperty(
+                        lines == "members" && path.EndsWith("/members", StringComparison.Ordinal) ? "lines" : lines
+                    )
+                    .GetArrayLength();
 
-        async Task ChooseAsync(string audience, params string[] conflicts) => (await person.PostAsync(
-            "/api/me/privacy", JsonSerializer.Serialize(new { requestId = TestGatherings.NewId(), audience, conflicts }))).Expect(HttpStatusCode.NoContent);
+        async Task ChooseAsync(string audience, params string[] conflicts) =>
+            (
+                await person.PostAsync(
+                    "/api/me/privacy",
+                    JsonSerializer.Serialize(
+                        new
+                        {
+                            requestId = TestGatherings.NewId(),
+                            audience,
+                            conflicts,
+                        }
+                    )
+                )
+            ).Expect(HttpStatusCode.NoContent);
     }
 
     [Fact]
@@ -64,7 +88,11 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         foreach (var kind in new[] { "privacy", "privacy.set", "" })
         {
-            Assert.DoesNotContain("\"action\":\"privacy.set\"", (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind={kind}")).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "\"action\":\"privacy.set\"",
+                (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind={kind}")).Expect(HttpStatusCode.OK).Text,
+                StringComparison.Ordinal
+            );
         }
     }
 
@@ -74,13 +102,17 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
         await HideAsync(Tenant.Member);
         var gathering = await hub.OpenAsync();
         using var person = await hub.SignInAsync(Tenant.Member);
-        (await person.PostAsync($"/api/gatherings/{gathering}/excuse", """{"reason":"出差"}""")).Expect(HttpStatusCode.NoContent);
+        (await person.PostAsync($"/api/gatherings/{gathering}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         await hub.SubmitAsync(gathering, new Mute(await hub.ActorAsync(Tenant.Officer), Tenant.Member.Id, "离题"));
         await hub.AskCardAsync();
         await hub.MoveAsync();
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         var seen = (await above.GetAsync($"/api/audit?node={Tenant.Branch}")).Expect(HttpStatusCode.OK);
-        Assert.All(["member.mute", "card.AskCard", "transfer.passed"], action => Assert.Contains(action, seen.Text, StringComparison.Ordinal));
+        Assert.All(["member.mute", "card.AskCard", "transfer.passed"], action =>
+            Assert.Contains(action, seen.Text, StringComparison.Ordinal)
+        );
         Assert.Contains(Tenant.Officer.Name, Plain(seen), StringComparison.Ordinal);
         Assert.DoesNotContain(Tenant.Member.Name, Plain(seen), StringComparison.Ordinal);
         Assert.DoesNotContain($"\"{Tenant.Member.Id}\"", seen.Text, StringComparison.Ordinal);
@@ -94,15 +126,23 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
         using var member = await hub.SignInAsync(Tenant.Member);
         using var leader = await hub.SignInAsync(Tenant.NonRegistered);
         var id = TestGatherings.NewId();
-        (await member.PostAsync("/api/gatherings", TestGatherings.Body(id, node: group))).Expect(HttpStatusCode.Created);
+        (await member.PostAsync("/api/gatherings", TestGatherings.Body(id, node: group))).Expect(
+            HttpStatusCode.Created
+        );
         foreach (var path in new[] { "roster", "attendance.csv" })
         {
-            (await member.GetAsync($"/api/gatherings/{id}/{path}")).Expect(HttpStatusCode.Forbidden, "virtual.leader-only");
+            (await member.GetAsync($"/api/gatherings/{id}/{path}")).Expect(
+                HttpStatusCode.Forbidden,
+                "virtual.leader-only"
+            );
             (await leader.GetAsync($"/api/gatherings/{id}/{path}")).Expect(HttpStatusCode.OK);
         }
 
         var rules = new SetPostingRules(await hub.ActorAsync(Tenant.Member), "听我的");
-        Assert.Equal("virtual.leader-only", (await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Submit("test", [rules]))[0].Refusal?.Rule);
+        Assert.Equal(
+            "virtual.leader-only",
+            (await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Submit("test", [rules]))[0].Refusal?.Rule
+        );
     }
 
     [Fact]
@@ -122,7 +162,13 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal([Tenant.NonRegistered.Id, Tenant.Member.Id], await MembersAsync(leader, path));
 
         static async Task<string[]> MembersAsync(HubCaller caller, string path) =>
-            [.. (await caller.GetAsync(path)).Expect(HttpStatusCode.OK).Json.GetProperty("members").EnumerateArray().Select(static m => m.GetProperty("member").GetString()!)];
+            [
+                .. (await caller.GetAsync(path))
+                    .Expect(HttpStatusCode.OK)
+                    .Json.GetProperty("members")
+                    .EnumerateArray()
+                    .Select(static m => m.GetProperty("member").GetString()!),
+            ];
     }
 
     [Fact]
@@ -133,13 +179,23 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         var lines = (await above.GetAsync($"/api/censuses/{census}/lines")).Expect(HttpStatusCode.OK);
         Assert.DoesNotContain(Tenant.Member.Id, lines.Text, StringComparison.Ordinal);
-        var key = lines.Json.GetProperty("lines").EnumerateArray()
-            .Single(static line => line.GetProperty("name").GetString() == "" && line.GetProperty("category").GetString() == "full").GetProperty("member").GetString();
+        var key = lines
+            .Json.GetProperty("lines")
+            .EnumerateArray()
+            .Single(static line =>
+                line.GetProperty("name").GetString() == "" && line.GetProperty("category").GetString() == "full"
+            )
+            .GetProperty("member")
+            .GetString();
 
         Assert.Equal(HttpStatusCode.NotFound, (await above.PostAsync($"/api/members/{key}/code", "{}")).Status);
-        (await above.PostAsync($"/api/censuses/{census}/answer", $$"""{"answer":"pocket","member":"{{key}}"}""")).Expect(HttpStatusCode.OK);
+        (
+            await above.PostAsync($"/api/censuses/{census}/answer", $$"""{"answer":"pocket","member":"{{key}}"}""")
+        ).Expect(HttpStatusCode.OK);
         using var person = await hub.SignInAsync(Tenant.Member);
-        var own = (await person.GetAsync("/api/censuses")).Json.EnumerateArray().Single(it => it.GetProperty("census").GetProperty("id").GetString() == census);
+        var own = (await person.GetAsync("/api/censuses"))
+            .Json.EnumerateArray()
+            .Single(it => it.GetProperty("census").GetProperty("id").GetString() == census);
         Assert.Equal("pocket", own.GetProperty("answer").GetString());
     }
 
@@ -148,7 +204,12 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
     private async Task ChooseAsync(Person who, string audience)
     {
         using var person = await hub.SignInAsync(who);
-        (await person.PostAsync("/api/me/privacy", $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"{{audience}}","conflicts":[]}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await person.PostAsync(
+                "/api/me/privacy",
+                $$"""{"requestId":"{{TestGatherings.NewId()}}","audience":"{{audience}}","conflicts":[]}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
     }
 
     private static string Plain(Reply reply) => reply.Text.StartsWith('{') ? Regex.Unescape(reply.Text) : reply.Text;
@@ -156,11 +217,22 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public async Task An_instructor_sees_no_roster_of_a_past_day()
     {
-        await hub.Services.GetRequiredService<RosterWriter>().ImportAsync(RosterPlan.Empty with { Offices = [new RosterOffice(Tenant.OffRoster.Id, Role.Instructor, Tenant.Branch)] });
+        await hub
+            .Services.GetRequiredService<RosterWriter>()
+            .ImportAsync(
+                RosterPlan.Empty with
+                {
+                    Offices = [new RosterOffice(Tenant.OffRoster.Id, Role.Instructor, Tenant.Branch)],
+                }
+            );
         using var instructor = await hub.SignInAsync(Tenant.OffRoster);
-        var day = new HubCalendar().DateOf(hub.Clock.GetUtcNow()).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        var day = new HubCalendar()
+            .DateOf(hub.Clock.GetUtcNow())
+            .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
         (await instructor.GetAsync($"/api/org/nodes/{Tenant.Branch}/roster?day={day}")).Expect(HttpStatusCode.NotFound);
-        (await instructor.GetAsync($"/api/org/members/{Tenant.Member.Id}/place?day={day}")).Expect(HttpStatusCode.NotFound);
+        (await instructor.GetAsync($"/api/org/members/{Tenant.Member.Id}/place?day={day}")).Expect(
+            HttpStatusCode.NotFound
+        );
     }
 
     [Fact]
@@ -168,7 +240,16 @@ public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
     {
         var group = await hub.FoundAsync();
         using var founder = await hub.SignInAsync(Tenant.NonRegistered);
-        foreach (var path in new[] { $"/api/nodes/{group}/people.csv", $"/api/nodes/{group}/people.xlsx?numbers=true", $"/api/audit?node={group}", "/api/rolls", "/api/corrections" })
+        foreach (
+            var path in new[]
+            {
+                $"/api/nodes/{group}/people.csv",
+                $"/api/nodes/{group}/people.xlsx?numbers=true",
+                $"/api/audit?node={group}",
+                "/api/rolls",
+                "/api/corrections",
+            }
+        )
         {
             Assert.Equal(HttpStatusCode.Forbidden, (await founder.GetAsync(path)).Status);
         }

@@ -9,7 +9,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>Rights, offices, votes by leave, privacy and declarations over HTTP and on the devices that are connected.</summary>
+/// <summary>
+/// Rights, offices, votes by leave, privacy and declarations over HTTP and on the devices that are connected.
+/// </summary>
 [Trait("Database", "Both")]
 public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
 {
@@ -19,7 +21,10 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         using var caller = await hub.SignInAsync(Tenant.NonRegistered);
         var place = (await caller.GetAsync("/api/me/rights")).Expect(HttpStatusCode.OK).Json.GetProperty("places")[0];
         Assert.Equal("home", place.GetProperty("kind").GetString());
-        var vote = place.GetProperty("rights").EnumerateArray().Single(static r => r.GetProperty("right").GetString() == "vote");
+        var vote = place
+            .GetProperty("rights")
+            .EnumerateArray()
+            .Single(static r => r.GetProperty("right").GetString() == "vote");
         Assert.False(vote.GetProperty("allowed").GetBoolean());
         Assert.Equal("right.relation-elsewhere", vote.GetProperty("rule").GetString());
         Assert.EndsWith("。", vote.GetProperty("zh").GetString(), StringComparison.Ordinal);
@@ -36,17 +41,21 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         await socket.InvokeAsync("Join", gathering, "null", "null");
         Assert.Equal("right.officer-only", HubSocket.OutcomeOf(await socket.InvokeAsync("SlowMode", gathering, "5")));
 
-        var appointed = $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","years":3,"reason":"届中调整"}""";
+        var appointed =
+            $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","years":3,"reason":"届中调整"}""";
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/offices", appointed)).Expect(HttpStatusCode.NoContent);
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/offices", appointed)).Expect(HttpStatusCode.NoContent);
         await UntilAsync("ok", () => socket.InvokeAsync("SlowMode", gathering, "5"));
         Assert.Contains("deputy", (await caller.GetAsync("/api/me/rights")).Text, StringComparison.Ordinal);
 
-        var ended = $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","reason":"换届"}""";
+        var ended =
+            $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","reason":"换届"}""";
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/offices/end", ended)).Expect(HttpStatusCode.NoContent);
         await UntilAsync("right.officer-only", () => socket.InvokeAsync("SlowMode", gathering, "5"));
         var page = (await above.GetAsync($"/api/nodes/{Tenant.Branch}/offices")).Expect(HttpStatusCode.OK).Json;
-        Assert.Contains(page.GetProperty("past").EnumerateArray(), static o => o.GetProperty("endedWhy").GetString() == "dismissed");
+        Assert.Contains(page.GetProperty("past").EnumerateArray(), static o =>
+            o.GetProperty("endedWhy").GetString() == "dismissed"
+        );
     }
 
     [Fact]
@@ -68,13 +77,31 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         Assert.False(await SeesAsync(letter));
         Assert.True(await SeesAsync(above));
         await ChooseAsync("members");
-        Assert.DoesNotContain("\"category\"", (await letter.GetAsync($"/api/nodes/{Tenant.Branch}/members")).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "\"category\"",
+            (await letter.GetAsync($"/api/nodes/{Tenant.Branch}/members")).Text,
+            StringComparison.Ordinal
+        );
 
-        async Task ChooseAsync(string audience, params string[] conflicts) => (await member.PostAsync(
-            "/api/me/privacy", JsonSerializer.Serialize(new { requestId = TestGatherings.NewId(), audience, conflicts }))).Expect(HttpStatusCode.NoContent);
+        async Task ChooseAsync(string audience, params string[] conflicts) =>
+            (
+                await member.PostAsync(
+                    "/api/me/privacy",
+                    JsonSerializer.Serialize(
+                        new
+                        {
+                            requestId = TestGatherings.NewId(),
+                            audience,
+                            conflicts,
+                        }
+                    )
+                )
+            ).Expect(HttpStatusCode.NoContent);
 
         static async Task<bool> SeesAsync(HubCaller caller) =>
-            (await caller.GetAsync($"/api/nodes/{Tenant.Branch}/members")).Expect(HttpStatusCode.OK).Text.Contains(Tenant.Member.Id, StringComparison.Ordinal);
+            (await caller.GetAsync($"/api/nodes/{Tenant.Branch}/members"))
+                .Expect(HttpStatusCode.OK)
+                .Text.Contains(Tenant.Member.Id, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,7 +112,12 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         using var socket = await HubSocket.OpenAsync(hub.Origin, member.Token, hub.Origin);
         await socket.InvokeAsync("Hello", "{}");
-        var hidden = new { requestId = TestGatherings.NewId(), audience = "nobody", conflicts = Array.Empty<string>() };
+        var hidden = new
+        {
+            requestId = TestGatherings.NewId(),
+            audience = "nobody",
+            conflicts = Array.Empty<string>(),
+        };
         (await member.PostAsync("/api/me/privacy", JsonSerializer.Serialize(hidden))).Expect(HttpStatusCode.NoContent);
 
         // The report of who is online comes after the connection; who watches is told of it.
@@ -104,7 +136,10 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         static async Task<(int Online, bool Named)> OnlineAsync(HubCaller caller, string node)
         {
             var list = (await caller.GetAsync($"/api/nodes/{node}/online")).Expect(HttpStatusCode.OK);
-            return (list.Json.GetProperty("online").GetInt32(), list.Text.Contains(Tenant.Spare.Id, StringComparison.Ordinal));
+            return (
+                list.Json.GetProperty("online").GetInt32(),
+                list.Text.Contains(Tenant.Spare.Id, StringComparison.Ordinal)
+            );
         }
     }
 
@@ -115,7 +150,10 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/members")).Expect(HttpStatusCode.OK);
         (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/development")).Expect(HttpStatusCode.OK);
         (await officer.GetAsync("/api/declarations")).Expect(HttpStatusCode.OK);
-        var kinds = (await Audit.HoldingAsync(hub, ".look")).Where(static a => a.Actor == Tenant.Officer.Id).Select(static a => a.Action).ToList();
+        var kinds = (await Audit.HoldingAsync(hub, ".look"))
+            .Where(static a => a.Actor == Tenant.Officer.Id)
+            .Select(static a => a.Action)
+            .ToList();
         Assert.Contains("members.look", kinds);
         Assert.Contains("development.look", kinds);
         Assert.Contains("declaration.look", kinds);
@@ -127,26 +165,37 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         using var stranger = hub.Anonymous();
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         var receipt = Scene.NewReceipt();
-        var body = $$"""{"receipt":"{{receipt}}","name":"钱来","category":"full","joined":"2015-06","place":"东湖街道","employer":"","note":""}""";
+        var body =
+            $$"""{"receipt":"{{receipt}}","name":"钱来","category":"full","joined":"2015-06","place":"东湖街道","employer":"","note":""}""";
         (await stranger.PostAsync("/api/declarations", body)).Expect(HttpStatusCode.NoContent);
         (await stranger.PostAsync("/api/declarations", body)).Expect(HttpStatusCode.NoContent);
         Assert.Equal("waiting", (await StatusAsync()).GetProperty("state").GetString());
 
-        var line = (await above.GetAsync("/api/declarations")).Json.GetProperty("lines").EnumerateArray().Single(static l => l.GetProperty("name").GetString() == "钱来");
-        (await above.PostAsync(
-            $"/api/declarations/{line.GetProperty("id").GetString()}/accept",
-            $$"""{"requestId":"{{TestGatherings.NewId()}}","branch":"{{Tenant.Branch}}","category":"full","relation":"unknown"}""")).Expect(HttpStatusCode.NoContent);
+        var line = (await above.GetAsync("/api/declarations"))
+            .Json.GetProperty("lines")
+            .EnumerateArray()
+            .Single(static l => l.GetProperty("name").GetString() == "钱来");
+        (
+            await above.PostAsync(
+                $"/api/declarations/{line.GetProperty("id").GetString()}/accept",
+                $$"""{"requestId":"{{TestGatherings.NewId()}}","branch":"{{Tenant.Branch}}","category":"full","relation":"unknown"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
         var status = await StatusAsync();
         Assert.Equal("accepted", status.GetProperty("state").GetString());
         var number = status.GetProperty("number").GetString()!;
 
         using var member = hub.Anonymous();
         await member.SignInAsync(number, receipt.ToLowerInvariant());
-        (await member.PostAsync("/api/password", $$"""{"current":"{{receipt}}","next":"hongcha xueshan luotuo"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await member.PostAsync("/api/password", $$"""{"current":"{{receipt}}","next":"hongcha xueshan luotuo"}""")
+        ).Expect(HttpStatusCode.NoContent);
         Assert.False((await StatusAsync()).TryGetProperty("number", out _));
 
         async Task<JsonElement> StatusAsync() =>
-            (await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{receipt}}"}""")).Expect(HttpStatusCode.OK).Json;
+            (await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{receipt}}"}"""))
+                .Expect(HttpStatusCode.OK)
+                .Json;
     }
 
     [Fact]
@@ -156,23 +205,35 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         var known = await DeclareAsync(Tenant.Member.Name);
         var unknown = await DeclareAsync("无名之人");
         Assert.Equal((unknown.Status, unknown.Text), (known.Status, known.Text));
-        var guessed = await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{Scene.NewReceipt()}}"}""");
+        var guessed = await stranger.PostAsync(
+            "/api/declarations/status",
+            $$"""{"receipt":"{{Scene.NewReceipt()}}"}"""
+        );
         var malformed = await stranger.PostAsync("/api/declarations/status", """{"receipt":"1234"}""");
         Assert.Equal((HttpStatusCode.NotFound, malformed.Text), (guessed.Status, guessed.Text));
 
-        Task<Reply> DeclareAsync(string name) => stranger.PostAsync(
-            "/api/declarations", $$"""{"receipt":"{{Scene.NewReceipt()}}","name":"{{name}}","category":"applicant","place":"街道","employer":"","note":""}""");
+        Task<Reply> DeclareAsync(string name) =>
+            stranger.PostAsync(
+                "/api/declarations",
+                $$"""{"receipt":"{{Scene.NewReceipt()}}","name":"{{name}}","category":"applicant","place":"街道","employer":"","note":""}"""
+            );
     }
 
     [Fact]
     public async Task Organisations_are_found_by_name_and_never_people()
     {
         using var caller = await hub.SignInAsync(Tenant.OffRoster);
-        var found = (await caller.GetAsync("/api/find?kind=organisation&q=%E7%AC%AC%E4%BA%8C")).Expect(HttpStatusCode.OK).Json.GetProperty("items");
+        var found = (await caller.GetAsync("/api/find?kind=organisation&q=%E7%AC%AC%E4%BA%8C"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("items");
         Assert.Equal([Tenant.Elsewhere], found.EnumerateArray().Select(static i => i.GetProperty("id").GetString()));
         (await caller.GetAsync("/api/find?kind=nothing")).Expect(HttpStatusCode.BadRequest);
         (await caller.GetAsync("/api/find?q=%25")).Expect(HttpStatusCode.OK);
-        Assert.Empty((await caller.GetAsync($"/api/find?q={Uri.EscapeDataString(Tenant.Member.Name)}")).Json.GetProperty("items").EnumerateArray());
+        Assert.Empty(
+            (await caller.GetAsync($"/api/find?q={Uri.EscapeDataString(Tenant.Member.Name)}"))
+                .Json.GetProperty("items")
+                .EnumerateArray()
+        );
     }
 
     [Fact]
@@ -195,13 +256,27 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         (await stranger.GetAsync("/api/find?after=none")).Expect(HttpStatusCode.BadRequest);
 
         static async Task<IEnumerable<string?>> FoundAsync(HubCaller caller) =>
-            (await caller.GetAsync("/api/find")).Expect(HttpStatusCode.OK).Json.GetProperty("items").EnumerateArray().Select(static i => i.GetProperty("id").GetString());
+            (await caller.GetAsync("/api/find"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("items")
+                .EnumerateArray()
+                .Select(static i => i.GetProperty("id").GetString());
 
-        static async Task<(bool Opens, bool MayMove, bool MayVisit, string? Above)> CardAsync(HubCaller caller, string id)
+        static async Task<(bool Opens, bool MayMove, bool MayVisit, string? Above)> CardAsync(
+            HubCaller caller,
+            string id
+        )
         {
             var card = (await caller.GetAsync($"/api/find/{id}")).Expect(HttpStatusCode.OK).Json;
-            return (card.GetProperty("opens").GetBoolean(), card.GetProperty("mayMove").GetBoolean(), card.GetProperty("mayVisit").GetBoolean(),
-                card.GetProperty("line").EnumerateArray().Select(static step => step.GetProperty("name").GetString()).LastOrDefault());
+            return (
+                card.GetProperty("opens").GetBoolean(),
+                card.GetProperty("mayMove").GetBoolean(),
+                card.GetProperty("mayVisit").GetBoolean(),
+                card.GetProperty("line")
+                    .EnumerateArray()
+                    .Select(static step => step.GetProperty("name").GetString())
+                    .LastOrDefault()
+            );
         }
     }
 
@@ -211,11 +286,22 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         var enterprises = hub.Services.GetRequiredService<EnterpriseService>();
         var above = await hub.ActorAsync(Tenant.OfficerAbove);
         var id = $"e-{Guid.NewGuid():N}"[..24];
-        Assert.Null((await enterprises.Register(above, new RegisterEnterprise("r-find", id, "云帆精工", "西岸", "精密制造", 4321, Tenant.Branch))).Refusal);
-        Assert.Null((await enterprises.Declare(above, id, new DeclareMember("r-find-2", "隐身党员", Category.Full, ""))).Refusal);
+        Assert.Null(
+            (
+                await enterprises.Register(
+                    above,
+                    new RegisterEnterprise("r-find", id, "云帆精工", "西岸", "精密制造", 4321, Tenant.Branch)
+                )
+            ).Refusal
+        );
+        Assert.Null(
+            (await enterprises.Declare(above, id, new DeclareMember("r-find-2", "隐身党员", Category.Full, ""))).Refusal
+        );
         using var founder = await hub.SignInAsync(Tenant.NonRegistered);
         var (branch, club) = (Virtuals.NewId(), Virtuals.NewId("l-"));
-        (await founder.PostAsync("/api/virtual-branches", Virtuals.Founding("v-", branch))).Expect(HttpStatusCode.Created);
+        (await founder.PostAsync("/api/virtual-branches", Virtuals.Founding("v-", branch))).Expect(
+            HttpStatusCode.Created
+        );
         (await founder.PostAsync("/api/life-groups", Virtuals.Founding("l-", club))).Expect(HttpStatusCode.Created);
 
         using var caller = await hub.SignInAsync(Tenant.OffRoster);
@@ -227,14 +313,21 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Empty(await FoundAsync("enterprise", "隐身党员"));
         var line = (await caller.GetAsync($"/api/find?kind=enterprise&q={Uri.EscapeDataString("云帆")}")).Text;
         Assert.StartsWith(
-            "精密制造 · 西岸", JsonDocument.Parse(line).RootElement.GetProperty("items")[0].GetProperty("line").GetString(), StringComparison.Ordinal);
+            "精密制造 · 西岸",
+            JsonDocument.Parse(line).RootElement.GetProperty("items")[0].GetProperty("line").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("4321", line, StringComparison.Ordinal);
         Assert.Null((await enterprises.End(above, id, new EndEnterprise("r-find-3", "", ""))).Refusal);
         Assert.Empty(await FoundAsync("enterprise", "精密"));
 
         async Task<IEnumerable<string?>> FoundAsync(string kind, string words) =>
-            (await caller.GetAsync($"/api/find?kind={kind}&q={Uri.EscapeDataString(words)}")).Expect(HttpStatusCode.OK).Json.GetProperty("items")
-                .EnumerateArray().Select(static item => item.GetProperty("id").GetString()).ToList();
+            (await caller.GetAsync($"/api/find?kind={kind}&q={Uri.EscapeDataString(words)}"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("items")
+                .EnumerateArray()
+                .Select(static item => item.GetProperty("id").GetString())
+                .ToList();
     }
 
     [Fact]
@@ -244,7 +337,9 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         using var officer = await hub.SignInAsync(Tenant.Officer);
         using var elsewhere = await hub.SignInAsync(Tenant.OfficerElsewhere);
         var club = Virtuals.NewId("l-");
-        (await founder.PostAsync("/api/life-groups", Virtuals.Founding("l-", club, name: "晨跑社"))).Expect(HttpStatusCode.Created);
+        (await founder.PostAsync("/api/life-groups", Virtuals.Founding("l-", club, name: "晨跑社"))).Expect(
+            HttpStatusCode.Created
+        );
         var clubs = $"/api/nodes/{Tenant.Branch}/clubs";
         string Body(string request) => $$"""{"requestId":"{{request}}","club":"{{club}}"}""";
 
@@ -255,10 +350,23 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
 
         var page = (await founder.GetAsync(clubs)).Expect(HttpStatusCode.OK).Json;
         Assert.False(page.GetProperty("mayLink").GetBoolean());
-        Assert.Equal([club], page.GetProperty("clubs").EnumerateArray().Select(static c => c.GetProperty("id").GetString()));
-        var own = (await founder.GetAsync($"/api/nodes/{club}/clubs")).Expect(HttpStatusCode.OK).Json.GetProperty("branches")[0];
-        Assert.Equal((Tenant.Branch, true), (own.GetProperty("id").GetString(), own.GetProperty("mayEnd").GetBoolean()));
-        Assert.False((await elsewhere.GetAsync($"/api/nodes/{club}/clubs")).Json.GetProperty("branches")[0].GetProperty("mayEnd").GetBoolean());
+        Assert.Equal(
+            [club],
+            page.GetProperty("clubs").EnumerateArray().Select(static c => c.GetProperty("id").GetString())
+        );
+        var own = (await founder.GetAsync($"/api/nodes/{club}/clubs"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("branches")[0];
+        Assert.Equal(
+            (Tenant.Branch, true),
+            (own.GetProperty("id").GetString(), own.GetProperty("mayEnd").GetBoolean())
+        );
+        Assert.False(
+            (await elsewhere.GetAsync($"/api/nodes/{club}/clubs"))
+                .Json.GetProperty("branches")[0]
+                .GetProperty("mayEnd")
+                .GetBoolean()
+        );
 
         (await founder.PostAsync(clubs + "/end", Body("r-club-3"))).Expect(HttpStatusCode.NoContent);
         Assert.Empty((await officer.GetAsync(clubs)).Json.GetProperty("clubs").EnumerateArray());
@@ -297,10 +405,14 @@ public sealed class DeclarationThrottleTests : IAsyncLifetime
         using var stranger = _hub.Anonymous();
         for (var i = 0; i < 3; i++)
         {
-            (await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{Scene.NewReceipt()}}"}""")).Expect(HttpStatusCode.NotFound);
+            (await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{Scene.NewReceipt()}}"}""")).Expect(
+                HttpStatusCode.NotFound
+            );
         }
 
-        var refused = (await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{Scene.NewReceipt()}}"}""")).Expect(HttpStatusCode.TooManyRequests, "request.too-many");
+        var refused = (
+            await stranger.PostAsync("/api/declarations/status", $$"""{"receipt":"{{Scene.NewReceipt()}}"}""")
+        ).Expect(HttpStatusCode.TooManyRequests, "request.too-many");
         Assert.NotNull(refused.Header("Retry-After"));
     }
 }

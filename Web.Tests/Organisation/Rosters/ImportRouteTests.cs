@@ -18,15 +18,27 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     public async Task A_checked_file_is_imported_once_with_codes_that_sign_in()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
-        var file = Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期\n集团党委/第二支部,新来者,正式党员,2016-07-01\n");
+        var file = Encoding.UTF8.GetBytes(
+            "组织路径,姓名,类别,入党日期\n集团党委/第二支部,新来者,正式党员,2016-07-01\n"
+        );
         var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
-        Assert.Equal((1, 0), (report.GetProperty("counts").GetProperty("members").GetInt32(), report.GetProperty("found").GetInt32()));
-        var checkedFile = $"hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}";
+        Assert.Equal(
+            (1, 0),
+            (report.GetProperty("counts").GetProperty("members").GetInt32(), report.GetProperty("found").GetInt32())
+        );
+        var checkedFile =
+            $"hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}";
 
         var lines = await SendAsync(officer, $"/api/imports?requestId=r-once&{checkedFile}", file);
         Assert.Equal("done", lines[^1].GetProperty("kind").GetString());
-        var code = string.Concat(lines.Where(static line => line.GetProperty("kind").GetString() == "codes").Select(static line => line.GetProperty("codes").GetString()))
-            .TrimStart('\uFEFF').Split("\r\n")[1].Split(',');
+        var code = string.Concat(
+                lines
+                    .Where(static line => line.GetProperty("kind").GetString() == "codes")
+                    .Select(static line => line.GetProperty("codes").GetString())
+            )
+            .TrimStart('\uFEFF')
+            .Split("\r\n")[1]
+            .Split(',');
         using (var fresh = hub.Anonymous())
         {
             await fresh.SignInAsync(code[0].Trim('"', '\t'), code[2]);
@@ -50,35 +62,54 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         var choices = $$"""
             {"under":"{{Tenant.Branch}}","columns":[{"heading":"呼叫","field":"phone"}],"cells":[{"sheet":"","line":2,"column":1,"text":"13700000021"}]}
             """;
-        var report = JsonDocument.Parse((await FormAsync("/api/imports/check", choices)).Text.Split('\n')[^2]).RootElement.GetProperty("report");
+        var report = JsonDocument
+            .Parse((await FormAsync("/api/imports/check", choices)).Text.Split('\n')[^2])
+            .RootElement.GetProperty("report");
         Assert.Equal(
             """
             {"name":"","records":1,"columns":[{"column":0,"heading":"姓名","field":"name"},{"column":1,"heading":"呼叫","field":"phone"},{"column":2,"heading":"部门","field":"department"},{"column":3,"heading":"性别"}],"rows":[{"line":2,"cells":["改过号","13700000021","一车间","男"]}],"passed":[{"line":3,"kind":"total","text":"合计 1"}],"passedCount":1}
             """,
-            report.GetProperty("preview").GetProperty("sheets")[0].GetRawText());
+            report.GetProperty("preview").GetProperty("sheets")[0].GetRawText()
+        );
 
-        await FormAsync($"/api/imports?requestId=r-form&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}", choices);
-        var member = await hub.Services.GetRequiredService<HubDatabase>().First<string>($"select id from member where phone = '13700000021' and node = {Tenant.Branch}");
-        Assert.Equal("一车间", (await officer.GetAsync($"/api/members/{member}/account")).Json.GetProperty("department").GetString());
+        await FormAsync(
+            $"/api/imports?requestId=r-form&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}",
+            choices
+        );
+        var member = await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .First<string>($"select id from member where phone = '13700000021' and node = {Tenant.Branch}");
+        Assert.Equal(
+            "一车间",
+            (await officer.GetAsync($"/api/members/{member}/account")).Json.GetProperty("department").GetString()
+        );
         foreach (var malformed in new[] { "{", "null", """{"cells":[null]}""", """{"sheets":null}""" })
         {
             (await FormAsync("/api/imports/check", malformed)).Expect(HttpStatusCode.BadRequest);
         }
 
-        Task<Reply> FormAsync(string path, string chosen) => officer.SendAsync(new HttpRequestMessage(HttpMethod.Post, path)
-        {
-            Content = new MultipartFormDataContent
-            {
-                { new StringContent(chosen), "choices" }, { new StringContent("姓名,呼叫,部门,性别\n改过号,1,一车间,男\n合计,1"), "file", "名册.csv" },
-            },
-        });
+        Task<Reply> FormAsync(string path, string chosen) =>
+            officer.SendAsync(
+                new HttpRequestMessage(HttpMethod.Post, path)
+                {
+                    Content = new MultipartFormDataContent
+                    {
+                        { new StringContent(chosen), "choices" },
+                        { new StringContent("姓名,呼叫,部门,性别\n改过号,1,一车间,男\n合计,1"), "file", "名册.csv" },
+                    },
+                }
+            );
     }
 
     [Fact]
     public async Task Another_file_than_the_checked_one_is_refused()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
-        var lines = await SendAsync(officer, $"/api/imports?requestId=r-x&hash={new string('0', 64)}&tree={new string('0', 64)}", "组织路径,姓名,类别\n"u8.ToArray());
+        var lines = await SendAsync(
+            officer,
+            $"/api/imports?requestId=r-x&hash={new string('0', 64)}&tree={new string('0', 64)}",
+            "组织路径,姓名,类别\n"u8.ToArray()
+        );
         Assert.Equal("import.changed", lines[^1].GetProperty("refusal").GetProperty("rule").GetString());
         lines = await SendAsync(officer, "/api/imports/check", [0x50, 0x4B, 3, 4, 0]);
         Assert.Equal("import.file", lines[^1].GetProperty("refusal").GetProperty("rule").GetString());
@@ -88,11 +119,17 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     public async Task A_tree_that_changed_in_what_the_file_touches_is_checked_again()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
-        var file = Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期\n集团党委/第九支部,检查后,正式党员,2016-07-01\n");
+        var file = Encoding.UTF8.GetBytes(
+            "组织路径,姓名,类别,入党日期\n集团党委/第九支部,检查后,正式党员,2016-07-01\n"
+        );
         var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
         Assert.Equal(1, report.GetProperty("counts").GetProperty("nodes").GetInt32());
-        (await officer.PostAsync(
-            "/api/org/nodes", $$"""{"requestId":"r-ninth","kind":"branch","name":"第九支部","parent":"{{Tenant.Root}}"}""")).Expect(HttpStatusCode.OK);
+        (
+            await officer.PostAsync(
+                "/api/org/nodes",
+                $$"""{"requestId":"r-ninth","kind":"branch","name":"第九支部","parent":"{{Tenant.Root}}"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
 
         var import = $"/api/imports?requestId=r-ninth-file&hash={report.GetProperty("hash").GetString()}&tree=";
         var lines = await SendAsync(officer, import + report.GetProperty("tree").GetString(), file);
@@ -109,23 +146,48 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     public async Task Enterprises_that_are_exported_change_nothing_when_they_come_in_again()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
-        var sheet = Encoding.UTF8.GetBytes("组织路径,企业名称,行业,所在地区,职工人数,覆盖方式,申报党员\n"
-            + "集团党委,往返软件,软件,西岸,80,,王一(正式党员)、王二(预备党员)\n集团党委/第二支部,往返制造,制造,,,自有党组织,\n");
+        var sheet = Encoding.UTF8.GetBytes(
+            "组织路径,企业名称,行业,所在地区,职工人数,覆盖方式,申报党员\n"
+                + "集团党委,往返软件,软件,西岸,80,,王一(正式党员)、王二(预备党员)\n集团党委/第二支部,往返制造,制造,,,自有党组织,\n"
+        );
         var report = (await SendAsync(officer, "/api/imports/check", sheet))[^1].GetProperty("report");
         Assert.Equal(2, report.GetProperty("counts").GetProperty("enterprises").GetInt32());
-        var done = (await SendAsync(
-            officer, $"/api/imports?requestId=r-round&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}", sheet))[^1];
+        var done = (
+            await SendAsync(
+                officer,
+                $"/api/imports?requestId=r-round&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}",
+                sheet
+            )
+        )[^1];
         Assert.Equal(2, done.GetProperty("counts").GetProperty("enterprises").GetInt32());
-        Assert.Equal(2, (await officer.GetAsync("/api/imports/r-round")).Json.GetProperty("counts").GetProperty("enterprises").GetInt32());
+        Assert.Equal(
+            2,
+            (await officer.GetAsync("/api/imports/r-round"))
+                .Json.GetProperty("counts")
+                .GetProperty("enterprises")
+                .GetInt32()
+        );
 
-        var text = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/enterprises.csv")).Expect(HttpStatusCode.OK).Bytes;
+        var text = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/enterprises.csv"))
+            .Expect(HttpStatusCode.OK)
+            .Bytes;
         var again = (await SendAsync(officer, "/api/imports/check", text))[^1].GetProperty("report");
-        Assert.Equal((0, 0), (again.GetProperty("found").GetInt32(), again.GetProperty("counts").GetProperty("enterprises").GetInt32()));
-        using var workbook = TableFile.Open(new MemoryStream((await officer.GetAsync($"/api/nodes/{Tenant.Root}/people.xlsx")).Expect(HttpStatusCode.OK).Bytes));
+        Assert.Equal(
+            (0, 0),
+            (again.GetProperty("found").GetInt32(), again.GetProperty("counts").GetProperty("enterprises").GetInt32())
+        );
+        using var workbook = TableFile.Open(
+            new MemoryStream(
+                (await officer.GetAsync($"/api/nodes/{Tenant.Root}/people.xlsx")).Expect(HttpStatusCode.OK).Bytes
+            )
+        );
         var book = await hub.Services.GetRequiredService<RosterBookReader>().ReadAsync();
         var verdict = RosterCheck.Run(
             // The branch's name holds a path's separator, which no file can say.
-            Without([.. workbook.Tables.Where(static table => table.Sheet != RollTable.PeopleSheet)], "<img"), book, RosterOptions.Now(110_108));
+            Without([.. workbook.Tables.Where(static table => table.Sheet != RollTable.PeopleSheet)], "<img"),
+            book,
+            RosterOptions.Now(110_108)
+        );
         Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
         Assert.Equal((0, 0), (verdict.Plan!.Enterprises.Count, verdict.Plan.Nodes.Count));
         Assert.Contains((Tenant.OfficerAbove.Id, "enterprise.export"), await Audit.OfAsync(hub, Tenant.Root));
@@ -135,11 +197,18 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     public async Task An_officer_imports_into_the_own_subtree_only_and_hears_of_every_problem()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerElsewhere);
-        var file = Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期,组织关系\n集团党委/第二支部,甲,正式党员,2016-07-01,非在册\n集团党委/第三支部,乙,正式党员,2016-07-01,\n集团党委/第二支部,丙,,2016-13-01,\n");
+        var file = Encoding.UTF8.GetBytes(
+            "组织路径,姓名,类别,入党日期,组织关系\n集团党委/第二支部,甲,正式党员,2016-07-01,非在册\n集团党委/第三支部,乙,正式党员,2016-07-01,\n集团党委/第二支部,丙,,2016-13-01,\n"
+        );
         var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
         Assert.Equal(
             [(3, "path-scope"), (4, "date"), (4, "member-above")],
-            report.GetProperty("problems").EnumerateArray().Select(static one => (one.GetProperty("line").GetInt32(), one.GetProperty("kind").GetString()!)).Order());
+            report
+                .GetProperty("problems")
+                .EnumerateArray()
+                .Select(static one => (one.GetProperty("line").GetInt32(), one.GetProperty("kind").GetString()!))
+                .Order()
+        );
         Assert.False(report.TryGetProperty("counts", out _));
     }
 
@@ -148,42 +217,70 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerElsewhere);
         var head = "组织路径,姓名,类别,入党日期,组织关系,职务,登记号码\n集团党委/第二支部,";
-        foreach (var (person, problem) in new[]
-        {
-            ("假一,正式党员,2016-07-01,在册,,", "member-above"),
-            ("假二,入党申请人,,,,", "member-above"),
-            ("假三,正式党员,2016-07-01,非在册,副书记,", "post-right"),
-            ("假四,正式党员,2016-07-01,非在册,纪检委员,", "post-right"),
-            ("假五,正式党员,2016-07-01,非在册,运营官,", "post-right"),
-            ($"假六,来宾,,非在册,,{Tenant.OffRoster.Number}", "number-taken"),
-        })
+        foreach (
+            var (person, problem) in new[]
+            {
+                ("假一,正式党员,2016-07-01,在册,,", "member-above"),
+                ("假二,入党申请人,,,,", "member-above"),
+                ("假三,正式党员,2016-07-01,非在册,副书记,", "post-right"),
+                ("假四,正式党员,2016-07-01,非在册,纪检委员,", "post-right"),
+                ("假五,正式党员,2016-07-01,非在册,运营官,", "post-right"),
+                ($"假六,来宾,,非在册,,{Tenant.OffRoster.Number}", "number-taken"),
+            }
+        )
         {
             var file = Encoding.UTF8.GetBytes(head + person + "\n");
             var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
-            Assert.Contains(problem, report.GetProperty("problems").EnumerateArray().Select(static one => one.GetProperty("kind").GetString()));
-            var lines = await SendAsync(officer, $"/api/imports?requestId=r-false&hash={report.GetProperty("hash").GetString()}&tree={new string('0', 64)}", file);
+            Assert.Contains(
+                problem,
+                report
+                    .GetProperty("problems")
+                    .EnumerateArray()
+                    .Select(static one => one.GetProperty("kind").GetString())
+            );
+            var lines = await SendAsync(
+                officer,
+                $"/api/imports?requestId=r-false&hash={report.GetProperty("hash").GetString()}&tree={new string('0', 64)}",
+                file
+            );
             Assert.DoesNotContain(lines, static line => line.GetProperty("kind").GetString() is "codes" or "done");
         }
 
         // Somebody who is listed again stays the same person, and gets no new code.
         var known = Encoding.UTF8.GetBytes($"{head}{Tenant.OffRoster.Name},来宾,,非在册,,{Tenant.OffRoster.Number}\n");
-        var counts = (await SendAsync(officer, "/api/imports/check", known))[^1].GetProperty("report").GetProperty("counts");
+        var counts = (await SendAsync(officer, "/api/imports/check", known))[^1]
+            .GetProperty("report")
+            .GetProperty("counts");
         Assert.Equal((0, 0), (counts.GetProperty("members").GetInt32(), counts.GetProperty("updated").GetInt32()));
 
         // People without a vote and without a post come in.
         var guests = Encoding.UTF8.GetBytes(head + "流动一,正式党员,2016-07-01,非在册,,\n");
-        Assert.Equal(0, (await SendAsync(officer, "/api/imports/check", guests))[^1].GetProperty("report").GetProperty("found").GetInt32());
+        Assert.Equal(
+            0,
+            (await SendAsync(officer, "/api/imports/check", guests))[^1]
+                .GetProperty("report")
+                .GetProperty("found")
+                .GetInt32()
+        );
     }
 
     [Fact]
     public async Task Each_branch_and_each_post_of_an_import_stands_in_the_audit_of_the_branch()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
-        var file = Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期,职务\n集团党委/第七支部,新书记,正式党员,2016-07-01,书记、宣传委员\n集团党委/第八支部,新人,正式党员,2016-07-01,\n");
+        var file = Encoding.UTF8.GetBytes(
+            "组织路径,姓名,类别,入党日期,职务\n集团党委/第七支部,新书记,正式党员,2016-07-01,书记、宣传委员\n集团党委/第八支部,新人,正式党员,2016-07-01,\n"
+        );
         var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
-        await SendAsync(officer, $"/api/imports?requestId=r-posts&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}", file);
+        await SendAsync(
+            officer,
+            $"/api/imports?requestId=r-posts&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}",
+            file
+        );
 
-        var branches = (await hub.Services.GetRequiredService<RollQueries>().NodesAsync("/", default)).Values.ToDictionary(static node => node.Name, static node => node.Id);
+        var branches = (
+            await hub.Services.GetRequiredService<RollQueries>().NodesAsync("/", default)
+        ).Values.ToDictionary(static node => node.Name, static node => node.Id);
         foreach (var branch in new[] { "第七支部", "第八支部" })
         {
             Assert.Equal([(Tenant.OfficerAbove.Id, "import.branch")], await Audit.OfAsync(hub, branches[branch]));
@@ -191,7 +288,11 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
 
         var posts = await Audit.HoldingAsync(hub, branches["第七支部"] + " ");
         Assert.Equal(2, posts.Count(static entry => entry == (Tenant.OfficerAbove.Id, "office.appoint")));
-        Assert.Null((await new global::Storage.Audit.AuditVerifier(hub.Services.GetRequiredService<HubDatabase>()).RunAsync()).Break);
+        Assert.Null(
+            (
+                await new global::Storage.Audit.AuditVerifier(hub.Services.GetRequiredService<HubDatabase>()).RunAsync()
+            ).Break
+        );
     }
 
     [Fact]
@@ -199,12 +300,20 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
         using var folder = new TemporaryFolder();
-        foreach (var (name, files) in new (string, string[])[] { ("book", ["people.xlsx?numbers=true"]), ("text", ["organisations.csv", "enterprises.csv", "people.csv?numbers=true"]) })
+        foreach (
+            var (name, files) in new (string, string[])[]
+            {
+                ("book", ["people.xlsx?numbers=true"]),
+                ("text", ["organisations.csv", "enterprises.csv", "people.csv?numbers=true"]),
+            }
+        )
         {
             await using var empty = await HubDatabase.OpenAsync(new StorageOptions { Data = folder[name] });
             foreach (var file in files)
             {
-                var bytes = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/{file}")).Expect(HttpStatusCode.OK).Bytes;
+                var bytes = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/{file}"))
+                    .Expect(HttpStatusCode.OK)
+                    .Bytes;
                 using var read = TableFile.Open(new MemoryStream(bytes));
                 var book = await new RosterBookReader(empty, TimeProvider.System).ReadAsync();
                 // The tenant has a name that no roster would take: a formula. It is the one problem there may be.
@@ -227,7 +336,11 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         Assert.DoesNotContain(Tenant.Member.Number, without, StringComparison.Ordinal);
         Assert.Contains(Tenant.Member.Name, without, StringComparison.Ordinal);
         Assert.DoesNotContain(Tenant.OfficerElsewhere.Name, without, StringComparison.Ordinal);
-        Assert.Contains(Tenant.Member.Number, (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/people.csv?numbers=true")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            Tenant.Member.Number,
+            (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/people.csv?numbers=true")).Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -239,7 +352,14 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         var verdict = RosterCheck.Run(file, RosterBook.Empty, RosterOptions.Now(110_108));
         Assert.Empty(verdict.Problems);
         Assert.Equal(
-            (2, 1, 1, 1), (verdict.Plan!.Nodes.Count, verdict.Plan.Members.Count, verdict.Plan.Offices.Count, verdict.Plan.Enterprises.Count));
+            (2, 1, 1, 1),
+            (
+                verdict.Plan!.Nodes.Count,
+                verdict.Plan.Members.Count,
+                verdict.Plan.Offices.Count,
+                verdict.Plan.Enterprises.Count
+            )
+        );
     }
 
     [Fact]
@@ -249,28 +369,64 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         using var officer = await hub.SignInAsync(secretary);
         var branch = $"集团党委/第{secretary.Serial}支部";
-        await ImportAsync("r-staff-1", $"{branch},有工号,正式党员,2016-07-01,13700000001,ａ０１７\n{branch},后补者,正式党员,2016-07-01,13700000002,\n");
+        await ImportAsync(
+            "r-staff-1",
+            $"{branch},有工号,正式党员,2016-07-01,13700000001,ａ０１７\n{branch},后补者,正式党员,2016-07-01,13700000002,\n"
+        );
         await database.Execute($"update member set name = '书记甲', phone = '13700000003' where id = {secretary.Id}");
 
-        var counts = await ImportAsync("r-staff-2", $"{branch},有工号,正式党员,2016-07-01,13700000001,A017\n{branch},后补者,正式党员,2016-07-01,13700000002,b-9\n");
+        var counts = await ImportAsync(
+            "r-staff-2",
+            $"{branch},有工号,正式党员,2016-07-01,13700000001,A017\n{branch},后补者,正式党员,2016-07-01,13700000002,b-9\n"
+        );
 
         Assert.Equal((0, 1), (counts.GetProperty("members").GetInt32(), counts.GetProperty("staffNumbers").GetInt32()));
-        Assert.Equal(["A017", "B-9"], await database.Query<string>($"select staff_number from member where phone in ('13700000001', '13700000002') order by phone"));
-        var own = (await SendAsync(officer, "/api/imports/check", Sheet($"{branch},书记甲,正式党员,2019-07-01,13700000003,C1\n")))[^1];
-        Assert.Equal("staff-number-right", own.GetProperty("report").GetProperty("problems")[0].GetProperty("kind").GetString());
+        Assert.Equal(
+            ["A017", "B-9"],
+            await database.Query<string>(
+                $"select staff_number from member where phone in ('13700000001', '13700000002') order by phone"
+            )
+        );
+        var own = (
+            await SendAsync(
+                officer,
+                "/api/imports/check",
+                Sheet($"{branch},书记甲,正式党员,2019-07-01,13700000003,C1\n")
+            )
+        )[^1];
+        Assert.Equal(
+            "staff-number-right",
+            own.GetProperty("report").GetProperty("problems")[0].GetProperty("kind").GetString()
+        );
 
         static byte[] Sheet(string rows) => Encoding.UTF8.GetBytes($"组织路径,姓名,类别,入党日期,手机,工号\n{rows}");
 
         async Task<JsonElement> ImportAsync(string request, string rows)
         {
             var report = (await SendAsync(above, "/api/imports/check", Sheet(rows)))[^1].GetProperty("report");
-            var done = await SendAsync(above, $"/api/imports?requestId={request}&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}", Sheet(rows));
+            var done = await SendAsync(
+                above,
+                $"/api/imports?requestId={request}&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}",
+                Sheet(rows)
+            );
             return done[^1].GetProperty("counts");
         }
     }
 
     private static TableFile Without(IReadOnlyList<Table> tables, string name) =>
-        new("XLSX", [.. tables.Select(table => table with { Rows = table.Rows.Where(row => !row.Cells.Any(cell => cell.Contains(name, StringComparison.Ordinal))) })]);
+        new(
+            "XLSX",
+            [
+                .. tables.Select(table =>
+                    table with
+                    {
+                        Rows = table.Rows.Where(row =>
+                            !row.Cells.Any(cell => cell.Contains(name, StringComparison.Ordinal))
+                        ),
+                    }
+                ),
+            ]
+        );
 
     private static async Task<List<string>> ReadAsync(RollQueries query)
     {
@@ -295,7 +451,14 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         var content = new ByteArrayContent(file);
         content.Headers.ContentType = new MediaTypeHeaderValue("application/octet-stream");
-        var reply = (await caller.SendAsync(new HttpRequestMessage(HttpMethod.Post, path) { Content = content })).Expect(HttpStatusCode.OK);
-        return [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonDocument.Parse(line).RootElement)];
+        var reply = (
+            await caller.SendAsync(new HttpRequestMessage(HttpMethod.Post, path) { Content = content })
+        ).Expect(HttpStatusCode.OK);
+        return
+        [
+            .. reply
+                .Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(static line => JsonDocument.Parse(line).RootElement),
+        ];
     }
 }

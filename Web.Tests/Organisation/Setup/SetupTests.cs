@@ -48,25 +48,41 @@ public sealed class SetupTests : IAsyncLifetime
     {
         Assert.Equal("""{"needed":true}""", (await _browser.GetAsync("/api/setup")).Text);
         Assert.Equal("""{"people":0}""", (await CallAsync("progress")).Text);
-        (await CallAsync("organisation", new { name = " ", kind = "branch" })).Expect(HttpStatusCode.BadRequest, "tree.name");
+        (await CallAsync("organisation", new { name = " ", kind = "branch" })).Expect(
+            HttpStatusCode.BadRequest,
+            "tree.name"
+        );
         await NameAsync("写错了", "committee");
         var root = await NameAsync("华兴机械党支部", "branch");
         await AddAsync(root, named: true);
         Assert.Equal(
-            $$"""{"organisation":{"id":"{{root}}","name":"华兴机械党支部","kind":"branch"},"people":3}""", (await CallAsync("progress")).Text);
-        (await CallAsync("organisation", new { name = "另一个", kind = "committee" })).Expect(HttpStatusCode.Conflict, "setup.people");
+            $$"""{"organisation":{"id":"{{root}}","name":"华兴机械党支部","kind":"branch"},"people":3}""",
+            (await CallAsync("progress")).Text
+        );
+        (await CallAsync("organisation", new { name = "另一个", kind = "committee" })).Expect(
+            HttpStatusCode.Conflict,
+            "setup.people"
+        );
 
         var candidates = (await CallAsync("candidates")).Expect(HttpStatusCode.OK).Json.GetProperty("people");
-        Assert.Equal([("m-b", true), ("m-a", false)],
-            candidates.EnumerateArray().Select(static it => (it.Text("member"), it.GetProperty("isNamed").GetBoolean())));
+        Assert.Equal(
+            [("m-b", true), ("m-a", false)],
+            candidates.EnumerateArray().Select(static it => (it.Text("member"), it.GetProperty("isNamed").GetBoolean()))
+        );
         Assert.Equal(RightRefusals.Probationary.Rule, (await FinishAsync("m-c")).Rule);
-        (await CallAsync("secretary", new { member = "m-b", password = "1234567890" })).Expect(HttpStatusCode.BadRequest, "password.weak");
+        (await CallAsync("secretary", new { member = "m-b", password = "1234567890" })).Expect(
+            HttpStatusCode.BadRequest,
+            "password.weak"
+        );
         (await FinishAsync("m-b")).Expect(HttpStatusCode.NoContent);
         Assert.Equal(["secretary"], (await _browser.GetAsync("/api/me")).Json.Texts("offices", "role"));
 
         Assert.Equal(root, (await _hub.Services.GetRequiredService<BooksDirectory>().Map()).Books(root)?.Id);
         var funds = (await _browser.GetAsync($"/api/nodes/{root}/funds")).Expect(HttpStatusCode.OK).Json;
-        Assert.Equal((false, false), (funds.GetProperty("hasAbove").GetBoolean(), funds.GetProperty("hasBelow").GetBoolean()));
+        Assert.Equal(
+            (false, false),
+            (funds.GetProperty("hasAbove").GetBoolean(), funds.GetProperty("hasBelow").GetBoolean())
+        );
         Assert.Equal("""{"needed":false}""", (await _browser.GetAsync("/api/setup")).Text);
         (await FinishAsync("m-a")).Expect(HttpStatusCode.NotFound, "setup.link");
         Assert.Null(await Links.Issue(alone: true));
@@ -77,8 +93,15 @@ public sealed class SetupTests : IAsyncLifetime
     {
         await NameAsync("华兴机械党支部", "branch");
 
-        var declared =
-            new { receipt = "0123456789ABCDEFGHJK", name = "赵新", category = "applicant", place = "东湖街道", employer = "", note = "" };
+        var declared = new
+        {
+            receipt = "0123456789ABCDEFGHJK",
+            name = "赵新",
+            category = "applicant",
+            place = "东湖街道",
+            employer = "",
+            note = "",
+        };
         (await _browser.SendAsync("/api/declarations", declared)).Expect(HttpStatusCode.NoContent);
     }
 
@@ -89,18 +112,33 @@ public sealed class SetupTests : IAsyncLifetime
         await AddAsync(root, named: true);
         // Somebody other than whom the roster names.
         (await FinishAsync("m-a")).Expect(HttpStatusCode.NoContent);
-        Assert.Equal(["m-a"], await Database.Query<string>($"select member from office where role = 'Secretary' and ended_at is null"));
+        Assert.Equal(
+            ["m-a"],
+            await Database.Query<string>($"select member from office where role = 'Secretary' and ended_at is null")
+        );
         _hub.Clock.Advance(TimeSpan.FromMinutes(1));
-        await _hub.Services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan([], [Row("later", 4, root)], []));
+        await _hub
+            .Services.GetRequiredService<RosterWriter>()
+            .ImportAsync(new RosterPlan([], [Row("later", 4, root)], []));
 
         string[] members = ["m-b", "m-later"];
-        foreach (var code in (await _browser.SendAsync($"/api/nodes/{root}/slips", new { members })).Json.Texts("slips", "code"))
+        foreach (
+            var code in (await _browser.SendAsync($"/api/nodes/{root}/slips", new { members })).Json.Texts(
+                "slips",
+                "code"
+            )
+        )
         {
             using var phone = _hub.Anonymous();
-            (await phone.SendAsync("/api/join/slip/accept", new { code, password = NewBranch.Password })).Expect(HttpStatusCode.OK);
+            (await phone.SendAsync("/api/join/slip/accept", new { code, password = NewBranch.Password })).Expect(
+                HttpStatusCode.OK
+            );
         }
 
-        Assert.Equal((false, true), (await IdentityLock.IsOn(Database, "m-b"), await IdentityLock.IsOn(Database, "m-later")));
+        Assert.Equal(
+            (false, true),
+            (await IdentityLock.IsOn(Database, "m-b"), await IdentityLock.IsOn(Database, "m-later"))
+        );
     }
 
     [Fact]
@@ -142,14 +180,26 @@ public sealed class SetupTests : IAsyncLifetime
         Assert.False(await Links.Admits(_link));
         Assert.Contains("hub appoint", await WarningAsync(), StringComparison.Ordinal);
 
-        Assert.Equal(ExitCode.NoMember, (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("路人"))).ExitCode);
-        Assert.Equal(ExitCode.BadOption, (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("党员c"))).ExitCode);
+        Assert.Equal(
+            ExitCode.NoMember,
+            (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("路人"))).ExitCode
+        );
+        Assert.Equal(
+            ExitCode.BadOption,
+            (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("党员c"))).ExitCode
+        );
         var code = (await AppointAsync("党员a")).Split('\n')[1].Split(' ')[^1];
 
-        Assert.Equal(["secretary"], (await _browser.SignInAsync(Row("a", 1, "b-1").Number, code)).Json.Texts("offices", "role"));
+        Assert.Equal(
+            ["secretary"],
+            (await _browser.SignInAsync(Row("a", 1, "b-1").Number, code)).Json.Texts("offices", "role")
+        );
         Assert.Empty(await WarningAsync());
         Assert.Contains(
-            "--replace", (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("党员b"))).Message, StringComparison.Ordinal);
+            "--replace",
+            (await Assert.ThrowsAsync<CommandException>(() => AppointAsync("党员b"))).Message,
+            StringComparison.Ordinal
+        );
         await AppointAsync("党员b", replace: true);
         Assert.Equal(["m-b"], await Database.Query<string>($"select member from office where ended_at is null"));
     }
@@ -157,21 +207,34 @@ public sealed class SetupTests : IAsyncLifetime
     private static RosterMember Row(string key, int serial, string node, Category category = Category.Full) =>
         Tenant.RowOf(new Person(key, serial, node, category, Relation.Registered, MustChange: true));
 
-    private Task AddAsync(string root, bool named) => _hub.Services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan(
-        [], [Row("a", 1, root), Row("b", 2, root), Row("c", 3, root, Category.Probationary)],
-        named ? [new RosterOffice("m-b", Role.Secretary, root)] : []));
+    private Task AddAsync(string root, bool named) =>
+        _hub
+            .Services.GetRequiredService<RosterWriter>()
+            .ImportAsync(
+                new RosterPlan(
+                    [],
+                    [Row("a", 1, root), Row("b", 2, root), Row("c", 3, root, Category.Probationary)],
+                    named ? [new RosterOffice("m-b", Role.Secretary, root)] : []
+                )
+            );
 
     private async Task<string> NameAsync(string name, string kind) =>
-        (await CallAsync("organisation", new { name, kind })).Expect(HttpStatusCode.OK).Json.GetProperty("organisation").Text("id");
+        (await CallAsync("organisation", new { name, kind }))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("organisation")
+            .Text("id");
 
-    private Task<Reply> FinishAsync(string member) => CallAsync("secretary", new { member, password = NewBranch.Password });
+    private Task<Reply> FinishAsync(string member) =>
+        CallAsync("secretary", new { member, password = NewBranch.Password });
 
-    private Task<Reply> CallAsync(string step, object? body = null) => _browser.SendAsync(
-        new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, $"/api/setup/{step}")
-        {
-            Content = body is null ? null : HubCaller.Json(JsonSerializer.Serialize(body)),
-            Headers = { { SetupRoutes.Header, _link } },
-        });
+    private Task<Reply> CallAsync(string step, object? body = null) =>
+        _browser.SendAsync(
+            new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, $"/api/setup/{step}")
+            {
+                Content = body is null ? null : HubCaller.Json(JsonSerializer.Serialize(body)),
+                Headers = { { SetupRoutes.Header, _link } },
+            }
+        );
 
     private async Task<string> WarningAsync(RosterPlan? plan = null)
     {
@@ -183,7 +246,13 @@ public sealed class SetupTests : IAsyncLifetime
     private async Task<string> AppointAsync(string who, bool replace = false)
     {
         await using var output = new StringWriter();
-        await AppointCommand.RunAsync(_hub.Storage, new AppointRequest(who, null, replace), output, _hub.Clock, CancellationToken.None);
+        await AppointCommand.RunAsync(
+            _hub.Storage,
+            new AppointRequest(who, null, replace),
+            output,
+            _hub.Clock,
+            CancellationToken.None
+        );
         return output.ToString();
     }
 }

@@ -9,9 +9,24 @@ namespace Web.Tests.Organisation;
 public sealed class PasswordPolicyTests
 {
     private static readonly Profile Member = new(
-        "m-1", "1101082019070000041", "曾小明", Category.Full, Relation.Registered, "13817294605", null, "zh-CN", "b-1", "/b-0/b-1/")
+        "m-1",
+        "1101082019070000041",
+        "曾小明",
+        Category.Full,
+        Relation.Registered,
+        "13817294605",
+        null,
+        "zh-CN",
+        "b-1",
+        "/b-0/b-1/"
+    )
     {
-        Line = [new("b-0", NodeKind.Committee, "集团党委"), new("b-2", NodeKind.GeneralBranch, "人力资源党总支"), new("b-1", NodeKind.Branch, "研发党支部")],
+        Line =
+        [
+            new("b-0", NodeKind.Committee, "集团党委"),
+            new("b-2", NodeKind.GeneralBranch, "人力资源党总支"),
+            new("b-1", NodeKind.Branch, "研发党支部"),
+        ],
     };
 
     private readonly PasswordPolicy _policy = new();
@@ -53,7 +68,8 @@ public sealed class PasswordPolicyTests
     [InlineData("hongcha-xueshan-luotuo")]
     [InlineData("我喜欢在春天去爬山")]
     [InlineData("tmgs-kqwx-82")]
-    public void Three_unrelated_words_will_do(string password) => Assert.Null(_policy.Advise(password + (password.Length < 10 ? "吧" : ""), Member));
+    public void Three_unrelated_words_will_do(string password) =>
+        Assert.Null(_policy.Advise(password + (password.Length < 10 ? "吧" : ""), Member));
 
     [Fact]
     public void The_longest_password_is_judged_in_no_time()

@@ -7,7 +7,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>The second step with an authenticator app and with recovery codes. Passkeys need a browser, and are tried there.</summary>
+/// <summary>
+/// The second step with an authenticator app and with recovery codes. Passkeys need a browser, and are tried there.
+/// </summary>
 [Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
@@ -45,7 +47,9 @@ public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
         (await FinishAsync(half, _recovery[0])).Expect(HttpStatusCode.Unauthorized, "sign-in.again");
         using var member = await HalfAsync(code);
         (await member.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
-        Assert.True((await FinishAsync(member, Code(1))).Expect(HttpStatusCode.OK).Json.GetProperty("mustChange").GetBoolean());
+        Assert.True(
+            (await FinishAsync(member, Code(1))).Expect(HttpStatusCode.OK).Json.GetProperty("mustChange").GetBoolean()
+        );
     }
 
     [Fact]
@@ -59,7 +63,10 @@ public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
         using var officer = await hub.CallAsync(Tenant.Officer);
 
         (await officer.PostAsync($"/api/members/{secretary.Id}/factors/remove")).Expect(HttpStatusCode.NotFound);
-        (await officer.PostAsync($"/api/members/{Tenant.Spare.Id}/factors/remove")).Expect(HttpStatusCode.Forbidden, "account.above");
+        (await officer.PostAsync($"/api/members/{Tenant.Spare.Id}/factors/remove")).Expect(
+            HttpStatusCode.Forbidden,
+            "account.above"
+        );
         (await officer.PostAsync($"/api/members/{_member.Id}/factors/remove")).Expect(HttpStatusCode.NoContent);
         await AccountCommand.RemoveFactorsAsync(hub.Storage, secretary.Number, TextWriter.Null, hub.Clock, default);
 
@@ -78,16 +85,25 @@ public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
         hub.Clock.Advance(AccountLimits.Fresh);
 
         (await member.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.Forbidden, "factor.confirm");
-        (await member.PostAsync("/api/me/factors/confirm", """{"password":"not the one"}""")).Expect(HttpStatusCode.BadRequest, "password.wrong");
+        (await member.PostAsync("/api/me/factors/confirm", """{"password":"not the one"}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "password.wrong"
+        );
         (await member.PostAsync("/api/me/factors/drop")).Expect(HttpStatusCode.Forbidden, "factor.confirm");
-        (await member.PostAsync("/api/me/factors/confirm", $$"""{"password":"{{Person.Password}}"}""")).Expect(HttpStatusCode.NoContent);
+        (await member.PostAsync("/api/me/factors/confirm", $$"""{"password":"{{Person.Password}}"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
         (await member.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK);
     }
 
     [Fact]
     public async Task An_officer_whose_time_is_up_can_do_nothing_but_set_up_a_factor()
     {
-        await hub.Services.GetRequiredService<HubDatabase>().Execute($"insert into factor_duty (member, due_at) values ({_member.Id}, {hub.Clock.GetUtcNow().AddDays(1)})");
+        await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute(
+                $"insert into factor_duty (member, due_at) values ({_member.Id}, {hub.Clock.GetUtcNow().AddDays(1)})"
+            );
         using var officer = await hub.SignInAsync(_member);
         using var program = await officer.ProgramAsync("read");
         Assert.Contains("factorDue", (await officer.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
@@ -108,19 +124,27 @@ public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
     private async Task EnrolAsync(Person person)
     {
         using var caller = await hub.SignInAsync(person);
-        _secret = (await caller.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK).Json.GetProperty("key").GetString()!;
-        var added = (await caller.PostAsync("/api/me/factors/app", $$"""{"code":"{{Code(0)}}"}""")).Expect(HttpStatusCode.OK);
+        _secret = (await caller.PostAsync("/api/me/factors/app/offer"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("key")
+            .GetString()!;
+        var added = (await caller.PostAsync("/api/me/factors/app", $$"""{"code":"{{Code(0)}}"}""")).Expect(
+            HttpStatusCode.OK
+        );
         _recovery = [.. added.Json.GetProperty("codes").EnumerateArray().Select(static it => it.GetString()!)];
     }
 
     private async Task<HubCaller> HalfAsync(string password)
     {
         var caller = hub.Anonymous();
-        (await caller.PostAsync("/api/sign-in", $$"""{"number":"{{_member.Number}}","password":"{{password}}"}""")).Expect(HttpStatusCode.Unauthorized, "sign-in.second-step");
+        (
+            await caller.PostAsync("/api/sign-in", $$"""{"number":"{{_member.Number}}","password":"{{password}}"}""")
+        ).Expect(HttpStatusCode.Unauthorized, "sign-in.second-step");
         return caller;
     }
 
-    private static Task<Reply> FinishAsync(HubCaller caller, string code) => caller.PostAsync("/api/sign-in/second-step", $$"""{"code":"{{code}}"}""");
+    private static Task<Reply> FinishAsync(HubCaller caller, string code) =>
+        caller.PostAsync("/api/sign-in/second-step", $$"""{"code":"{{code}}"}""");
 
     private async Task<Reply> SignInAsync(string code)
     {

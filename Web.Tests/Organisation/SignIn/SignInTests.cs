@@ -6,7 +6,9 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>Signing in, out, and changing the password. Each test has a member of its own, because locks and sessions linger.</summary>
+/// <summary>
+/// Signing in, out, and changing the password. Each test has a member of its own, because locks and sessions linger.
+/// </summary>
 [Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class SignInTests(HubServer hub) : IAsyncLifetime
@@ -45,7 +47,9 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
     [Fact]
     public async Task Full_width_digits_in_groups_are_read_as_digits()
     {
-        var typed = string.Concat(_member.Number.Select(static (c, i) => (i is 6 or 12 ? " " : "") + (char)(c - '0' + '０')));
+        var typed = string.Concat(
+            _member.Number.Select(static (c, i) => (i is 6 or 12 ? " " : "") + (char)(c - '0' + '０'))
+        );
         using var caller = hub.Anonymous();
         await caller.SignInAsync(typed, Person.Password);
     }
@@ -60,13 +64,22 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
             using var caller = hub.Anonymous();
             var known = await Try(caller, _member.Number, "wrong password");
             var nobody = await Try(caller, unknown, "wrong password");
-            Assert.Equal(attempt < SignInThrottle.Free ? HttpStatusCode.Unauthorized : HttpStatusCode.TooManyRequests, known.Status);
+            Assert.Equal(
+                attempt < SignInThrottle.Free ? HttpStatusCode.Unauthorized : HttpStatusCode.TooManyRequests,
+                known.Status
+            );
             Assert.Equal((known.Status, known.Text), (nobody.Status, nobody.Text));
             Assert.Equal(Plain(known), Plain(nobody));
         }
 
         static string[] Plain(Reply reply) =>
-            [.. reply.Headers.Concat(reply.ContentHeaders).Where(static header => header.Key != "Date").Select(static header => $"{header.Key}: {string.Join(',', header.Value)}").Order()];
+            [
+                .. reply
+                    .Headers.Concat(reply.ContentHeaders)
+                    .Where(static header => header.Key != "Date")
+                    .Select(static header => $"{header.Key}: {string.Join(',', header.Value)}")
+                    .Order(),
+            ];
     }
 
     [Fact]
@@ -94,7 +107,10 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
     public async Task Only_json_is_read()
     {
         using var caller = hub.Anonymous();
-        var request = new HttpRequestMessage(HttpMethod.Post, "/api/sign-in") { Content = new StringContent("number=1") };
+        var request = new HttpRequestMessage(HttpMethod.Post, "/api/sign-in")
+        {
+            Content = new StringContent("number=1"),
+        };
         (await caller.SendAsync(request)).Expect(HttpStatusCode.UnsupportedMediaType, "request.invalid");
     }
 
@@ -141,7 +157,10 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
     {
         using var one = await hub.SignInAsync(_member);
         using var other = await hub.SignInAsync(_member);
-        var sessions = (await one.GetAsync("/api/me/sessions")).Expect(HttpStatusCode.OK).Json.EnumerateArray().ToArray();
+        var sessions = (await one.GetAsync("/api/me/sessions"))
+            .Expect(HttpStatusCode.OK)
+            .Json.EnumerateArray()
+            .ToArray();
         Assert.Equal(2, sessions.Length);
         Assert.Single(sessions, static s => s.GetProperty("current").GetBoolean());
         var id = sessions.Single(static s => !s.GetProperty("current").GetBoolean()).GetProperty("id").GetString();
@@ -170,7 +189,10 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
         (await caller.GetAsync("/api/now")).Expect(HttpStatusCode.OK);
         using var again = hub.Anonymous();
         await again.SignInAsync(Tenant.MustChange.Number, "a long new password");
-        (await Try(again, Tenant.MustChange.Number, Person.Password)).Expect(HttpStatusCode.Unauthorized, "sign-in.wrong");
+        (await Try(again, Tenant.MustChange.Number, Person.Password)).Expect(
+            HttpStatusCode.Unauthorized,
+            "sign-in.wrong"
+        );
     }
 
     [Fact]
@@ -202,10 +224,20 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
     public async Task A_weak_password_is_refused_with_words_that_say_what_would_be_better()
     {
         using var caller = await hub.SignInAsync(_member);
-        foreach (var (next, advice) in new[]
-            { ("short", "password.length"), (Person.Password, "password.same"), (_member.Number, "password.personal"), ("aaaaaaaaaaaa", "password.pattern") })
+        foreach (
+            var (next, advice) in new[]
+            {
+                ("short", "password.length"),
+                (Person.Password, "password.same"),
+                (_member.Number, "password.personal"),
+                ("aaaaaaaaaaaa", "password.pattern"),
+            }
+        )
         {
-            var reply = (await Change(caller, Person.Password, next)).Expect(HttpStatusCode.BadRequest, "password.weak");
+            var reply = (await Change(caller, Person.Password, next)).Expect(
+                HttpStatusCode.BadRequest,
+                "password.weak"
+            );
             Assert.Equal(advice, reply.Json.GetProperty("fields").GetProperty("next").GetProperty("rule").GetString());
         }
     }
@@ -221,7 +253,10 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
             (await Change(thief, "wrong", "a long new password")).Expect(HttpStatusCode.BadRequest, "password.wrong");
         }
 
-        (await Change(thief, Person.Password, "a long new password")).Expect(HttpStatusCode.TooManyRequests, "sign-in.too-many");
+        (await Change(thief, Person.Password, "a long new password")).Expect(
+            HttpStatusCode.TooManyRequests,
+            "sign-in.too-many"
+        );
         (await Change(owner, Person.Password, "a long new password")).Expect(HttpStatusCode.NoContent);
     }
 

@@ -7,7 +7,10 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>Tokens act for their owner and no further, bots post into one chat, and a calendar address shows its owner's meetings.</summary>
+/// <summary>
+/// Tokens act for their owner and no further, bots post into one chat, and a calendar address shows its owner's
+/// meetings.
+/// </summary>
 [Collection(AccountsServer.Name)]
 [Trait("Database", "Both")]
 public sealed class TokenTests(HubServer hub)
@@ -23,17 +26,29 @@ public sealed class TokenTests(HubServer hub)
         using var eager = await member.ProgramAsync("read", "post", "summon");
         using var summoner = await officer.ProgramAsync("summon");
 
-        (await reader.PostAsync($"/api/chats/{BranchChat}/messages", Said("一"))).Expect(HttpStatusCode.Forbidden, "token.scope");
+        (await reader.PostAsync($"/api/chats/{BranchChat}/messages", Said("一"))).Expect(
+            HttpStatusCode.Forbidden,
+            "token.scope"
+        );
         var said = Said("今晚七点学习");
         var seq = (await eager.PostAsync($"/api/chats/{BranchChat}/messages", said)).Expect(HttpStatusCode.OK).Text;
         Assert.Equal(seq, (await eager.PostAsync($"/api/chats/{BranchChat}/messages", said)).Text);
-        Assert.Contains("今晚七点学习", (await reader.GetAsync($"/api/chats/{BranchChat}/log")).Json.GetProperty("entries").EnumerateArray().Select(TextOf));
+        Assert.Contains(
+            "今晚七点学习",
+            (await reader.GetAsync($"/api/chats/{BranchChat}/log"))
+                .Json.GetProperty("entries")
+                .EnumerateArray()
+                .Select(TextOf)
+        );
 
         var id = TestGatherings.NewId();
         eager.Token = officer.Token;
         (await eager.PostAsync("/api/gatherings", TestGatherings.Body(id))).Expect(HttpStatusCode.Forbidden);
         (await summoner.PostAsync("/api/gatherings", TestGatherings.Body(id))).Expect(HttpStatusCode.Created);
-        (await eager.PostAsync($"/api/gatherings/{id}/messages", Said("到"))).Expect(HttpStatusCode.Conflict, GatheringRefusals.NotInside.Rule);
+        (await eager.PostAsync($"/api/gatherings/{id}/messages", Said("到"))).Expect(
+            HttpStatusCode.Conflict,
+            GatheringRefusals.NotInside.Rule
+        );
         eager.Bearer = "hub_unknown";
         (await eager.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized, "token.unknown");
     }
@@ -42,9 +57,16 @@ public sealed class TokenTests(HubServer hub)
     public async Task A_token_is_shown_once_and_lasts_a_year_at_most()
     {
         using var member = await hub.SignInAsync(await hub.AddMemberAsync());
-        (await member.PostAsync("/api/me/tokens", """{"name":"报表","scopes":["read"],"days":366}""")).Expect(HttpStatusCode.BadRequest, "token.form");
+        (await member.PostAsync("/api/me/tokens", """{"name":"报表","scopes":["read"],"days":366}""")).Expect(
+            HttpStatusCode.BadRequest,
+            "token.form"
+        );
         using var program = await member.ProgramAsync("read");
-        Assert.DoesNotContain(program.Bearer!, (await member.GetAsync("/api/me/tokens")).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            program.Bearer!,
+            (await member.GetAsync("/api/me/tokens")).Text,
+            StringComparison.Ordinal
+        );
 
         hub.Clock.Advance(TimeSpan.FromDays(ApiTokens.DaysMost - 1));
         (await program.GetAsync("/api/me")).Expect(HttpStatusCode.OK);
@@ -67,7 +89,9 @@ public sealed class TokenTests(HubServer hub)
 
         using var second = await member.ProgramAsync("read");
         var listed = (await security.GetAsync("/api/admin/tokens")).Json.EnumerateArray().ToList();
-        Assert.All(listed, static it => Assert.Equal(("", false), (it.GetProperty("name").GetString(), it.TryGetProperty("member", out _))));
+        Assert.All(listed, static it =>
+            Assert.Equal(("", false), (it.GetProperty("name").GetString(), it.TryGetProperty("member", out _)))
+        );
         (await security.DeleteAsync($"/api/admin/tokens/{await OnlyAsync()}")).Expect(HttpStatusCode.NoContent);
         (await second.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
 
@@ -76,10 +100,16 @@ public sealed class TokenTests(HubServer hub)
         (await third.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
         await security.PostAsync("/api/admin/accounts", $$"""{"number":"{{person.Number}}","step":"unlock"}""");
         (await third.GetAsync("/api/me")).Expect(HttpStatusCode.OK);
-        (await other.PostAsync($"/api/members/{person.Id}/code", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.OK);
+        (await other.PostAsync($"/api/members/{person.Id}/code", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(
+            HttpStatusCode.OK
+        );
         (await third.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
 
-        async Task<string> OnlyAsync() => Assert.Single((await member.GetAsync("/api/me/tokens")).Json.GetProperty("tokens").EnumerateArray()).GetProperty("id").GetString()!;
+        async Task<string> OnlyAsync() =>
+            Assert
+                .Single((await member.GetAsync("/api/me/tokens")).Json.GetProperty("tokens").EnumerateArray())
+                .GetProperty("id")
+                .GetString()!;
     }
 
     [Fact]
@@ -89,20 +119,36 @@ public sealed class TokenTests(HubServer hub)
         using var member = await hub.CallAsync(Tenant.Member);
         var form = $$"""{"name":"值班表","scopes":["post"],"days":30,"node":"{{Tenant.Branch}}"}""";
         (await member.PostAsync("/api/me/tokens", form)).Expect(HttpStatusCode.Forbidden, "token.bot");
-        (await officer.PostAsync("/api/me/tokens", form.Replace("post", "read", StringComparison.Ordinal))).Expect(HttpStatusCode.Forbidden, "token.bot");
+        (await officer.PostAsync("/api/me/tokens", form.Replace("post", "read", StringComparison.Ordinal))).Expect(
+            HttpStatusCode.Forbidden,
+            "token.bot"
+        );
         var before = await PeopleAsync();
         using var bot = hub.Anonymous();
-        bot.Bearer = (await officer.PostAsync("/api/me/tokens", form)).Expect(HttpStatusCode.OK).Json.GetProperty("secret").GetString();
+        bot.Bearer = (await officer.PostAsync("/api/me/tokens", form))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("secret")
+            .GetString();
 
-        var seq = (await bot.PostAsync($"/api/chats/{BranchChat}/messages", Said("明天甲班"))).Expect(HttpStatusCode.OK).Json.GetProperty("seq").GetInt64();
+        var seq = (await bot.PostAsync($"/api/chats/{BranchChat}/messages", Said("明天甲班")))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("seq")
+            .GetInt64();
 
-        var entry = (await member.GetAsync($"/api/chats/{BranchChat}/log?after={seq - 1}")).Json.GetProperty("entries")[0];
+        var entry = (await member.GetAsync($"/api/chats/{BranchChat}/log?after={seq - 1}")).Json.GetProperty("entries")[
+            0
+        ];
         Assert.Equal(("值班表（机器人）", "明天甲班"), (entry.GetProperty("name").GetString(), TextOf(entry)));
         Assert.Equal(before, await PeopleAsync());
         (await bot.GetAsync($"/api/chats/{BranchChat}/log")).Expect(HttpStatusCode.Forbidden, "token.scope");
-        (await bot.PostAsync($"/api/chats/{Chat.IdOf(Tenant.Elsewhere)}/messages", Said("二"))).Expect(HttpStatusCode.NotFound);
+        (await bot.PostAsync($"/api/chats/{Chat.IdOf(Tenant.Elsewhere)}/messages", Said("二"))).Expect(
+            HttpStatusCode.NotFound
+        );
         var (leader, chat) = (await hub.ActorAsync(Tenant.Officer), hub.GrainFactory.GetGrain<IChatGrain>(BranchChat));
-        var answers = await chat.Submit("test", [new Post(leader, Moves.Request(), "收到", seq, null), new Hide(leader, seq, "排错了")]);
+        var answers = await chat.Submit(
+            "test",
+            [new Post(leader, Moves.Request(), "收到", seq, null), new Hide(leader, seq, "排错了")]
+        );
         Assert.All(answers, static it => Assert.Null(it.Refusal));
 
         // Whoever stole the officer's account may have made it.
@@ -112,7 +158,11 @@ public sealed class TokenTests(HubServer hub)
         await security.PostAsync("/api/admin/accounts", $$"""{"number":"{{Tenant.Officer.Number}}","step":"unlock"}""");
         locked.Expect(HttpStatusCode.Unauthorized, "token.unknown");
 
-        async Task<long> PeopleAsync() => (await member.GetAsync("/api/chats")).Json.GetProperty("chats").EnumerateArray().Sum(static it => it.GetProperty("people").GetInt64());
+        async Task<long> PeopleAsync() =>
+            (await member.GetAsync("/api/chats"))
+                .Json.GetProperty("chats")
+                .EnumerateArray()
+                .Sum(static it => it.GetProperty("people").GetInt64());
     }
 
     [Fact]
@@ -134,10 +184,15 @@ public sealed class TokenTests(HubServer hub)
         (await member.DeleteAsync("/api/me/calendar")).Expect(HttpStatusCode.NoContent);
         (await app.GetAsync(renewed)).Expect(HttpStatusCode.NotFound);
 
-        static async Task<string> RenewAsync(HubCaller caller) => (await caller.PostAsync("/api/me/calendar")).Expect(HttpStatusCode.OK).Json.GetProperty("secret").GetString()!;
+        static async Task<string> RenewAsync(HubCaller caller) =>
+            (await caller.PostAsync("/api/me/calendar"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("secret")
+                .GetString()!;
     }
 
-    private static string? TextOf(JsonElement entry) => entry.TryGetProperty("text", out var text) ? text.GetString() : null;
+    private static string? TextOf(JsonElement entry) =>
+        entry.TryGetProperty("text", out var text) ? text.GetString() : null;
 
     private static string Said(string text) => $$"""{"clientId":"{{Guid.NewGuid():N}}","text":"{{text}}"}""";
 }

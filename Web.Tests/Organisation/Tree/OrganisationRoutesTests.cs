@@ -20,10 +20,19 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
         Assert.Equal(first.Text, again.Text);
         Assert.Equal(to, first.Json.GetProperty("id").GetString());
         (await officer.GetAsync($"/api/org/nodes/{from}")).Expect(HttpStatusCode.NotFound, "request.not-found");
-        (await officer.PostAsync($"/api/org/nodes/{from}/merge", body.Replace(to, Tenant.Branch, StringComparison.Ordinal)))
-            .Expect(HttpStatusCode.Conflict, "request.conflict");
-        var history = (await officer.GetAsync($"/api/org/nodes/{to}/history")).Expect(HttpStatusCode.OK).Json.GetProperty("changes");
-        Assert.Equal(["merged", "founded"], history.EnumerateArray().Select(static c => c.GetProperty("cause").GetString()));
+        (
+            await officer.PostAsync(
+                $"/api/org/nodes/{from}/merge",
+                body.Replace(to, Tenant.Branch, StringComparison.Ordinal)
+            )
+        ).Expect(HttpStatusCode.Conflict, "request.conflict");
+        var history = (await officer.GetAsync($"/api/org/nodes/{to}/history"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("changes");
+        Assert.Equal(
+            ["merged", "founded"],
+            history.EnumerateArray().Select(static c => c.GetProperty("cause").GetString())
+        );
         Assert.Equal("并入甲党支部", history[0].GetProperty("name").GetString());
     }
 
@@ -36,7 +45,10 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
         Assert.Equal([Tenant.Branch], await IdsAsync(officer, "/api/org/tree"));
         Assert.Equal([Tenant.Branch], await IdsAsync(above, $"/api/org/tree?parent={Tenant.Root}&q=onerror"));
         Assert.Empty(await IdsAsync(above, $"/api/org/tree?parent={Tenant.Root}&q=%25"));
-        (await above.GetAsync($"/api/org/tree?parent={Tenant.Root}&line=other")).Expect(HttpStatusCode.BadRequest, "request.invalid");
+        (await above.GetAsync($"/api/org/tree?parent={Tenant.Root}&line=other")).Expect(
+            HttpStatusCode.BadRequest,
+            "request.invalid"
+        );
         using var member = await hub.SignInAsync(Tenant.Member);
         (await member.GetAsync("/api/org/tree")).Expect(HttpStatusCode.Forbidden, "right.officer-only");
         (await member.GetAsync("/api/enterprises")).Expect(HttpStatusCode.Forbidden, "right.officer-only");
@@ -47,15 +59,28 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var today = DateOnly.FromDateTime(hub.Clock.GetUtcNow().UtcDateTime.AddHours(8));
-        var roster = (await officer.GetAsync($"/api/org/nodes/{Tenant.Branch}/roster?day={today:yyyy-MM-dd}")).Expect(HttpStatusCode.OK);
-        Assert.Contains(roster.Json.GetProperty("members").EnumerateArray(), static m => m.GetProperty("member").GetString() == Tenant.Member.Id);
+        var roster = (await officer.GetAsync($"/api/org/nodes/{Tenant.Branch}/roster?day={today:yyyy-MM-dd}")).Expect(
+            HttpStatusCode.OK
+        );
+        Assert.Contains(roster.Json.GetProperty("members").EnumerateArray(), static m =>
+            m.GetProperty("member").GetString() == Tenant.Member.Id
+        );
         Assert.DoesNotContain(Tenant.Member.Number, roster.Text, StringComparison.Ordinal);
-        var place = (await officer.GetAsync($"/api/org/members/{Tenant.Member.Id}/place?day={today:yyyy-MM-dd}")).Expect(HttpStatusCode.OK);
-        Assert.Equal([Tenant.Root, Tenant.Branch], place.Json.GetProperty("line").EnumerateArray().Select(static s => s.GetProperty("id").GetString()));
+        var place = (
+            await officer.GetAsync($"/api/org/members/{Tenant.Member.Id}/place?day={today:yyyy-MM-dd}")
+        ).Expect(HttpStatusCode.OK);
+        Assert.Equal(
+            [Tenant.Root, Tenant.Branch],
+            place.Json.GetProperty("line").EnumerateArray().Select(static s => s.GetProperty("id").GetString())
+        );
         var looks = await Audit.OfAsync(hub, Tenant.Branch);
         Assert.Contains((Tenant.Officer.Id, "node.past-roster"), looks);
-        (await officer.GetAsync($"/api/org/nodes/{Tenant.Branch}/roster?day={today.AddDays(1):yyyy-MM-dd}")).Expect(HttpStatusCode.BadRequest);
-        (await officer.GetAsync($"/api/org/nodes/{Tenant.Elsewhere}/roster?day={today:yyyy-MM-dd}")).Expect(HttpStatusCode.NotFound);
+        (await officer.GetAsync($"/api/org/nodes/{Tenant.Branch}/roster?day={today.AddDays(1):yyyy-MM-dd}")).Expect(
+            HttpStatusCode.BadRequest
+        );
+        (await officer.GetAsync($"/api/org/nodes/{Tenant.Elsewhere}/roster?day={today:yyyy-MM-dd}")).Expect(
+            HttpStatusCode.NotFound
+        );
     }
 
     [Fact]
@@ -63,9 +88,19 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
     {
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var id = $"e-{Interlocked.Increment(ref _requests) + 900_000:D22}";
-        (await officer.PostAsync("/api/enterprises", $$"""{"requestId":"{{Request()}}","id":"{{id}}","name":"保密企业","staff":5,"node":"{{Tenant.Branch}}"}""")).Expect(HttpStatusCode.OK);
-        var declared = $$"""{"requestId":"{{Request()}}","name":"{{Tenant.Member.Name}}","number":"{{Tenant.Member.Number}}","category":"full"}""";
-        Assert.DoesNotContain(Tenant.Member.Number, (await officer.PostAsync($"/api/enterprises/{id}/declare", declared)).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+        (
+            await officer.PostAsync(
+                "/api/enterprises",
+                $$"""{"requestId":"{{Request()}}","id":"{{id}}","name":"保密企业","staff":5,"node":"{{Tenant.Branch}}"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
+        var declared =
+            $$"""{"requestId":"{{Request()}}","name":"{{Tenant.Member.Name}}","number":"{{Tenant.Member.Number}}","category":"full"}""";
+        Assert.DoesNotContain(
+            Tenant.Member.Number,
+            (await officer.PostAsync($"/api/enterprises/{id}/declare", declared)).Expect(HttpStatusCode.OK).Text,
+            StringComparison.Ordinal
+        );
         var page = (await officer.GetAsync($"/api/enterprises/{id}")).Expect(HttpStatusCode.OK);
         Assert.DoesNotContain(Tenant.Member.Number, page.Text, StringComparison.Ordinal);
         Assert.True(page.Json.GetProperty("declared")[0].GetProperty("here").GetBoolean());
@@ -74,11 +109,24 @@ public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubSe
     }
 
     private static async Task<string[]> IdsAsync(HubCaller caller, string path) =>
-        [.. (await caller.GetAsync(path)).Expect(HttpStatusCode.OK).Json.GetProperty("nodes").EnumerateArray().Select(static n => n.GetProperty("id").GetString()!)];
+        [
+            .. (await caller.GetAsync(path))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("nodes")
+                .EnumerateArray()
+                .Select(static n => n.GetProperty("id").GetString()!),
+        ];
 
     private static async Task<string> FoundAsync(HubCaller caller, string name) =>
-        (await caller.PostAsync("/api/org/nodes", $$"""{"requestId":"{{Request()}}","kind":"branch","name":"{{name}}","parent":"{{Tenant.Root}}"}"""))
-            .Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString()!;
+        (
+            await caller.PostAsync(
+                "/api/org/nodes",
+                $$"""{"requestId":"{{Request()}}","kind":"branch","name":"{{name}}","parent":"{{Tenant.Root}}"}"""
+            )
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("id")
+            .GetString()!;
 
     private static string Request() => $"r-{Interlocked.Increment(ref _requests)}";
 }

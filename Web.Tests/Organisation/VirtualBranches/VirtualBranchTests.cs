@@ -15,9 +15,14 @@ public sealed class VirtualBranchTests(HubServer hub)
         var id = await hub.FoundAsync();
         using var stranger = hub.Anonymous();
         var reply = (await stranger.GetAsync("/api/register?q=%E9%AA%91%E6%89%8B")).Expect(HttpStatusCode.OK);
-        var line = reply.Json.GetProperty("branches").EnumerateArray().First(l => l.GetProperty("id").GetString() == id);
+        var line = reply
+            .Json.GetProperty("branches")
+            .EnumerateArray()
+            .First(l => l.GetProperty("id").GetString() == id);
         Assert.Equal(
-            ["county", "foundedAt", "id", "name", "size", "topic"], line.EnumerateObject().Select(static p => p.Name).Order(StringComparer.Ordinal));
+            ["county", "foundedAt", "id", "name", "size", "topic"],
+            line.EnumerateObject().Select(static p => p.Name).Order(StringComparer.Ordinal)
+        );
         Assert.Equal("1-9", line.GetProperty("size").GetString());
         Assert.DoesNotContain(Tenant.NonRegistered.Name, reply.Text, StringComparison.Ordinal);
         (await stranger.GetAsync($"/api/virtual-branches/{id}")).Expect(HttpStatusCode.Unauthorized);
@@ -29,7 +34,11 @@ public sealed class VirtualBranchTests(HubServer hub)
         var id = await hub.FoundAsync();
         using var stranger = await hub.SignInAsync(Tenant.OffRoster);
         var view = (await stranger.GetAsync($"/api/virtual-branches/{id}")).Expect(HttpStatusCode.OK).Json;
-        Assert.False(view.TryGetProperty("members", out _) || view.TryGetProperty("leader", out _) || view.TryGetProperty("seenAt", out _));
+        Assert.False(
+            view.TryGetProperty("members", out _)
+                || view.TryGetProperty("leader", out _)
+                || view.TryGetProperty("seenAt", out _)
+        );
         Assert.False(view.GetProperty("mine").GetProperty("member").GetBoolean());
         (await stranger.GetAsync($"/api/nodes/{id}")).Expect(HttpStatusCode.NotFound);
         using var member = await hub.SignInAsync(Tenant.Member);
@@ -47,8 +56,14 @@ public sealed class VirtualBranchTests(HubServer hub)
         await hub.FoundAsync();
         using var secretary = await hub.SignInAsync(Tenant.NonRegistered);
         (await secretary.GetAsync("/api/operate")).Expect(HttpStatusCode.Forbidden);
-        (await secretary.GetAsync("/api/virtual-branches/supervised?queue=true")).Expect(HttpStatusCode.Forbidden, "right.officer-only");
-        (await secretary.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId()))).Expect(HttpStatusCode.Forbidden, "right.officer-only");
+        (await secretary.GetAsync("/api/virtual-branches/supervised?queue=true")).Expect(
+            HttpStatusCode.Forbidden,
+            "right.officer-only"
+        );
+        (await secretary.PostAsync("/api/gatherings", TestGatherings.Body(TestGatherings.NewId()))).Expect(
+            HttpStatusCode.Forbidden,
+            "right.officer-only"
+        );
         (await secretary.GetAsync($"/api/nodes/{Tenant.Elsewhere}")).Expect(HttpStatusCode.NotFound);
     }
 
@@ -57,13 +72,24 @@ public sealed class VirtualBranchTests(HubServer hub)
     {
         var id = await hub.FoundAsync();
         using var secretary = await hub.SignInAsync(Tenant.NonRegistered);
-        var requests = (await secretary.GetAsync($"/api/virtual-branches/{id}/requests")).Expect(HttpStatusCode.OK).Json.GetProperty("requests");
+        var requests = (await secretary.GetAsync($"/api/virtual-branches/{id}/requests"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("requests");
         Assert.Equal(Tenant.Spare.Id, requests[0].GetProperty("member").GetString());
         Assert.DoesNotContain(Tenant.Spare.Number, requests.GetRawText(), StringComparison.Ordinal);
-        var roster = (await secretary.GetAsync($"/api/virtual-branches/{id}/members")).Expect(HttpStatusCode.OK).Json.GetProperty("members");
+        var roster = (await secretary.GetAsync($"/api/virtual-branches/{id}/members"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("members");
         Assert.Equal(2, roster.GetArrayLength());
-        Assert.Equal(0, (await secretary.GetAsync($"/api/virtual-branches/{id}/members?q=nobody")).Json.GetProperty("members").GetArrayLength());
-        var found = (await secretary.GetAsync($"/api/virtual-branches/{id}/members?q=member")).Json.GetProperty("members");
+        Assert.Equal(
+            0,
+            (await secretary.GetAsync($"/api/virtual-branches/{id}/members?q=nobody"))
+                .Json.GetProperty("members")
+                .GetArrayLength()
+        );
+        var found = (await secretary.GetAsync($"/api/virtual-branches/{id}/members?q=member")).Json.GetProperty(
+            "members"
+        );
         Assert.Equal(Tenant.Member.Id, Assert.Single(found.EnumerateArray()).GetProperty("member").GetString());
     }
 
@@ -77,8 +103,9 @@ public sealed class VirtualBranchTests(HubServer hub)
         using var secretary = await hub.SignInAsync(Tenant.NonRegistered);
         var brief = (await secretary.GetAsync($"/api/gatherings/{gathering}")).Expect(HttpStatusCode.OK).Json;
         Assert.True(brief.GetProperty("mine").GetProperty("expected").GetBoolean());
-        Assert.Contains(
-            (await member.GetAsync("/api/now")).Json.GetProperty("live").EnumerateArray(), g => g.GetProperty("id").GetString() == gathering);
+        Assert.Contains((await member.GetAsync("/api/now")).Json.GetProperty("live").EnumerateArray(), g =>
+            g.GetProperty("id").GetString() == gathering
+        );
         using var stranger = await hub.SignInAsync(Tenant.Officer);
         (await stranger.GetAsync($"/api/gatherings/{gathering}")).Expect(HttpStatusCode.NotFound);
     }
@@ -88,17 +115,29 @@ public sealed class VirtualBranchTests(HubServer hub)
     {
         using var founder = await hub.SignInAsync(Tenant.NonRegistered);
         var body = Virtuals.Founding("v-");
-        Assert.Equal("founded", (await founder.PostAsync("/api/virtual-branches", body)).Expect(HttpStatusCode.Created).Json.GetProperty("result").GetString());
+        Assert.Equal(
+            "founded",
+            (await founder.PostAsync("/api/virtual-branches", body))
+                .Expect(HttpStatusCode.Created)
+                .Json.GetProperty("result")
+                .GetString()
+        );
         (await founder.PostAsync("/api/virtual-branches", body)).Expect(HttpStatusCode.Created);
         (await founder.PostAsync("/api/life-groups", body)).Expect(HttpStatusCode.BadRequest, "virtual.id");
-        (await founder.PostAsync("/api/virtual-branches", Virtuals.Founding("v-").Replace("\"pledge\":1", "\"pledge\":0", StringComparison.Ordinal)))
-            .Expect(HttpStatusCode.BadRequest, "virtual.texts");
+        (
+            await founder.PostAsync(
+                "/api/virtual-branches",
+                Virtuals.Founding("v-").Replace("\"pledge\":1", "\"pledge\":0", StringComparison.Ordinal)
+            )
+        ).Expect(HttpStatusCode.BadRequest, "virtual.texts");
     }
 
     [Fact]
     public void An_address_finds_its_county_and_an_unknown_one_none()
     {
-        using var text = new StringReader("# first, last, county\n203.0.113.0,203.0.113.255,330104\n\n2001:db8::,2001:db8::ffff,b-west,x\n198.51.100.7,198.51.100.7,江干区委");
+        using var text = new StringReader(
+            "# first, last, county\n203.0.113.0,203.0.113.255,330104\n\n2001:db8::,2001:db8::ffff,b-west,x\n198.51.100.7,198.51.100.7,江干区委"
+        );
         var table = new CountyTable(text);
         Assert.Equal("330104", table.Find(IPAddress.Parse("203.0.113.9")));
         Assert.Equal("330104", table.Find(IPAddress.Parse("::ffff:203.0.113.9")));
@@ -114,12 +153,14 @@ public sealed class VirtualBranchTests(HubServer hub)
     [InlineData("203.0.113.9,203.0.113.1,330104")]
     [InlineData("nowhere,203.0.113.1,330104")]
     [InlineData("203.0.113.0,203.0.113.9,330104\n203.0.113.9,203.0.113.10,330105")]
-    public void A_wrong_table_of_addresses_says_where(string lines) => Assert.Throws<FormatException>(() => new CountyTable(new StringReader(lines)));
+    public void A_wrong_table_of_addresses_says_where(string lines) =>
+        Assert.Throws<FormatException>(() => new CountyTable(new StringReader(lines)));
 
     [Theory]
     [InlineData(1, "1-9")]
     [InlineData(10, "10-49")]
     [InlineData(199, "50-199")]
     [InlineData(50_000, "50000+")]
-    public void Strangers_are_told_a_band_of_the_size(int members, string band) => Assert.Equal(band, SizeBand.Of(members));
+    public void Strangers_are_told_a_band_of_the_size(int members, string band) =>
+        Assert.Equal(band, SizeBand.Of(members));
 }

@@ -15,7 +15,18 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
 {
     /// <summary>Columns by which a table speaks of a member.</summary>
     private static readonly string[] Speaking =
-        ["member", "author", "owner", "actor", "summoner", "signed_by", "decided_by", "excused_by", "published_by", "officer"];
+    [
+        "member",
+        "author",
+        "owner",
+        "actor",
+        "summoner",
+        "signed_by",
+        "decided_by",
+        "excused_by",
+        "published_by",
+        "officer",
+    ];
 
     /// <summary>Tables that speak of a member and are left out, with the reason.</summary>
     private static readonly Dictionary<string, string> LeftOut = new()
@@ -53,16 +64,26 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         using var officer = await hub.SignInAsync(Tenant.Officer);
         (await officer.GetAsync($"/api/gatherings/{scene.Gathering}/roster")).Expect(HttpStatusCode.OK);
         using var member = await hub.SignInAsync(Tenant.Member);
-        (await member.PostAsync(
-            "/api/me/corrections", """{"requestId":"r-1","field":"phone","wanted":"13912345678","reason":"换了号码"}""")).Expect(HttpStatusCode.OK);
+        (
+            await member.PostAsync(
+                "/api/me/corrections",
+                """{"requestId":"r-1","field":"phone","wanted":"13912345678","reason":"换了号码"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
 
-        using var zip = new ZipArchive(new MemoryStream((await member.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes));
+        using var zip = new ZipArchive(
+            new MemoryStream((await member.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes)
+        );
         using var reader = new StreamReader(zip.GetEntry("my-data.json")!.Open());
         var json = JsonDocument.Parse(await reader.ReadToEndAsync()).RootElement;
         Assert.Equal(Tenant.Member.Number, json.GetProperty("profile")[0].GetProperty("number").GetString());
         Assert.Equal("矩阵", json.GetProperty("gatherings")[0].GetProperty("topic").GetString());
-        Assert.Contains(json.GetProperty("corrections").EnumerateArray(), static one => one.GetProperty("wanted").GetString() == "13912345678");
-        Assert.Contains(json.GetProperty("looks").EnumerateArray(), static one => one.GetProperty("by").GetString() == Tenant.Officer.Name);
+        Assert.Contains(json.GetProperty("corrections").EnumerateArray(), static one =>
+            one.GetProperty("wanted").GetString() == "13912345678"
+        );
+        Assert.Contains(json.GetProperty("looks").EnumerateArray(), static one =>
+            one.GetProperty("by").GetString() == Tenant.Officer.Name
+        );
         Assert.Equal("Total", json.GetProperty("hours").EnumerateArray().Last().GetProperty("kind").GetString());
         Assert.Equal("test", json.GetProperty("sessions")[0].GetProperty("device").GetString());
         foreach (var part in Parts)
@@ -80,20 +101,33 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         await zip.GetEntry("my-data.xlsx")!.Open().CopyToAsync(book);
         book.Position = 0;
         using var sheets = TableFile.Open(book);
-        Assert.Equal([.. Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
+        Assert.Equal(
+            [.. Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"],
+            sheets.Tables.Select(static table => table.Sheet)
+        );
         Assert.Contains(Tenant.Member.Number, sheets.Tables[0].Rows.ElementAt(1).Cells);
     }
 
     [Fact]
     public async Task No_table_that_speaks_of_a_member_is_forgotten()
     {
-        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = Directory.CreateTempSubdirectory("hub-db-").FullName });
+        await using var database = await HubDatabase.OpenAsync(
+            new StorageOptions { Data = Directory.CreateTempSubdirectory("hub-db-").FullName }
+        );
         using var lease = await database.ReadAsync(CancellationToken.None);
         var tables = await lease.Connection.QueryAsync<(string Table, string Column)>(
-            "select m.name, c.name from sqlite_master m join pragma_table_info(m.name) c where m.type = 'table'");
+            "select m.name, c.name from sqlite_master m join pragma_table_info(m.name) c where m.type = 'table'"
+        );
         var covered = Parts.SelectMany(static part => part.Tables).Concat(LeftOut.Keys).ToHashSet();
 
-        Assert.Equal([], tables.Where(static pair => Speaking.Contains(pair.Column)).Select(static pair => pair.Table).Distinct().Except(covered));
+        Assert.Equal(
+            [],
+            tables
+                .Where(static pair => Speaking.Contains(pair.Column))
+                .Select(static pair => pair.Table)
+                .Distinct()
+                .Except(covered)
+        );
     }
 
     [Fact]

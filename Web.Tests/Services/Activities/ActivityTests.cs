@@ -24,14 +24,24 @@ public sealed class ActivityTests(HubServer hub)
         foreach (var step in new[] { "leave", "join" })
         {
             using var other = await hub.CallAsync(step == "join" ? person : Tenant.Member);
-            (await other.PostAsync($"/api/activities/{id}/{step}", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.NoContent);
+            (await other.PostAsync($"/api/activities/{id}/{step}", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(
+                HttpStatusCode.NoContent
+            );
             while ((await page.HearAsync("notice")).GetProperty("id").GetString() != id)
             {
                 // Notices of other tests' pages.
             }
         }
 
-        Assert.Equal(person.Name, Assert.Single((await host.GetAsync($"/api/activities/{id}/roster")).Json.GetProperty("people").EnumerateArray()).GetProperty("name").GetString());
+        Assert.Equal(
+            person.Name,
+            Assert
+                .Single(
+                    (await host.GetAsync($"/api/activities/{id}/roster")).Json.GetProperty("people").EnumerateArray()
+                )
+                .GetProperty("name")
+                .GetString()
+        );
         Assert.Contains("activity.look", (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
     }
 
@@ -42,10 +52,23 @@ public sealed class ActivityTests(HubServer hub)
         using var onlooker = await hub.CallAsync(Tenant.Officer);
         using var page = await HubSocket.OpenAsync(hub.Origin, onlooker.Token, hub.Origin);
         Assert.Equal("ok", HubSocket.OutcomeOf(await page.InvokeAsync("WatchPages", "true")));
-        var (id, now, commands) = (Moves.NewId("pj-"), hub.Clock.GetUtcNow(), hub.Services.GetRequiredService<CommandRunner>());
-        Assert.Null(await commands.Run(ProjectService.Insert(id, Tenant.Root, new ProjectPlan("驿站", "共建", "", "", 0, []), now)));
+        var (id, now, commands) = (
+            Moves.NewId("pj-"),
+            hub.Clock.GetUtcNow(),
+            hub.Services.GetRequiredService<CommandRunner>()
+        );
+        Assert.Null(
+            await commands.Run(
+                ProjectService.Insert(id, Tenant.Root, new ProjectPlan("驿站", "共建", "", "", 0, []), now)
+            )
+        );
 
-        (await unit.PostAsync($"/api/projects/{id}/claim", $$"""{"requestId":"{{Moves.Request()}}","unit":"{{Tenant.Elsewhere}}"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await unit.PostAsync(
+                $"/api/projects/{id}/claim",
+                $$"""{"requestId":"{{Moves.Request()}}","unit":"{{Tenant.Elsewhere}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
         var answered = Stopwatch.GetTimestamp();
         while ((await page.HearAsync("notice")).GetProperty("id").GetString() != id)
         {
@@ -53,6 +76,9 @@ public sealed class ActivityTests(HubServer hub)
         }
 
         Assert.InRange(Stopwatch.GetElapsedTime(answered), TimeSpan.Zero, TimeSpan.FromSeconds(1));
-        Assert.Equal("running", (await onlooker.GetAsync($"/api/projects/{id}")).Json.GetProperty("brief").GetProperty("state").GetString());
+        Assert.Equal(
+            "running",
+            (await onlooker.GetAsync($"/api/projects/{id}")).Json.GetProperty("brief").GetProperty("state").GetString()
+        );
     }
 }

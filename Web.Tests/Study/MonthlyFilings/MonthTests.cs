@@ -15,11 +15,30 @@ public sealed class MonthTests(HubServer hub)
         var line = (await member.GetAsync("/api/me/month")).Expect(HttpStatusCode.OK).Json;
         var month = line.GetProperty("month").GetString();
         Assert.Equal(
-            ["days", "columns", "items", "reflections", "articles", "lessons", "suggestions", "spoke", "expected", "attended"],
-            line.GetProperty("figures").EnumerateArray().Select(static it => it.GetProperty("figure").GetString()));
+            [
+                "days",
+                "columns",
+                "items",
+                "reflections",
+                "articles",
+                "lessons",
+                "suggestions",
+                "spoke",
+                "expected",
+                "attended",
+            ],
+            line.GetProperty("figures").EnumerateArray().Select(static it => it.GetProperty("figure").GetString())
+        );
         (await member.GetAsync("/api/me/month?month=2020-01")).Expect(HttpStatusCode.BadRequest);
-        var id = (await member.PostAsync("/api/me/corrections", $$"""{"requestId":"r-dispute","field":"figure","about":"{{month}}/days"}"""))
-            .Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
+        var id = (
+            await member.PostAsync(
+                "/api/me/corrections",
+                $$"""{"requestId":"r-dispute","field":"figure","about":"{{month}}/days"}"""
+            )
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("id")
+            .GetString();
 
         using var officer = await hub.SignInAsync(Tenant.Officer);
         var shown = (await officer.GetAsync($"/api/corrections/{id}/line")).Expect(HttpStatusCode.OK);
@@ -28,10 +47,24 @@ public sealed class MonthTests(HubServer hub)
             Assert.DoesNotContain(word, shown.Text, StringComparison.OrdinalIgnoreCase);
         }
 
-        Assert.Contains("month.look", (await member.GetAsync("/api/me/looks")).Json.GetProperty("looks").EnumerateArray().Select(static it => it.GetProperty("action").GetString()));
-        (await officer.PostAsync($"/api/corrections/{id}/decide", """{"requestId":"r-decide","apply":true,"figure":9,"answer":"那几天手机没有信号"}""")).Expect(HttpStatusCode.OK);
+        Assert.Contains(
+            "month.look",
+            (await member.GetAsync("/api/me/looks"))
+                .Json.GetProperty("looks")
+                .EnumerateArray()
+                .Select(static it => it.GetProperty("action").GetString())
+        );
+        (
+            await officer.PostAsync(
+                $"/api/corrections/{id}/decide",
+                """{"requestId":"r-decide","apply":true,"figure":9,"answer":"那几天手机没有信号"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
         Assert.Contains("disputeAnswered", (await member.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
-        Assert.Equal(9, (await member.GetAsync("/api/me/month")).Json.GetProperty("figures")[0].GetProperty("count").GetInt32());
+        Assert.Equal(
+            9,
+            (await member.GetAsync("/api/me/month")).Json.GetProperty("figures")[0].GetProperty("count").GetInt32()
+        );
 
         // Once it is settled, the line is closed again.
         (await officer.GetAsync($"/api/corrections/{id}/line")).Expect(HttpStatusCode.NotFound);

@@ -10,7 +10,8 @@ namespace Web.Tests.Study;
 [Collection(GatheringsServer.Name)]
 public sealed class ReflectionTests(HubServer hub)
 {
-    private const string Text = "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
+    private const string Text =
+        "我们站点九个人三名党员,主题党日总排不开班。上个月改成交接班前二十分钟,一人讲一条,反而都来了。";
 
     [Fact]
     public async Task Of_two_equal_reflections_through_two_web_nodes_the_first_stored_wins_and_who_has_the_item_open_is_told()
@@ -23,8 +24,14 @@ public sealed class ReflectionTests(HubServer hub)
         Assert.Equal("ok", HubSocket.OutcomeOf(await reader.InvokeAsync("WatchItem", $"\"{item}\"", "true")));
 
         var answers = await Task.WhenAll(PostAsync(here), PostAsync(there));
-        Assert.Equal(["alike", "point"], answers.Select(static answer => answer.GetProperty("worth").GetString()).Order(StringComparer.Ordinal));
-        Assert.Equal("point", answers.MinBy(static answer => answer.GetProperty("seq").GetInt64()).GetProperty("worth").GetString());
+        Assert.Equal(
+            ["alike", "point"],
+            answers.Select(static answer => answer.GetProperty("worth").GetString()).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            "point",
+            answers.MinBy(static answer => answer.GetProperty("seq").GetInt64()).GetProperty("worth").GetString()
+        );
 
         var seen = new HashSet<long>();
         while (seen.Count < 2)
@@ -36,7 +43,8 @@ public sealed class ReflectionTests(HubServer hub)
             seen.UnionWith(changed.Select(static it => it.GetProperty("seq").GetInt64()));
         }
 
-        Task<JsonElement> PostAsync(HubSocket socket) => socket.InvokeAsync("Post", $"\"{item}\"", $$"""{"clientId":"c-1","text":"{{Text}}"}""");
+        Task<JsonElement> PostAsync(HubSocket socket) =>
+            socket.InvokeAsync("Post", $"\"{item}\"", $$"""{"clientId":"c-1","text":"{{Text}}"}""");
     }
 
     [Fact]
@@ -49,7 +57,9 @@ public sealed class ReflectionTests(HubServer hub)
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var socket = await OpenAsync(hub.Origin, Tenant.Member);
         using var desk = await OpenAsync(hub.Origin, Tenant.Officer);
-        (await stranger.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(15), 15))).Expect(HttpStatusCode.NotFound);
+        (await stranger.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(15), 15))).Expect(
+            HttpStatusCode.NotFound
+        );
 
         var (first, path) = await SpeakAsync("c-1", 15, "point");
         (await reader.GetAsync(path)).Expect(HttpStatusCode.OK);
@@ -64,8 +74,14 @@ public sealed class ReflectionTests(HubServer hub)
 
         async Task<(long Seq, string Path)> SpeakAsync(string id, int seconds, string worth)
         {
-            var clip = (await member.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(seconds), seconds: 60))).Expect(HttpStatusCode.Created).Json;
-            var answer = await socket.InvokeAsync("Post", $"\"{item}\"", $$"""{"clientId":"{{id}}","clip":{{clip.GetRawText()}}}""");
+            var clip = (await member.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(seconds), seconds: 60)))
+                .Expect(HttpStatusCode.Created)
+                .Json;
+            var answer = await socket.InvokeAsync(
+                "Post",
+                $"\"{item}\"",
+                $$"""{"clientId":"{{id}}","clip":{{clip.GetRawText()}}}"""
+            );
             Assert.Equal(worth, answer.GetProperty("worth").GetString());
             return (answer.GetProperty("seq").GetInt64(), $"/api/media/{clip.GetProperty("media").GetString()}");
         }
@@ -81,7 +97,22 @@ public sealed class ReflectionTests(HubServer hub)
     {
         var (study, id) = (hub.Services.GetRequiredService<StudyService>(), $"s-{Guid.NewGuid().ToString("N")[..22]}");
         var (writer, editor) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.OfficerAbove));
-        var text = new SaveItem(0, Tenant.Branch, StudyColumn.Basics, "主题党日", "党支部应当每月开展1次主题党日。", null, null, null, false, false, null, null, null, null);
+        var text = new SaveItem(
+            0,
+            Tenant.Branch,
+            StudyColumn.Basics,
+            "主题党日",
+            "党支部应当每月开展1次主题党日。",
+            null,
+            null,
+            null,
+            false,
+            false,
+            null,
+            null,
+            null,
+            null
+        );
         Assert.Null((await study.Save(writer, id, text)).Refusal);
         Assert.Null(await study.Submit(writer, id, new StepItem($"{id}-1", 1)));
         Assert.Null(await study.Release(editor, id, new StepItem($"{id}-2", 1)));

@@ -6,7 +6,8 @@ namespace Web.Tests.Study;
 internal static class StudyFiles
 {
     /// <summary>One of those in <c>files</c>.</summary>
-    public static byte[] Read(string name) => File.ReadAllBytes(Path.Combine(Repository.Root(), "Web.Tests", "Study", "files", name));
+    public static byte[] Read(string name) =>
+        File.ReadAllBytes(Path.Combine(Repository.Root(), "Web.Tests", "Study", "files", name));
 
     public static Task<ImportedText> ImportAsync(string name) => ImportAsync(Read(name), name);
 

@@ -1,9 +1,9 @@
 using System.Net;
+using Demo.Simulate;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;
@@ -21,7 +21,10 @@ public sealed partial class StudyTests
     {
         using var officer = await hub.CallAsync(Tenant.Officer);
         var item = await PublishAsync("初稿");
-        (await officer.PostAsync($"/api/study/items/{item}/platforms", On("weibo"))).Expect(HttpStatusCode.Conflict, "study.not-open");
+        (await officer.PostAsync($"/api/study/items/{item}/platforms", On("weibo"))).Expect(
+            HttpStatusCode.Conflict,
+            "study.not-open"
+        );
         Assert.Null(await TryReleaseAsync(item, await AddPictureAsync(item), open: true));
         await PostAsync(item, "weChat", "weibo", "video");
         Assert.Equal([PostState.Published, PostState.Published, PostState.Published], await SyncAsync(item));
@@ -29,13 +32,18 @@ public sealed partial class StudyTests
 
         Assert.Null(await TryReleaseAsync(item, "更正稿", open: true));
         Assert.Equal([PostState.Published, PostState.RemoveByHand, PostState.RemoveByHand], await SyncAsync(item));
-        Assert.Equal(Platform.WeChat, Assert.Single(Shown, static it => it.Text is { Body: "更正稿", Correction: "数字有误" }).Platform);
+        Assert.Equal(
+            Platform.WeChat,
+            Assert.Single(Shown, static it => it.Text is { Body: "更正稿", Correction: "数字有误" }).Platform
+        );
 
         await WithdrawAsync(item);
         Assert.Equal([PostState.Removed, PostState.Removed, PostState.RemoveByHand], await SyncAsync(item));
         Assert.Equal(Platform.Video, Assert.Single(Shown).Platform);
         Assert.NotNull(await officer.WaitingAsync("platform"));
-        (await officer.PostAsync($"/api/study/items/{item}/platforms/removed", On("video"))).Expect(HttpStatusCode.NoContent);
+        (await officer.PostAsync($"/api/study/items/{item}/platforms/removed", On("video"))).Expect(
+            HttpStatusCode.NoContent
+        );
         Assert.Null(await officer.WaitingAsync("platform"));
     }
 
@@ -77,12 +85,21 @@ public sealed partial class StudyTests
     [Fact]
     public async Task A_post_waits_for_its_items_time_and_the_platforms_limit_and_goes_when_the_item_is_no_longer_open()
     {
-        var (first, planned) = (await PublishAsync("一篇", open: true), await PublishAsync(new string('长', 1_001), open: true, at: hub.Clock.GetUtcNow().AddHours(1)));
+        var (first, planned) = (
+            await PublishAsync("一篇", open: true),
+            await PublishAsync(new string('长', 1_001), open: true, at: hub.Clock.GetUtcNow().AddHours(1))
+        );
         await PostAsync(first, "weChat");
         await PostAsync(planned, "weChat", "weibo", "video");
         Assert.Equal([PostState.Pending, PostState.Pending, PostState.Pending], await SyncAsync(planned));
-        Assert.Equal([PostState.Pending, PostState.Published, PostState.Refused], await SyncAsync(planned, minutes: 60));
-        Assert.Equal([PostState.Published, PostState.Published, PostState.Refused], await SyncAsync(planned, minutes: 24 * 60));
+        Assert.Equal(
+            [PostState.Pending, PostState.Published, PostState.Refused],
+            await SyncAsync(planned, minutes: 60)
+        );
+        Assert.Equal(
+            [PostState.Published, PostState.Published, PostState.Refused],
+            await SyncAsync(planned, minutes: 24 * 60)
+        );
 
         Assert.Null(await TryReleaseAsync(planned, "只给本支部"));
         Assert.Equal([PostState.Removed, PostState.Removed, PostState.Refused], await SyncAsync(planned));
@@ -95,17 +112,27 @@ public sealed partial class StudyTests
     {
         _gateway ??= await Simulator.StartAsync(_simulator, 0, default);
         var settings = hub.Services.GetRequiredService<IOptions<PlatformOptions>>().Value;
-        (settings.Gateway, settings.Secret) = (new Uri(_gateway.Urls.First() + PlatformsPlayed.Path), PlatformsPlayed.Secret);
+        (settings.Gateway, settings.Secret) = (
+            new Uri(_gateway.Urls.First() + PlatformsPlayed.Path),
+            PlatformsPlayed.Secret
+        );
         using var officer = await hub.CallAsync(Tenant.Officer);
-        Assert.All(await Task.WhenAll(platforms.Select(it => officer.PostAsync($"/api/study/items/{item}/platforms", On(it)))), static it => it.Expect(HttpStatusCode.NoContent));
+        Assert.All(
+            await Task.WhenAll(platforms.Select(it => officer.PostAsync($"/api/study/items/{item}/platforms", On(it)))),
+            static it => it.Expect(HttpStatusCode.NoContent)
+        );
     }
 
-    /// <summary>Runs one round on a new instance, as after a restart. Returns the states in the order 公众号, 微博, video.</summary>
+    /// <summary>
+    /// Runs one round on a new instance, as after a restart. Returns the states in the order 公众号, 微博, video.
+    /// </summary>
     private async Task<IEnumerable<PostState>> SyncAsync(string item, int minutes = 0)
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
         await ActivatorUtilities.CreateInstance<PlatformSync>(hub.Services).Round();
-        var view = await hub.Services.GetRequiredService<PlatformPosts>().Of(await hub.ActorAsync(Tenant.Officer), item);
+        var view = await hub
+            .Services.GetRequiredService<PlatformPosts>()
+            .Of(await hub.ActorAsync(Tenant.Officer), item);
         return view!.Posts.OrderBy(static it => it.Platform).Select(static it => it.State);
     }
 }

@@ -34,15 +34,30 @@ public sealed class TextImportTests
             **按月**交纳[^1]
             [^1]: 中组发〔2008〕3号
             """,
-            text.Body);
+            text.Body
+        );
     }
 
     [Fact]
     public async Task A_Word_list_continues_after_a_paragraph_and_restarts_where_its_author_restarted_it()
     {
-        var text = await ImportAsync(Of(Item("甲", 0), Item("a", 2), Paragraph("插话"), Item("b", 2), Item("c", 2, list: 2), Item("d", 2, list: 2), Item("乙", 0, list: 3), Item("附", 0, list: 4)));
+        var text = await ImportAsync(
+            Of(
+                Item("甲", 0),
+                Item("a", 2),
+                Paragraph("插话"),
+                Item("b", 2),
+                Item("c", 2, list: 2),
+                Item("d", 2, list: 2),
+                Item("乙", 0, list: 3),
+                Item("附", 0, list: 4)
+            )
+        );
 
-        Assert.Equal(["一、甲", "1. a", "插话", "2. b", "1. c", "2. d", "二、乙", "一、附"], text.Body.Split('\n', StringSplitOptions.TrimEntries));
+        Assert.Equal(
+            ["一、甲", "1. a", "插话", "2. b", "1. c", "2. d", "二、乙", "一、附"],
+            text.Body.Split('\n', StringSplitOptions.TrimEntries)
+        );
     }
 
     [Theory]
@@ -53,22 +68,35 @@ public sealed class TextImportTests
     [InlineData(3, "decimalEnclosedCircleChinese", "③")]
     [InlineData(14, "lowerRoman", "xiv")]
     [InlineData(int.MaxValue, "upperLetter", "2147483647")]
-    public void List_numbers_are_spelled_out(int number, string format, string expected) => Assert.Equal(expected, ListNumbers.Format(number, format));
+    public void List_numbers_are_spelled_out(int number, string format, string expected) =>
+        Assert.Equal(expected, ListNumbers.Format(number, format));
 
     [Fact]
     public async Task What_a_Word_file_hides_is_dropped_and_listed()
     {
-        var text = await ImportAsync(Of(
-            """<w:p><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr><w:rPr><w:del/></w:rPr></w:pPr><w:del><w:r><w:delText>删</w:delText></w:r></w:del></w:p>""",
-            Item("留", 0),
-            """<w:p><w:ins><w:r><w:rPr><w:color w:val="FF0000"/></w:rPr><w:t>增</w:t><w:commentReference w:id="0"/></w:r></w:ins><w:r><w:rPr><w:vanish/></w:rPr><w:t>藏</w:t></w:r></w:p>""",
-            $"<w:p><w:r><w:pict><w:txbxContent>{Paragraph("框")}</w:txbxContent></w:pict></w:r></w:p>",
-            Picture.Replace("\"picture\"", "\"outside\"", StringComparison.Ordinal)));
+        var text = await ImportAsync(
+            Of(
+                """<w:p><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr><w:rPr><w:del/></w:rPr></w:pPr><w:del><w:r><w:delText>删</w:delText></w:r></w:del></w:p>""",
+                Item("留", 0),
+                """<w:p><w:ins><w:r><w:rPr><w:color w:val="FF0000"/></w:rPr><w:t>增</w:t><w:commentReference w:id="0"/></w:r></w:ins><w:r><w:rPr><w:vanish/></w:rPr><w:t>藏</w:t></w:r></w:p>""",
+                $"<w:p><w:r><w:pict><w:txbxContent>{Paragraph("框")}</w:txbxContent></w:pict></w:r></w:p>",
+                Picture.Replace("\"picture\"", "\"outside\"", StringComparison.Ordinal)
+            )
+        );
 
         Assert.Equal("一、留\n增", text.Body);
         Assert.Equal(
-            [Dropped.DeletedText, Dropped.HiddenText, Dropped.Comments, Dropped.AuthorData, Dropped.Styles, Dropped.Frames, Dropped.LinkedPictures],
-            text.Dropped.Select(static it => it.Kind));
+            [
+                Dropped.DeletedText,
+                Dropped.HiddenText,
+                Dropped.Comments,
+                Dropped.AuthorData,
+                Dropped.Styles,
+                Dropped.Frames,
+                Dropped.LinkedPictures,
+            ],
+            text.Dropped.Select(static it => it.Kind)
+        );
     }
 
     [Fact]
@@ -76,9 +104,12 @@ public sealed class TextImportTests
     {
         var box = $"<w:txbxContent>{Picture}{Paragraph("图 1")}</w:txbxContent>";
 
-        var text = await ImportAsync(Of(
-            $"<w:p><w:r><AlternateContent><Choice><w:drawing>{box}</w:drawing></Choice><Fallback><w:pict>{box}</w:pict></Fallback></AlternateContent></w:r></w:p>",
-            $"<w:p><w:r><w:pict>{box}{box}</w:pict></w:r></w:p>"));
+        var text = await ImportAsync(
+            Of(
+                $"<w:p><w:r><AlternateContent><Choice><w:drawing>{box}</w:drawing></Choice><Fallback><w:pict>{box}</w:pict></Fallback></AlternateContent></w:r></w:p>",
+                $"<w:p><w:r><w:pict>{box}{box}</w:pict></w:r></w:p>"
+            )
+        );
 
         Assert.Equal("![站点合影](p-1 400x200)", text.Body);
         Assert.Contains(new DroppedCount(Dropped.Frames, 2), text.Dropped);
@@ -100,13 +131,29 @@ public sealed class TextImportTests
             <p><a href="javascript:alert(1)">点我</a><a href="https://a.cn/(1)">原文</a>
             """;
 
-        var text = await ImportAsync((CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.UTF8).GetBytes(html));
+        var text = await ImportAsync(
+            (CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.UTF8).GetBytes(html)
+        );
 
         Assert.Equal("党费𠮷", text.Title);
-        Assert.Equal("# 算法\n二、工资\n  1. 税后\n  5. 固定\n三、奖金\n| 甲 | a｜b |\n|  | c d |\n\n点我[原文](https://a.cn/%281%29)", text.Body);
         Assert.Equal(
-            [Dropped.DeletedText, Dropped.Comments, Dropped.AuthorData, Dropped.Scripts, Dropped.Styles, Dropped.Frames, Dropped.LinkedPictures, Dropped.Links, Dropped.TableLayout],
-            text.Dropped.Select(static it => it.Kind));
+            "# 算法\n二、工资\n  1. 税后\n  5. 固定\n三、奖金\n| 甲 | a｜b |\n|  | c d |\n\n点我[原文](https://a.cn/%281%29)",
+            text.Body
+        );
+        Assert.Equal(
+            [
+                Dropped.DeletedText,
+                Dropped.Comments,
+                Dropped.AuthorData,
+                Dropped.Scripts,
+                Dropped.Styles,
+                Dropped.Frames,
+                Dropped.LinkedPictures,
+                Dropped.Links,
+                Dropped.TableLayout,
+            ],
+            text.Dropped.Select(static it => it.Kind)
+        );
         Assert.False(outside.Pending());
     }
 
@@ -114,10 +161,16 @@ public sealed class TextImportTests
     public async Task Markdown_keeps_its_lists_tables_pictures_and_footnotes()
     {
         var picture = Convert.ToBase64String(Noise(8, 4));
-        var text = await ImportAsync(Encoding.UTF8.GetBytes(
-            $"# 题\n一、**注意：**按月[^a]\n（一）工资\n\n3. 三\n3. 四\n   - 点\n\n> 引\n\n甲|乙\n-|-\n1|2\n\n![图](data:image/png;base64,{picture})\n\n[^a]: 注"));
+        var text = await ImportAsync(
+            Encoding.UTF8.GetBytes(
+                $"# 题\n一、**注意：**按月[^a]\n（一）工资\n\n3. 三\n3. 四\n   - 点\n\n> 引\n\n甲|乙\n-|-\n1|2\n\n![图](data:image/png;base64,{picture})\n\n[^a]: 注"
+            )
+        );
 
-        Assert.Equal("一、**注意：**按月[^1]\n（一）工资\n3. 三\n4. 四\n  ◦ 点\n> 引\n| 甲 | 乙 |\n| 1 | 2 |\n\n![图](p-1 8x4)\n[^1]: 注", text.Body);
+        Assert.Equal(
+            "一、**注意：**按月[^1]\n（一）工资\n3. 三\n4. 四\n  ◦ 点\n> 引\n| 甲 | 乙 |\n| 1 | 2 |\n\n![图](p-1 8x4)\n[^1]: 注",
+            text.Body
+        );
         Assert.Empty(text.Dropped);
     }
 
@@ -139,7 +192,12 @@ public sealed class TextImportTests
         {
             "zip bomb" => Zip([.. Enumerable.Range(0, 101).Select(n => ($"word/{n}.xml", megabyte))]),
             "cut off" => Notice()[..2_000],
-            "entity" => Zip(("word/document.xml", """<!DOCTYPE d [<!ENTITY x SYSTEM "file:///etc/hosts">]><document><body><t>&x;</t></body></document>"""u8.ToArray())),
+            "entity" => Zip(
+                (
+                    "word/document.xml",
+                    """<!DOCTYPE d [<!ENTITY x SYSTEM "file:///etc/hosts">]><document><body><t>&x;</t></body></document>"""u8.ToArray()
+                )
+            ),
             "old Word" => [0xD0, 0xCF, 0x11, 0xE0, 0, 0],
             "deep XML" => Of(Many("<w:sdt>"), Many("</w:sdt>")),
             "deep HTML" => Encoding.UTF8.GetBytes(Many("<div>")),
@@ -149,7 +207,10 @@ public sealed class TextImportTests
             _ => [],
         };
 
-        Assert.Equal($"study.import-{rule}", (await Assert.ThrowsAsync<ImportRefusedException>(() => ImportAsync(file))).Refusal.Rule);
+        Assert.Equal(
+            $"study.import-{rule}",
+            (await Assert.ThrowsAsync<ImportRefusedException>(() => ImportAsync(file))).Refusal.Rule
+        );
 
         static string Many(string text) => string.Concat(Enumerable.Repeat(text, 20_001));
     }
@@ -158,7 +219,38 @@ public sealed class TextImportTests
     public void A_photo_is_turned_upright_loses_its_metadata_and_fits_in_100_KB()
     {
         // EXIF with one entry: orientation 6, a phone held upright.
-        byte[] exif = [0xFF, 0xE1, 0, 34, .. "Exif\0\0MM"u8, 0, 42, 0, 0, 0, 8, 0, 1, 1, 0x12, 0, 3, 0, 0, 0, 1, 0, 6, 0, 0, 0, 0, 0, 0];
+        byte[] exif =
+        [
+            0xFF,
+            0xE1,
+            0,
+            34,
+            .. "Exif\0\0MM"u8,
+            0,
+            42,
+            0,
+            0,
+            0,
+            8,
+            0,
+            1,
+            1,
+            0x12,
+            0,
+            3,
+            0,
+            0,
+            0,
+            1,
+            0,
+            6,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+        ];
         var photo = Noise(1_600, 800, SKEncodedImageFormat.Jpeg);
 
         var small = SmallPicture.From([.. photo[..2], .. exif, .. photo[2..]], ProseWriter.InItem)!;
@@ -172,7 +264,11 @@ public sealed class TextImportTests
 
     [Fact]
     public async Task An_exponent_does_not_become_another_digit() =>
-        Assert.Equal("面积 10³ m²[1]", (await ImportAsync("<p>面积 10<sup>3</sup> m<sup>2</sup><sup>[1]</sup></p>"u8.ToArray())).Body);
+        Assert.Equal(
+            "面积 10³ m²[1]",
+            (await ImportAsync("<p>面积 10<sup>3</sup> m<sup>2</sup><sup>[1]</sup></p>"u8.ToArray())).Body
+        );
 
-    private static Task<ImportedText> ImportAsync(byte[] file) => TextImport.Read(file, null, default).Finish(static _ => Task.FromResult("p-1"));
+    private static Task<ImportedText> ImportAsync(byte[] file) =>
+        TextImport.Read(file, null, default).Finish(static _ => Task.FromResult("p-1"));
 }

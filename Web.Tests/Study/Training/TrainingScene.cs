@@ -7,25 +7,57 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Study;
 
-/// <summary>A running class of the branch in which the member has a certificate, and a base with a visit. All share one id.</summary>
+/// <summary>
+/// A running class of the branch in which the member has a certificate, and a base with a visit. All share one id.
+/// </summary>
 public sealed record TrainingScene(string Id, DateTimeOffset Now)
 {
     public static readonly TrainingScene None = new("tc-none", DateTimeOffset.UnixEpoch);
     private static readonly QuizQuestion[] Questions = [new("q", "对吗", ["对", "错"], 0, "见条例")];
 
-    private ClassPlan Plan => new(
-        false, "培训班", "课程", "师资", "经费", "实施", "认证", 10, false, [new(Now.ToUnixTimeMilliseconds(), Now.AddHours(3).ToUnixTimeMilliseconds())], 0, 30);
+    private ClassPlan Plan =>
+        new(
+            false,
+            "培训班",
+            "课程",
+            "师资",
+            "经费",
+            "实施",
+            "认证",
+            10,
+            false,
+            [new(Now.ToUnixTimeMilliseconds(), Now.AddHours(3).ToUnixTimeMilliseconds())],
+            0,
+            30
+        );
 
     public static async Task<TrainingScene> SetAsync(HubServer hub)
     {
         var scene = new TrainingScene($"tc-{Guid.NewGuid():N}", hub.Clock.GetUtcNow());
         var (id, now, member) = (scene.Id, scene.Now, Tenant.Member.Id);
-        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(Classes.Insert(id, Tenant.Branch, ClassState.Open, scene.Plan, Questions, null, now)
-            .Must($"insert into training_enrolment (class, member, nth, placed, at) values ({id}, {member}, 1, 1, {now})")
-            .Must($"insert into training_attempt (class, member, nth, started_at, ends_at, answers) values ({id}, {member}, 0, {now}, {now.AddMinutes(30)}, '-')")
-            .Must($"insert into training_certificate (id, class, member, issued_at, expires_at) values ({id}, {id}, {member}, {now}, {now.AddYears(3)})")
-            .Must($"insert into training_base (id, node, name, address, about, hosts) values ({id}, {Tenant.Branch}, '基地', '3 号楼', '', '周岚')")
-            .Must($"insert into training_visit (id, base, starts_at, host, places) values ({id}, {id}, {now.AddDays(1)}, '周岚', 10)")));
+        Assert.Null(
+            await hub
+                .Services.GetRequiredService<CommandRunner>()
+                .Run(
+                    Classes
+                        .Insert(id, Tenant.Branch, ClassState.Open, scene.Plan, Questions, null, now)
+                        .Must(
+                            $"insert into training_enrolment (class, member, nth, placed, at) values ({id}, {member}, 1, 1, {now})"
+                        )
+                        .Must(
+                            $"insert into training_attempt (class, member, nth, started_at, ends_at, answers) values ({id}, {member}, 0, {now}, {now.AddMinutes(30)}, '-')"
+                        )
+                        .Must(
+                            $"insert into training_certificate (id, class, member, issued_at, expires_at) values ({id}, {id}, {member}, {now}, {now.AddYears(3)})"
+                        )
+                        .Must(
+                            $"insert into training_base (id, node, name, address, about, hosts) values ({id}, {Tenant.Branch}, '基地', '3 号楼', '', '周岚')"
+                        )
+                        .Must(
+                            $"insert into training_visit (id, base, starts_at, host, places) values ({id}, {id}, {now.AddDays(1)}, '周岚', 10)"
+                        )
+                )
+        );
         return scene;
     }
 

@@ -16,28 +16,59 @@ public sealed class DutyTests(HubServer hub)
     public async Task A_signature_does_the_duty_everywhere_and_an_amended_kind_moves_it()
     {
         var person = await hub.AddSecretaryAsync();
-        await hub.Services.GetRequiredService<HubDatabase>().Execute($"update node set created_at = 0 where id = {person.Node}");
+        await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute($"update node set created_at = 0 where id = {person.Node}");
         using var secretary = await hub.CallAsync(person);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         var held = hub.Clock.Now().AddHours(-2);
-        var id = (await secretary.PostAsync($"/api/nodes/{person.Node}/late-entries", $$"""
-            {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held.ToUnixTimeMilliseconds()}},"minutes":60,"present":["{{person.Id}}"]}
-            """)).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
+        var id = (
+            await secretary.PostAsync(
+                $"/api/nodes/{person.Node}/late-entries",
+                $$"""
+                {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held.ToUnixTimeMilliseconds()}},"minutes":60,"present":["{{person.Id}}"]}
+                """
+            )
+        ).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
         Assert.Equal((DutyIds.ThemeDay, "toSign"), await Proved());
 
-        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":"","duties":["lesson"]}""")).Expect(HttpStatusCode.BadRequest, "duty.not-named");
-        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":"","duties":["themeDay"]}""")).Expect(HttpStatusCode.OK);
+        (
+            await secretary.PostAsync(
+                $"/api/gatherings/{id}/minutes",
+                """{"version":1,"remarks":"","duties":["lesson"]}"""
+            )
+        ).Expect(HttpStatusCode.BadRequest, "duty.not-named");
+        (
+            await secretary.PostAsync(
+                $"/api/gatherings/{id}/minutes",
+                """{"version":1,"remarks":"","duties":["themeDay"]}"""
+            )
+        ).Expect(HttpStatusCode.OK);
         Assert.Equal((DutyIds.ThemeDay, "done"), await Proved());
 
-        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":2,"remarks":"","reason":"是党课","type":"lesson"}""")).Expect(HttpStatusCode.OK);
+        (
+            await secretary.PostAsync(
+                $"/api/gatherings/{id}/minutes",
+                """{"version":2,"remarks":"","reason":"是党课","type":"lesson"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
         Assert.Equal((DutyIds.Lesson, "done"), await Proved());
-        Assert.Equal("lesson", (await secretary.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("type").GetString());
+        Assert.Equal(
+            "lesson",
+            (await secretary.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("type").GetString()
+        );
 
-        async Task<(string?, string?)> Proved() => Assert.Single(
-            from row in (await above.GetAsync($"/api/nodes/{person.Node}/duties?year={new HubCalendar().DateOf(held).Year}")).Json.GetProperty("rows").EnumerateArray()
-            from cell in row.GetProperty("cells").EnumerateArray()
-            where cell.TryGetProperty("proof", out var proof) && proof.GetString() == id
-            select (row.GetProperty("id").GetString(), cell.GetProperty("state").GetString()));
+        async Task<(string?, string?)> Proved() =>
+            Assert.Single(
+                from row in (
+                    await above.GetAsync($"/api/nodes/{person.Node}/duties?year={new HubCalendar().DateOf(held).Year}")
+                )
+                    .Json.GetProperty("rows")
+                    .EnumerateArray()
+                from cell in row.GetProperty("cells").EnumerateArray()
+                where cell.TryGetProperty("proof", out var proof) && proof.GetString() == id
+                select (row.GetProperty("id").GetString(), cell.GetProperty("state").GetString())
+            );
     }
 
     [Fact]
@@ -48,7 +79,11 @@ public sealed class DutyTests(HubServer hub)
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         var held = hub.Clock.Now().AddHours(-2).ToUnixTimeMilliseconds();
         (await Enter(secretary)).Expect(HttpStatusCode.OK);
-        Assert.Contains(person.Name, (await Enter(above)).Expect(HttpStatusCode.Conflict, "gathering.twice").Json.ToString(), StringComparison.Ordinal);
+        Assert.Contains(
+            person.Name,
+            (await Enter(above)).Expect(HttpStatusCode.Conflict, "gathering.twice").Json.ToString(),
+            StringComparison.Ordinal
+        );
 
         // In the last hours of a year nothing is proposed.
         var proposed = await Proposed();
@@ -57,16 +92,30 @@ public sealed class DutyTests(HubServer hub)
         (await Plan(above)).Expect(HttpStatusCode.Conflict, "gathering.twice");
         Assert.Equal(proposed + 3_600_000, await Proposed());
 
-        Task<Reply> Enter(HubCaller by) => by.PostAsync($"/api/nodes/{person.Node}/late-entries", $$"""
-            {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held}},"minutes":60,"present":["{{person.Id}}"]}
-            """);
+        Task<Reply> Enter(HubCaller by) =>
+            by.PostAsync(
+                $"/api/nodes/{person.Node}/late-entries",
+                $$"""
+                {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held}},"minutes":60,"present":["{{person.Id}}"]}
+                """
+            );
 
-        Task<Reply> Plan(HubCaller by) => by.PostAsync("/api/gatherings", $$"""
-            {"id":"{{Moves.NewId("g-")}}","node":"{{person.Node}}","subtree":true,"type":"themeDay","topic":"植树","opensAt":{{opensAt}},"minutes":60}
-            """);
+        Task<Reply> Plan(HubCaller by) =>
+            by.PostAsync(
+                "/api/gatherings",
+                $$"""
+                {"id":"{{Moves.NewId(
+                    "g-"
+                )}}","node":"{{person.Node}}","subtree":true,"type":"themeDay","topic":"植树","opensAt":{{opensAt}},"minutes":60}
+                """
+            );
 
-        async Task<long?> Proposed() => (await secretary.GetAsync($"/api/nodes/{person.Node}/duties/proposal?duty=lesson")).Expect(HttpStatusCode.OK).Json
-            .TryGetProperty("opensAt", out var at) ? at.GetInt64() : null;
+        async Task<long?> Proposed() =>
+            (await secretary.GetAsync($"/api/nodes/{person.Node}/duties/proposal?duty=lesson"))
+                .Expect(HttpStatusCode.OK)
+                .Json.TryGetProperty("opensAt", out var at)
+                ? at.GetInt64()
+                : null;
     }
 
     [Fact]
@@ -75,19 +124,31 @@ public sealed class DutyTests(HubServer hub)
         var person = await hub.AddMemberAsync();
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var elsewhere = await hub.CallAsync(Tenant.OfficerElsewhere);
-        var (database, audit) = (hub.Services.GetRequiredService<HubDatabase>(), hub.Services.GetRequiredService<AuditQueries>());
+        var (database, audit) = (
+            hub.Services.GetRequiredService<HubDatabase>(),
+            hub.Services.GetRequiredService<AuditQueries>()
+        );
         Assert.Equal("""{"name":""}""", (await officer.GetAsync($"/api/unseen/{person.Id}/name")).Text);
         // After this the branch's lines are not worked out again until something happens there.
         await hub.Services.GetRequiredService<DutyBooks>().Settle(Tenant.Branch);
-        await database.Execute($"insert into unseen (member, node, since, missed, line_at) values ({person.Id}, {Tenant.Branch}, 0, 1, 0)");
+        await database.Execute(
+            $"insert into unseen (member, node, since, missed, line_at) values ({person.Id}, {Tenant.Branch}, 0, 1, 0)"
+        );
 
         (await elsewhere.GetAsync($"/api/unseen/{person.Id}/name")).Expect(HttpStatusCode.NotFound);
         var before = await Looks();
-        Assert.Equal(person.Name, (await officer.GetAsync($"/api/unseen/{person.Id}/name")).Expect(HttpStatusCode.OK).Json.GetProperty("name").GetString());
+        Assert.Equal(
+            person.Name,
+            (await officer.GetAsync($"/api/unseen/{person.Id}/name"))
+                .Expect(HttpStatusCode.OK)
+                .Json.GetProperty("name")
+                .GetString()
+        );
         Assert.Equal(before + 1, await Looks());
         await database.Execute($"delete from unseen where member = {person.Id}");
 
-        async Task<int> Looks() => (await audit.LooksAtAsync(person.Id, null, 50, default)).Count(static it => it.Action == "unseen.look");
+        async Task<int> Looks() =>
+            (await audit.LooksAtAsync(person.Id, null, 50, default)).Count(static it => it.Action == "unseen.look");
     }
 
     [Fact]
@@ -96,15 +157,37 @@ public sealed class DutyTests(HubServer hub)
         var person = await hub.AddMemberAsync();
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var member = await hub.CallAsync(person);
-        Assert.Contains(person.Id, (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/duties/people?duty=talks")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            person.Id,
+            (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/duties/people?duty=talks")).Text,
+            StringComparison.Ordinal
+        );
         (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/unseen")).Expect(HttpStatusCode.OK);
-        (await officer.PostAsync($"/api/nodes/{Tenant.Branch}/talks", $$"""{"requestId":"{{Moves.Request()}}","member":"{{person.Id}}"}""")).Expect(HttpStatusCode.NoContent);
+        (
+            await officer.PostAsync(
+                $"/api/nodes/{Tenant.Branch}/talks",
+                $$"""{"requestId":"{{Moves.Request()}}","member":"{{person.Id}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
 
-        var talk = (await member.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray().Single(static it => it.GetProperty("kind").GetString() == "talk");
-        (await member.PostAsync($"/api/me/talks/{talk.GetProperty("id").GetString()}/deny", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.NoContent);
-        Assert.True((await member.GetAsync("/api/me/life")).Json.GetProperty("talks")[0].GetProperty("denied").GetBoolean());
+        var talk = (await member.GetAsync("/api/me/notices"))
+            .Json.GetProperty("notices")
+            .EnumerateArray()
+            .Single(static it => it.GetProperty("kind").GetString() == "talk");
+        (
+            await member.PostAsync(
+                $"/api/me/talks/{talk.GetProperty("id").GetString()}/deny",
+                $$"""{"requestId":"{{Moves.Request()}}"}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
+        Assert.True(
+            (await member.GetAsync("/api/me/life")).Json.GetProperty("talks")[0].GetProperty("denied").GetBoolean()
+        );
 
         var looks = await hub.Services.GetRequiredService<AuditQueries>().LooksAtAsync(person.Id, null, 50, default);
-        Assert.Superset(new HashSet<string> { "duty.look", "unseen.look" }, looks.Select(static it => it.Action).ToHashSet());
+        Assert.Superset(
+            new HashSet<string> { "duty.look", "unseen.look" },
+            looks.Select(static it => it.Action).ToHashSet()
+        );
     }
 }

@@ -9,7 +9,9 @@ using Web.Organisation;
 
 namespace Web.Admin;
 
-/// <summary>The audit for officers of the level above, and for members what concerns them. Reading others' is on record too.</summary>
+/// <summary>
+/// The audit for officers of the level above, and for members what concerns them. Reading others' is on record too.
+/// </summary>
 [Tags("Data")]
 public sealed class AuditRoutes : IRoutes
 {
@@ -24,21 +26,41 @@ public sealed class AuditRoutes : IRoutes
     }
 
     private static async Task<Answer<AuditPageView>> Read(
-        Acting by, IOrganisationStore organisation, AuditQueries audit, WithheldNames withheld, Looks looks, string? node = null, string? kind = null,
-        long? from = null, long? to = null, string? before = null, CancellationToken cancellation = default)
+        Acting by,
+        IOrganisationStore organisation,
+        AuditQueries audit,
+        WithheldNames withheld,
+        Looks looks,
+        string? node = null,
+        string? kind = null,
+        long? from = null,
+        long? to = null,
+        string? before = null,
+        CancellationToken cancellation = default
+    )
     {
-        string[] own = [.. DataRights.Audits(by).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])];
+        string[] own =
+        [
+            .. DataRights.Audits(by).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1]),
+        ];
         if (own.Length == 0)
         {
             return RightRefusals.DataAudit;
         }
 
-        if (kind is { Length: > KindMost } || (from is { } first && !Moments.Is(first)) || (to is { } last && !Moments.Is(last)))
+        if (
+            kind is { Length: > KindMost }
+            || (from is { } first && !Moments.Is(first))
+            || (to is { } last && !Moments.Is(last))
+        )
         {
             return Rulebook.Invalid;
         }
 
-        if (await organisation.Node(node is { Length: > 0 } ? node : own[0], cancellation) is not { } row || DataRights.AskAudit(by, row.Path) is not null)
+        if (
+            await organisation.Node(node is { Length: > 0 } ? node : own[0], cancellation) is not { } row
+            || DataRights.AskAudit(by, row.Path) is not null
+        )
         {
             return Rulebook.NotFound;
         }
@@ -56,33 +78,64 @@ public sealed class AuditRoutes : IRoutes
 
         var entries = await audit.OfSubtreeAsync(by, row.Path, kind ?? "", from, to, position, cancellation);
         var nodes = await audit.NodesAsync(own, cancellation);
-        var names = await audit.NamesAsync([.. entries.SelectMany(static e => Words(e.Detail)).Distinct()], row.Path, cancellation);
+        var names = await audit.NamesAsync(
+            [.. entries.SelectMany(static e => Words(e.Detail)).Distinct()],
+            row.Path,
+            cancellation
+        );
         // Who holds an office answers for what was done in it; anyone else is named where any list would name them.
         var people = await organisation.Actors(
-            [.. entries.SelectMany(static e => new[] { e.ActorId, e.SubjectId }).Concat(names.Select(static n => n.Id)).Where(static id => id.StartsWith("m-", StringComparison.Ordinal)).Distinct()],
-            cancellation);
+            [
+                .. entries
+                    .SelectMany(static e => new[] { e.ActorId, e.SubjectId })
+                    .Concat(names.Select(static n => n.Id))
+                    .Where(static id => id.StartsWith("m-", StringComparison.Ordinal))
+                    .Distinct(),
+            ],
+            cancellation
+        );
         var hidden = await withheld.AmongAsync(
-            by, [.. people.Values.Where(static one => one.Offices.Length == 0).Select(static one => new Subject(one.Member, one.Path))], cancellation);
+            by,
+            [
+                .. people
+                    .Values.Where(static one => one.Offices.Length == 0)
+                    .Select(static one => new Subject(one.Member, one.Path)),
+            ],
+            cancellation
+        );
         return new AuditPageView(
-            row.Id, row.Name, nodes, [.. entries.Select(entry => Told(entry, hidden))],
-            names.DistinctBy(static n => n.Id).Where(n => !hidden.Contains(n.Id)).ToDictionary(static n => n.Id, static n => n.Name),
-            entries.Count == AuditQueries.Page ? await audit.MarkOf(by, row.Path, entries[^1], cancellation) : null);
+            row.Id,
+            row.Name,
+            nodes,
+            [.. entries.Select(entry => Told(entry, hidden))],
+            names
+                .DistinctBy(static n => n.Id)
+                .Where(n => !hidden.Contains(n.Id))
+                .ToDictionary(static n => n.Id, static n => n.Name),
+            entries.Count == AuditQueries.Page ? await audit.MarkOf(by, row.Path, entries[^1], cancellation) : null
+        );
     }
 
-    private static async Task<Answer<LooksView>> Looks(HttpContext context, AuditQueries audit, long? before = null, CancellationToken cancellation = default)
+    private static async Task<Answer<LooksView>> Looks(
+        HttpContext context,
+        AuditQueries audit,
+        long? before = null,
+        CancellationToken cancellation = default
+    )
     {
         var looks = await audit.LooksAtAsync(context.User.Member(), before, LooksMost, cancellation);
         return new LooksView(looks, looks.Count == LooksMost ? looks[^1].Id : null);
     }
 
     // Of members whom the reader may not see by name neither name nor id is told.
-    private static AuditEntry Told(AuditEntry entry, IReadOnlySet<string> hidden) => entry with
-    {
-        Actor = hidden.Contains(entry.ActorId) || IsAboutMoney(entry) ? Withheld : entry.Actor,
-        Place = IsAboutMoney(entry) ? "" : entry.Place,
-        Subject = hidden.Contains(entry.SubjectId) ? Withheld : entry.Subject,
-        Detail = string.Join(' ', entry.Detail.Split(' ').Where(word => !hidden.Contains(word))),
-    };
+    private static AuditEntry Told(AuditEntry entry, IReadOnlySet<string> hidden) =>
+        entry with
+        {
+            Actor = hidden.Contains(entry.ActorId) || IsAboutMoney(entry) ? Withheld : entry.Actor,
+            Place = IsAboutMoney(entry) ? "" : entry.Place,
+            Subject = hidden.Contains(entry.SubjectId) ? Withheld : entry.Subject,
+            Detail = string.Join(' ', entry.Detail.Split(' ').Where(word => !hidden.Contains(word))),
+        };
 
     // The books and the member's notices name the officer. The audit has other readers.
     private static bool IsAboutMoney(AuditEntry entry) => entry.Action.Split('.')[0] is "dues" or "funds";
@@ -95,7 +148,13 @@ public sealed class AuditRoutes : IRoutes
 /// <param name="Names">What the ids in the details stand for, as far as the reader may know.</param>
 /// <param name="Next">Ask with it as <c>before</c> for the next page; absent on the last.</param>
 public sealed record AuditPageView(
-    string Node, string NodeName, IReadOnlyList<AuditName> Nodes, AuditEntry[] Entries, Dictionary<string, string> Names, string? Next);
+    string Node,
+    string NodeName,
+    IReadOnlyList<AuditName> Nodes,
+    AuditEntry[] Entries,
+    Dictionary<string, string> Names,
+    string? Next
+);
 
 /// <summary>Who looked at lists with the member on them, newest first.</summary>
 public sealed record LooksView(IReadOnlyList<AuditLook> Looks, long? Next);

@@ -8,24 +8,47 @@ using Web.Core;
 
 namespace Web.Admin;
 
-/// <summary>备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.</summary>
+/// <summary>
+/// 备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.
+/// </summary>
 [Tags("Backups")]
 public sealed class BackupRoutes : IRoutes
 {
     private const int Listed = 10;
 
-    private static readonly string Version = typeof(BackupRoutes).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
+    private static readonly string Version = typeof(BackupRoutes)
+        .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
+        .InformationalVersion.Split('+')[0];
 
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet("/backups", static async (BackupQueries backups, RestoreHold hold, HubDatabase database, TimeProvider clock, CancellationToken cancellation) =>
-        {
-            var plan = await UpgradePlan.MakeAsync(database, cancellation);
-            return Answers.Ok(new BackupsView(
-                await backups.Latest(Listed, cancellation), clock.GetUtcNow() - plan.BackupAt > BackupQueries.Stale, await hold.Read(cancellation),
-                Version, database.Product, plan.Schema, plan.Program, plan.DatabaseBytes, plan.FreeBytes));
-        });
+        system.MapGet(
+            "/backups",
+            static async (
+                BackupQueries backups,
+                RestoreHold hold,
+                HubDatabase database,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) =>
+            {
+                var plan = await UpgradePlan.MakeAsync(database, cancellation);
+                return Answers.Ok(
+                    new BackupsView(
+                        await backups.Latest(Listed, cancellation),
+                        clock.GetUtcNow() - plan.BackupAt > BackupQueries.Stale,
+                        await hold.Read(cancellation),
+                        Version,
+                        database.Product,
+                        plan.Schema,
+                        plan.Program,
+                        plan.DatabaseBytes,
+                        plan.FreeBytes
+                    )
+                );
+            }
+        );
         system.MapPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
         {
             await hold.Confirm(by.Operator.Id, clock.GetUtcNow());
@@ -39,4 +62,13 @@ public sealed class BackupRoutes : IRoutes
 /// <param name="Schema">The database's version. Above <paramref name="Program"/>, an upgrade has begun and has not reached this process.</param>
 /// <param name="FreeBytes">Absent on PostgreSQL.</param>
 public sealed record BackupsView(
-    IReadOnlyList<BackupLine> Backups, bool Stale, Restored? Restored, string Version, string Database, long Schema, long Program, long DatabaseBytes, long? FreeBytes);
+    IReadOnlyList<BackupLine> Backups,
+    bool Stale,
+    Restored? Restored,
+    string Version,
+    string Database,
+    long Schema,
+    long Program,
+    long DatabaseBytes,
+    long? FreeBytes
+);

@@ -16,20 +16,33 @@ public static class MetricsRoutes
 {
     private const string Bearer = "Bearer ";
 
-    public static void MapMetrics(this IEndpointRouteBuilder endpoints) => endpoints.MapGet("/metrics", Read).AllowAnonymous();
+    public static void MapMetrics(this IEndpointRouteBuilder endpoints) =>
+        endpoints.MapGet("/metrics", Read).AllowAnonymous();
 
     /// <summary>For a silo without web, which has no sessions: with the token only.</summary>
-    public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) => endpoints.MapGet(
-        "/metrics", static (HttpContext context, WebSettings settings, MetricBoard board) => Knows(context, settings) ? Text(board) : Results.NotFound());
+    public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) =>
+        endpoints.MapGet("/metrics", static (HttpContext context, WebSettings settings, MetricBoard board) =>
+            Knows(context, settings) ? Text(board) : Results.NotFound()
+        );
 
     private static async Task<IResult> Read(
-        HttpContext context, WebSettings settings, MetricBoard board, OperatorDoor door, CancellationToken cancellation) =>
-        Knows(context, settings) || await door.AskAsync(context, cancellation) is not { } refusal ? Text(board) : Answers.Refused(refusal);
+        HttpContext context,
+        WebSettings settings,
+        MetricBoard board,
+        OperatorDoor door,
+        CancellationToken cancellation
+    ) =>
+        Knows(context, settings) || await door.AskAsync(context, cancellation) is not { } refusal
+            ? Text(board)
+            : Answers.Refused(refusal);
 
-    private static IResult Text(MetricBoard board) => Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
+    private static IResult Text(MetricBoard board) =>
+        Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
 
     private static bool Knows(HttpContext context, WebSettings settings) =>
         settings.MetricsToken is { Length: > 0 } token
         && CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()), Encoding.UTF8.GetBytes(Bearer + token));
+            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()),
+            Encoding.UTF8.GetBytes(Bearer + token)
+        );
 }

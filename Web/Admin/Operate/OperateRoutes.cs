@@ -15,6 +15,7 @@ public sealed class OperateRoutes : IRoutes
 {
     /// <summary>Everything live, wherever it was summoned.</summary>
     private const string Everything = "/";
+
     /// <summary>Samples told at a first look: the page asks for what follows the last it holds.</summary>
     private static readonly TimeSpan Reach = TimeSpan.FromMinutes(3);
 
@@ -23,15 +24,34 @@ public sealed class OperateRoutes : IRoutes
         api.MapGet("/operate", Read);
         api.MapGet("/operate/messages", Messages);
         api.MapPost("/operate/messages", static async (SetMessagePolicy asked, Acting by, MessagePolicies policies) =>
-            Answers.Done(Rights.AskOperator(by) ?? await policies.Set(by, asked)));
+            Answers.Done(Rights.AskOperator(by) ?? await policies.Set(by, asked))
+        );
     }
 
-    private static async Task<Answer<MessagesPolicyView>> Messages(Acting by, MessagePolicies policies, Alarms alarms, CancellationToken cancellation) =>
-        Rights.AskOperator(by) ?? Answers.Ok(new MessagesPolicyView(
-            await policies.Now(cancellation), await policies.Latest(cancellation), Rights.AskPolicy(by) is null, [.. await alarms.Troubles(cancellation)]));
+    private static async Task<Answer<MessagesPolicyView>> Messages(
+        Acting by,
+        MessagePolicies policies,
+        Alarms alarms,
+        CancellationToken cancellation
+    ) =>
+        Rights.AskOperator(by)
+        ?? Answers.Ok(
+            new MessagesPolicyView(
+                await policies.Now(cancellation),
+                await policies.Latest(cancellation),
+                Rights.AskPolicy(by) is null,
+                [.. await alarms.Troubles(cancellation)]
+            )
+        );
 
     private static async Task<Answer<OperateView>> Read(
-        long? after, Acting by, IGrainFactory grains, GatheringQueries gatherings, TimeProvider clock, CancellationToken cancellation)
+        long? after,
+        Acting by,
+        IGrainFactory grains,
+        GatheringQueries gatherings,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (Rights.AskOperator(by) is { } refusal)
         {
@@ -40,13 +60,26 @@ public sealed class OperateRoutes : IRoutes
 
         var now = clock.Now();
         var earliest = (now - Reach).ToUnixTimeMilliseconds();
-        var from = DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(after ?? earliest, earliest, now.ToUnixTimeMilliseconds()));
+        var from = DateTimeOffset.FromUnixTimeMilliseconds(
+            Math.Clamp(after ?? earliest, earliest, now.ToUnixTimeMilliseconds())
+        );
         var told = await grains.GetGrain<IOperationsGrain>(IOperationsGrain.Key).Read(from);
-        var live = await gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Most, cancellation: cancellation);
+        var live = await gatherings.OfSubtree(
+            Everything,
+            GatheringScope.Live,
+            count: Paging.Most,
+            cancellation: cancellation
+        );
         var carried = told.Rooms.ToLookup(static room => room.Gathering, StringComparer.Ordinal);
-        return Answers.Ok(new OperateView(
-            now.ToUnixTimeMilliseconds(),
-            [.. told.Samples.Select(NodeSampleView.Of)],
-            [.. live.Select(summary => LiveRoomView.Of(summary, [.. carried[summary.Charter.Id]])).OrderByDescending(static room => room.Connections)]));
+        return Answers.Ok(
+            new OperateView(
+                now.ToUnixTimeMilliseconds(),
+                [.. told.Samples.Select(NodeSampleView.Of)],
+                [
+                    .. live.Select(summary => LiveRoomView.Of(summary, [.. carried[summary.Charter.Id]]))
+                        .OrderByDescending(static room => room.Connections),
+                ]
+            )
+        );
     }
 }

@@ -18,8 +18,14 @@ public sealed class AdminRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) => desk.KeyAsync(context, asked)).AllowAnonymous();
-        api.MapPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) => desk.SignInAsync(context, asked)).AllowAnonymous();
+        api.MapPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
+                desk.KeyAsync(context, asked)
+            )
+            .AllowAnonymous();
+        api.MapPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) =>
+                desk.SignInAsync(context, asked)
+            )
+            .AllowAnonymous();
         var anyone = api.MapAdmin();
         anyone.MapGet("/me", static (Operating by) => Answers.Ok(by.Operator));
         anyone.MapPost("/sign-out", SignOut);
@@ -35,7 +41,14 @@ public sealed class AdminRoutes : IRoutes
     }
 
     private static async Task<Answer<OverviewView>> Overview(
-        Operating by, Alarms alarms, OperatorAccounts operators, HubDatabase database, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        Operating by,
+        Alarms alarms,
+        OperatorAccounts operators,
+        HubDatabase database,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var now = clock.Now();
         var told = await grains.GetGrain<IOperationsGrain>(IOperationsGrain.Key).Read(now - Heard);
@@ -44,13 +57,24 @@ public sealed class AdminRoutes : IRoutes
             [.. await alarms.Troubles(cancellation)],
             (await alarms.AddressesOf(by.Operator.Id, cancellation)).Count > 0,
             database.Product,
-            [.. told.Samples.GroupBy(static it => it.Node, static (node, samples) => samples.Last()).Select(static it => new NodeLoad(it.Node, it.Connections, it.Processor, it.MemoryMb))],
+            [
+                .. told
+                    .Samples.GroupBy(static it => it.Node, static (node, samples) => samples.Last())
+                    .Select(static it => new NodeLoad(it.Node, it.Connections, it.Processor, it.MemoryMb)),
+            ],
             [.. (await operators.All(cancellation)).Select(static it => it.Operator)],
-            await operators.AreSeparate(cancellation));
+            await operators.AreSeparate(cancellation)
+        );
     }
 
     private static async Task<Answer<AccountState>> Account(
-        AccountRequest asked, Operating by, AccountService accounts, AccountLocks locks, SessionEnds sessions, CancellationToken cancellation)
+        AccountRequest asked,
+        Operating by,
+        AccountService accounts,
+        AccountLocks locks,
+        SessionEnds sessions,
+        CancellationToken cancellation
+    )
     {
         if (RegistrationNumber.Parse(asked.Number, out var number) is { } malformed)
         {
@@ -71,7 +95,15 @@ public sealed class AdminRoutes : IRoutes
 /// <summary>How the hub is doing. Without troubles, all is well.</summary>
 /// <param name="Reachable">Alarms reach the caller on some channel.</param>
 /// <param name="Separate">三员分立 is on.</param>
-public sealed record OverviewView(DateTimeOffset At, Trouble[] Troubles, bool Reachable, string Database, NodeLoad[] Nodes, Operator[] Operators, bool Separate);
+public sealed record OverviewView(
+    DateTimeOffset At,
+    Trouble[] Troubles,
+    bool Reachable,
+    string Database,
+    NodeLoad[] Nodes,
+    Operator[] Operators,
+    bool Separate
+);
 
 /// <summary>A web node's last second.</summary>
 public sealed record NodeLoad(string Node, int Connections, double Processor, int MemoryMb);

@@ -12,13 +12,23 @@ namespace Web.Admin;
 /// <param name="Next">A new password. The first sign-in needs one.</param>
 public sealed record OperatorSignIn(string? Name, string? Password, string? Code = null, string? Next = null);
 
-/// <summary>Signs operators in. The answer does not tell which of the name, the password and the code was wrong.</summary>
+/// <summary>
+/// Signs operators in. The answer does not tell which of the name, the password and the code was wrong.
+/// </summary>
 public sealed class OperatorDesk(
-    OperatorAccounts accounts, OperatorSessions sessions, Passwords passwords, PasswordPolicy policy, SignInThrottle throttle, TimeProvider clock) : IFeature
+    OperatorAccounts accounts,
+    OperatorSessions sessions,
+    Passwords passwords,
+    PasswordPolicy policy,
+    SignInThrottle throttle,
+    TimeProvider clock
+) : IFeature
 {
     private const int NameMost = 100;
 
-    /// <summary>The key for the authenticator app. It is shown only to the holder of the first code, and never again after that.</summary>
+    /// <summary>
+    /// The key for the authenticator app. It is shown only to the holder of the first code, and never again after that.
+    /// </summary>
     public async Task<Answer<AuthenticatorKey>> KeyAsync(HttpContext context, OperatorSignIn asked)
     {
         var (refused, account) = await CheckAsync(context, asked, static it => it.CodeUntil is not null);
@@ -32,13 +42,19 @@ public sealed class OperatorDesk(
 
     public async Task<Answer<Operator>> SignInAsync(HttpContext context, OperatorSignIn asked)
     {
-        if (asked.Next is { } next && (next == asked.Password ? AccountRefusals.PasswordSame : policy.Advise(next, null, asked.Name ?? "")) is { } advice)
+        if (
+            asked.Next is { } next
+            && (next == asked.Password ? AccountRefusals.PasswordSame : policy.Advise(next, null, asked.Name ?? ""))
+                is { } advice
+        )
         {
             return Answers.Refused(AccountRefusals.PasswordWeak, "next", advice);
         }
 
         long? step = null;
-        var (refused, account) = await CheckAsync(context, asked, it => (step = Authenticator.StepOf(it.TotpSecret, asked.Code, clock.Now())) is not null);
+        var (refused, account) = await CheckAsync(context, asked, it =>
+            (step = Authenticator.StepOf(it.TotpSecret, asked.Code, clock.Now())) is not null
+        );
         if (account is null)
         {
             return refused!;
@@ -50,7 +66,15 @@ public sealed class OperatorDesk(
         }
 
         var token = SessionToken.Create();
-        if (await sessions.Open(account, step!.Value, asked.Next is null ? account.Hash : passwords.Hash(asked.Next), SessionToken.IdOf(token)) is { } refusal)
+        if (
+            await sessions.Open(
+                account,
+                step!.Value,
+                asked.Next is null ? account.Hash : passwords.Hash(asked.Next),
+                SessionToken.IdOf(token)
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -59,8 +83,14 @@ public sealed class OperatorDesk(
         return account.Operator;
     }
 
-    /// <param name="also">What has to hold besides the password. Failing it is slowed down like a wrong password.</param>
-    private async Task<(Refused? Refused, OperatorAccount? Account)> CheckAsync(HttpContext context, OperatorSignIn asked, Func<OperatorAccount, bool> also)
+    /// <param name="also">
+    /// What has to hold besides the password. Failing it is slowed down like a wrong password.
+    /// </param>
+    private async Task<(Refused? Refused, OperatorAccount? Account)> CheckAsync(
+        HttpContext context,
+        OperatorSignIn asked,
+        Func<OperatorAccount, bool> also
+    )
     {
         if (asked is not { Name.Length: > 0 and <= NameMost, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
         {
@@ -70,7 +100,13 @@ public sealed class OperatorDesk(
         var (address, name) = (Throttle.AddressOf(context), $"operator {asked.Name.Trim().ToLowerInvariant()}");
         var account = await accounts.Find(asked.Name, context.RequestAborted);
         using var place = throttle.Place(address);
-        if ((throttle.Count(address) ?? (place.IsAcquired ? throttle.Try(name, address, account?.Hash ?? "") : SignInThrottle.PlaceWait)) is { } wait)
+        if (
+            (
+                throttle.Count(address)
+                ?? (place.IsAcquired ? throttle.Try(name, address, account?.Hash ?? "") : SignInThrottle.PlaceWait)
+            ) is
+            { } wait
+        )
         {
             return (Answers.Refused(AccountRefusals.SignInTooMany, wait), null);
         }

@@ -8,7 +8,9 @@ using Web.Notifications;
 
 namespace Web.Admin;
 
-/// <summary>What leaves the hub, for operators: how its channels do, and the programs that are told what happens.</summary>
+/// <summary>
+/// What leaves the hub, for operators: how its channels do, and the programs that are told what happens.
+/// </summary>
 [Tags("Admin")]
 public sealed class OutsideRoutes : IRoutes
 {
@@ -16,23 +18,44 @@ public sealed class OutsideRoutes : IRoutes
     {
         // Alarms concern every duty, so every operator keeps addresses and tries them.
         var anyone = api.MapAdmin();
-        anyone.MapGet("/channels", static async (Operating by, ChannelHealth health, Alarms alarms, CancellationToken cancellation) =>
-            Answers.Ok(new ChannelsView([.. await health.Read(cancellation)], [.. await alarms.AddressesOf(by.Operator.Id, cancellation)])));
+        anyone.MapGet(
+            "/channels",
+            static async (Operating by, ChannelHealth health, Alarms alarms, CancellationToken cancellation) =>
+                Answers.Ok(
+                    new ChannelsView(
+                        [.. await health.Read(cancellation)],
+                        [.. await alarms.AddressesOf(by.Operator.Id, cancellation)]
+                    )
+                )
+        );
         anyone.MapPost("/channels/address", static async (AddressRequest asked, Operating by, Alarms alarms) =>
-            Answers.Done(await alarms.SetAddress(by, asked.Channel, asked.Address?.Trim() ?? "")));
+            Answers.Done(await alarms.SetAddress(by, asked.Channel, asked.Address?.Trim() ?? ""))
+        );
         anyone.MapPost("/channels/try", static async (TryRequest asked, Operating by, Alarms alarms) =>
-            Answers.Ok(await (asked.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, asked.Channel))));
+            Answers.Ok(await (asked.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, asked.Channel)))
+        );
         anyone.MapGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
 
         var security = api.MapAdmin(Duty.Security);
-        security.MapGet("/webhooks", static async (Webhooks webhooks, CancellationToken cancellation) => Answers.Ok(await webhooks.Read(cancellation)));
-        security.MapPost("/webhooks", static async Task<Answer<WebhookSecret>> (WebhookRequest asked, Operating by, Webhooks webhooks) =>
-        {
-            var (refusal, made) = await webhooks.Add(by.Operator.Id, asked.Url);
-            return refusal is null ? Answers.Created(made!) : refusal;
-        }).Creates();
-        security.MapPost("/webhooks/{id}/resume", static async (string id, Operating by, Webhooks webhooks) => Answers.Done(await webhooks.Resume(by.Operator.Id, id)));
-        security.MapDelete("/webhooks/{id}", static async (string id, Operating by, Webhooks webhooks) => Answers.Done(await webhooks.Remove(by.Operator.Id, id)));
+        security.MapGet("/webhooks", static async (Webhooks webhooks, CancellationToken cancellation) =>
+            Answers.Ok(await webhooks.Read(cancellation))
+        );
+        security
+            .MapPost(
+                "/webhooks",
+                static async Task<Answer<WebhookSecret>> (WebhookRequest asked, Operating by, Webhooks webhooks) =>
+                {
+                    var (refusal, made) = await webhooks.Add(by.Operator.Id, asked.Url);
+                    return refusal is null ? Answers.Created(made!) : refusal;
+                }
+            )
+            .Creates();
+        security.MapPost("/webhooks/{id}/resume", static async (string id, Operating by, Webhooks webhooks) =>
+            Answers.Done(await webhooks.Resume(by.Operator.Id, id))
+        );
+        security.MapDelete("/webhooks/{id}", static async (string id, Operating by, Webhooks webhooks) =>
+            Answers.Done(await webhooks.Remove(by.Operator.Id, id))
+        );
     }
 }
 

@@ -12,8 +12,14 @@ public sealed class SettingRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var system = api.MapAdmin(Duty.System);
-        system.MapGet("/settings", static async (SettingService settings, CancellationToken cancellation) => Answers.Ok(await settings.List(cancellation)));
-        system.MapPost("/settings", static async (SaveSettings asked, Operating by, SettingService settings) => Answers.Done(await settings.Save(by.Operator.Id, asked)));
-        system.MapPost("/settings/undo", static async (UndoSettings asked, Operating by, SettingService settings) => Answers.Done(await settings.Undo(by.Operator.Id, asked)));
+        system.MapGet("/settings", static async (SettingService settings, CancellationToken cancellation) =>
+            Answers.Ok(await settings.List(cancellation))
+        );
+        system.MapPost("/settings", static async (SaveSettings asked, Operating by, SettingService settings) =>
+            Answers.Done(await settings.Save(by.Operator.Id, asked))
+        );
+        system.MapPost("/settings/undo", static async (UndoSettings asked, Operating by, SettingService settings) =>
+            Answers.Done(await settings.Undo(by.Operator.Id, asked))
+        );
     }
 }

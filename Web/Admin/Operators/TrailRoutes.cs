@@ -15,10 +15,22 @@ public sealed class TrailRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var audit = api.MapAdmin(Duty.Audit);
-        audit.MapGet("/audit", static async (AuditTrail trail, AuditExport export, CancellationToken cancellation, long? before = null, bool operators = false) =>
-            Answers.Ok(new TrailView(await trail.Before(before, operators, cancellation), await export.Sinks(cancellation))));
+        audit.MapGet(
+            "/audit",
+            static async (
+                AuditTrail trail,
+                AuditExport export,
+                CancellationToken cancellation,
+                long? before = null,
+                bool operators = false
+            ) =>
+                Answers.Ok(
+                    new TrailView(await trail.Before(before, operators, cancellation), await export.Sinks(cancellation))
+                )
+        );
         audit.MapPost("/audit/verify", static async (HubDatabase database, CancellationToken cancellation) =>
-            Answers.Ok(await new AuditVerifier(database).RunAsync(cancellation: cancellation)));
+            Answers.Ok(await new AuditVerifier(database).RunAsync(cancellation: cancellation))
+        );
     }
 }
 

@@ -17,27 +17,67 @@ public sealed class DirectoryRoutes : IRoutes
     {
         var admin = api.MapAdmin(Duty.System);
         admin.MapGet("/directory", Read);
-        admin.MapPost("/directory/runs", static async (Operating by, DirectoryRuns runs) => Answers.Done(await runs.Ask(by.Operator.Id)));
-        admin.MapPost("/directory/runs/{id}", static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
-            Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept)));
+        admin.MapPost("/directory/runs", static async (Operating by, DirectoryRuns runs) =>
+            Answers.Done(await runs.Ask(by.Operator.Id))
+        );
+        admin.MapPost(
+            "/directory/runs/{id}",
+            static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
+                Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept))
+        );
 
         api.MapGet("/leavers", List);
-        api.MapPost("/leavers/{id}/transfer", static async (string id, BeginTransfer asked, Acting by, Leavers leavers) => Answers.Done(await leavers.Transfer(by, id, asked)));
-        api.MapPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) => Answers.Done(await leavers.Keep(by, id, asked)));
+        api.MapPost(
+            "/leavers/{id}/transfer",
+            static async (string id, BeginTransfer asked, Acting by, Leavers leavers) =>
+                Answers.Done(await leavers.Transfer(by, id, asked))
+        );
+        api.MapPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) =>
+            Answers.Done(await leavers.Keep(by, id, asked))
+        );
     }
 
     private static async Task<Answer<DirectoryView>> Read(
-        HttpRequest request, IEnumerable<IProvider> providers, Identities identities, SecondFactors factors, DirectoryRuns runs, IOptions<DirectoryOptions> directory,
-        IOptions<InboxOptions> hub)
+        HttpRequest request,
+        IEnumerable<IProvider> providers,
+        Identities identities,
+        SecondFactors factors,
+        DirectoryRuns runs,
+        IOptions<DirectoryOptions> directory,
+        IOptions<InboxOptions> hub
+    )
     {
-        var (linked, (ended, working), settings) = (await identities.Count(), await factors.CountPasskeys(request.Host.Host), directory.Value);
+        var (linked, (ended, working), settings) = (
+            await identities.Count(),
+            await factors.CountPasskeys(request.Host.Host),
+            directory.Value
+        );
         return new DirectoryView(
-            [.. providers.Where(static it => it.IsOn).OrderBy(static it => it.Provider).Select(it =>
-                new ConnectedView(it.Provider, it.Title, new Uri(hub.Value.Url, $"{it.Entrance}/back").AbsoluteUri, linked.GetValueOrDefault(it.Provider)))],
-            working, ended, settings.IsOn ? settings.Url?.GetLeftPart(UriPartial.Authority) ?? settings.File : null, $"{settings.At:HH:mm}", await runs.Latest());
+            [
+                .. providers
+                    .Where(static it => it.IsOn)
+                    .OrderBy(static it => it.Provider)
+                    .Select(it => new ConnectedView(
+                        it.Provider,
+                        it.Title,
+                        new Uri(hub.Value.Url, $"{it.Entrance}/back").AbsoluteUri,
+                        linked.GetValueOrDefault(it.Provider)
+                    )),
+            ],
+            working,
+            ended,
+            settings.IsOn ? settings.Url?.GetLeftPart(UriPartial.Authority) ?? settings.File : null,
+            $"{settings.At:HH:mm}",
+            await runs.Latest()
+        );
     }
 
-    private static async Task<Answer<IReadOnlyList<Leaver>>> List(Acting by, Leavers leavers, Looks looks, CancellationToken cancellation)
+    private static async Task<Answer<IReadOnlyList<Leaver>>> List(
+        Acting by,
+        Leavers leavers,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         var found = await leavers.Of(by, cancellation);
         foreach (var node in found.Select(static it => it.Node).Distinct())
@@ -57,7 +97,14 @@ public sealed class DirectoryRoutes : IRoutes
 /// <param name="PasskeysEnded">Those that were made for another <c>Url</c>.</param>
 /// <param name="Source">The server or the file; absent where there is neither.</param>
 /// <param name="At">The time of the nightly run.</param>
-public sealed record DirectoryView(ConnectedView[] Providers, int Passkeys, int PasskeysEnded, string? Source, string At, IReadOnlyList<DirectoryRun> Runs);
+public sealed record DirectoryView(
+    ConnectedView[] Providers,
+    int Passkeys,
+    int PasskeysEnded,
+    string? Source,
+    string At,
+    IReadOnlyList<DirectoryRun> Runs
+);
 
 /// <param name="Callback">To be registered at the provider.</param>
 /// <param name="Linked">How many members have an identity there.</param>

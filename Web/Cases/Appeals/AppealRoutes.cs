@@ -12,12 +12,27 @@ public sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/decisions", async (Acting by, AppealService appeals, CancellationToken cancellation) => Answers.Ok(await appeals.Choices(by, cancellation)));
-        api.MapPost("/appeals/preview", async (FileAppeal asked, Acting by, AppealService appeals, CancellationToken cancellation) =>
-            Answers.Either(await appeals.Preview(by, asked, cancellation)));
-        api.MapPost("/appeals", async (FileAppeal asked, Acting by, AppealService appeals) => CaseRoutes.Filed(await appeals.File(by, asked)));
-        api.MapGet("/appeals/{id}", async (string id, Acting by, AppealService appeals, CancellationToken cancellation) => Answers.Found(await appeals.Read(by, id, cancellation)));
-        api.MapPost("/appeals/{id}/extend", async (string id, AppealOrder asked, Acting by, AppealService appeals) => Answers.Done(await appeals.Extend(by, id, asked)));
-        api.MapPost("/appeals/{id}/suspend", async (string id, AppealOrder asked, Acting by, AppealService appeals) => Answers.Done(await appeals.Suspend(by, id, asked)));
+        api.MapGet("/me/decisions", async (Acting by, AppealService appeals, CancellationToken cancellation) =>
+            Answers.Ok(await appeals.Choices(by, cancellation))
+        );
+        api.MapPost(
+            "/appeals/preview",
+            async (FileAppeal asked, Acting by, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Either(await appeals.Preview(by, asked, cancellation))
+        );
+        api.MapPost("/appeals", async (FileAppeal asked, Acting by, AppealService appeals) =>
+            CaseRoutes.Filed(await appeals.File(by, asked))
+        );
+        api.MapGet(
+            "/appeals/{id}",
+            async (string id, Acting by, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Found(await appeals.Read(by, id, cancellation))
+        );
+        api.MapPost("/appeals/{id}/extend", async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
+            Answers.Done(await appeals.Extend(by, id, asked))
+        );
+        api.MapPost("/appeals/{id}/suspend", async (string id, AppealOrder asked, Acting by, AppealService appeals) =>
+            Answers.Done(await appeals.Suspend(by, id, asked))
+        );
     }
 }

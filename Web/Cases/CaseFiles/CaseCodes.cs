@@ -11,11 +11,13 @@ namespace Web.Cases;
 public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
 {
     /// <summary>For <see cref="CaseParty.Secret"/>; null where what was typed is no code.</summary>
-    public static string? SecretOf(string? typed) => Receipt.TryRead(typed, out var code) ? CaseCaller.SecretOf(code) : null;
+    public static string? SecretOf(string? typed) =>
+        Receipt.TryRead(typed, out var code) ? CaseCaller.SecretOf(code) : null;
 
     /// <param name="read">Is given the id of the case, and who comes to it.</param>
     public async Task<Answer<T>> Read<T>(HttpContext context, string? typed, Func<string, CaseCaller, Task<T?>> read)
-        where T : class => await Open(context, typed) switch
+        where T : class =>
+        await Open(context, typed) switch
         {
             (_, { } refused) => refused,
             ({ } party, _) => Answers.Found(await read(party.Id, party.By)),
@@ -23,17 +25,22 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
         };
 
     /// <inheritdoc cref="Read" />
-    public async Task<Answer> Act(HttpContext context, string? typed, Func<string, CaseCaller, Task<Refusal?>> act) => await Open(context, typed) switch
-    {
-        (_, { } refused) => refused,
-        var (party, _) => Answers.Done(party is null ? Rulebook.NotFound : await act(party.Id, party.By)),
-    };
+    public async Task<Answer> Act(HttpContext context, string? typed, Func<string, CaseCaller, Task<Refusal?>> act) =>
+        await Open(context, typed) switch
+        {
+            (_, { } refused) => refused,
+            var (party, _) => Answers.Done(party is null ? Rulebook.NotFound : await act(party.Id, party.By)),
+        };
 
     /// <summary>Whoever hands out a code has seen it, so it opens nothing in their browser.</summary>
     private async Task<(CodeHolder? Found, Refused? Refused)> Open(HttpContext context, string? typed)
     {
         var (party, wait) = await tries.Open(context, typed, code => cases.ByCode(code, context.RequestAborted));
-        return party is not null && context.User.SignedIn() is { } member && await cases.HandsOutCodes(member, party.Id, context.RequestAborted)
-            ? (null, Answers.Refused(CaseRefusals.CodeOfficer)) : (party, wait);
+        return
+            party is not null
+            && context.User.SignedIn() is { } member
+            && await cases.HandsOutCodes(member, party.Id, context.RequestAborted)
+            ? (null, Answers.Refused(CaseRefusals.CodeOfficer))
+            : (party, wait);
     }
 }

@@ -13,31 +13,70 @@ public sealed class CaseRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/me/cases", async (Acting by, CaseDesk desk, CancellationToken cancellation) =>
-            Answers.Ok(new OwnCasesView([.. (await desk.Of(by, threads: false, cancellation)).Select(CaseSummary.Of)])));
-        api.MapGet("/cases", async (Acting by, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
-            Answers.Ok(await desk.List(by, done, after, cancellation)));
+            Answers.Ok(new OwnCasesView([.. (await desk.Of(by, threads: false, cancellation)).Select(CaseSummary.Of)]))
+        );
+        api.MapGet(
+            "/cases",
+            async (Acting by, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
+                Answers.Ok(await desk.List(by, done, after, cancellation))
+        );
         api.MapGet("/cases/{id}", Read);
-        api.MapPost("/cases/{id}/steps", async (string id, TakeCaseStep asked, Acting by, CaseService cases) => Answers.Done(await cases.Take(CaseCaller.Of(by), id, asked)));
+        api.MapPost("/cases/{id}/steps", async (string id, TakeCaseStep asked, Acting by, CaseService cases) =>
+            Answers.Done(await cases.Take(CaseCaller.Of(by), id, asked))
+        );
 
         api.MapPost("/case-code", (CaseCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-            codes.Read(context, asked.Code, async (id, by) => await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null)).AllowAnonymous();
+                codes.Read(context, asked.Code, async (id, by) =>
+                    await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null
+                )
+            )
+            .AllowAnonymous();
         api.MapPost("/case-code/steps", (StepByCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
-            codes.Act(context, asked.Code, async (id, by) => asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step))).AllowAnonymous();
-        api.MapPost("/case-code/replace", (ReplaceCode asked, HttpContext context, CaseCodes codes, CaseService cases) => codes.Act(context, asked.Code, async (id, by) =>
-            CaseCodes.SecretOf(asked.Next) is { } secret ? await cases.ReplaceCode(by, id, asked.RequestId, secret) : Rulebook.Invalid)).AllowAnonymous();
+                codes.Act(context, asked.Code, async (id, by) =>
+                    asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step)
+                )
+            )
+            .AllowAnonymous();
+        api.MapPost(
+                "/case-code/replace",
+                (ReplaceCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
+                    codes.Act(context, asked.Code, async (id, by) =>
+                        CaseCodes.SecretOf(asked.Next) is { } secret
+                            ? await cases.ReplaceCode(by, id, asked.RequestId, secret)
+                            : Rulebook.Invalid
+                    )
+            )
+            .AllowAnonymous();
 
-        api.MapGet("/case-limits", async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
-            Answers.Ok(new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AskPolicy(by) is null)));
-        api.MapPost("/case-limits", async (SetCaseLimit asked, Acting by, CaseLimits limits) => Answers.Done(await limits.Set(by, asked)));
+        api.MapGet(
+            "/case-limits",
+            async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
+                Answers.Ok(
+                    new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AskPolicy(by) is null)
+                )
+        );
+        api.MapPost("/case-limits", async (SetCaseLimit asked, Acting by, CaseLimits limits) =>
+            Answers.Done(await limits.Set(by, asked))
+        );
     }
 
     /// <summary>What a route that files a case answers.</summary>
-    public static Answer<FiledCase> Filed(CommandOutcome outcome) => outcome.Refusal ?? Answers.Ok(new FiledCase(outcome.Result));
+    public static Answer<FiledCase> Filed(CommandOutcome outcome) =>
+        outcome.Refusal ?? Answers.Ok(new FiledCase(outcome.Result));
 
-    /// <summary>The desk's list has no names. They come with the case, so an officer's look at one is on record.</summary>
-    private static async Task<Answer<CaseView>> Read(string id, Acting by, CaseService cases, Looks looks, CancellationToken cancellation) =>
+    /// <summary>
+    /// The desk's list has no names. They come with the case, so an officer's look at one is on record.
+    /// </summary>
+    private static async Task<Answer<CaseView>> Read(
+        string id,
+        Acting by,
+        CaseService cases,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
         await cases.Open(CaseCaller.Of(by), id, cancellation) is not { } file ? Rulebook.NotFound
-        : file.AtDesk && await looks.NoteAsync(by.Actor.Member, CaseActions.Look, file.Row.Node, id) is { } refusal ? refusal
+        : file.AtDesk && await looks.NoteAsync(by.Actor.Member, CaseActions.Look, file.Row.Node, id) is { } refusal
+            ? refusal
         : CaseView.Of(file);
 }
 

@@ -10,11 +10,20 @@ namespace Web.Cases;
 /// </summary>
 public sealed class CodeTries(DeclarationThrottle throttle) : IFeature, IDisposable
 {
-    private static readonly MemoryCacheEntryOptions WhileOpen = new() { SlidingExpiration = TimeSpan.FromMinutes(1), Size = 1 };
+    private static readonly MemoryCacheEntryOptions WhileOpen = new()
+    {
+        SlidingExpiration = TimeSpan.FromMinutes(1),
+        Size = 1,
+    };
     private readonly MemoryCache _opened = new(new MemoryCacheOptions { SizeLimit = 10_000 });
 
     /// <summary>What the code opens, which is looked for every time. Both are null where it opens nothing.</summary>
-    public async Task<(T? Found, Refused? Wait)> Open<T>(HttpContext context, string? typed, Func<string, Task<T?>> find) where T : class
+    public async Task<(T? Found, Refused? Wait)> Open<T>(
+        HttpContext context,
+        string? typed,
+        Func<string, Task<T?>> find
+    )
+        where T : class
     {
         var (address, isCode) = (Throttle.AddressOf(context), Receipt.TryRead(typed, out var code));
         if (!_opened.TryGetValue((address, code), out _) && throttle.Count(address) is { } wait)

@@ -15,47 +15,76 @@ public sealed class BoxRoutes : IRoutes
 {
     /// <summary>Units are searched while people type.</summary>
     private const int SearchesPerTry = 4;
+
     /// <summary>A photographed page stays legible, and fits a seal of 1 MB.</summary>
     private static readonly PictureSize Evidence = new(2_000, 6_000, 1_000_000);
+
     /// <summary>Decoding takes up to 100 MB, and anybody can ask for it.</summary>
     private static readonly SemaphoreSlim Drawing = new(1, 1);
 
     public void Map(IEndpointRouteBuilder api)
     {
         var box = api.MapGroup(Unobserved.Page).AllowAnonymous().DisableRateLimiting();
-        box.MapPost("/units", static async (UnitSearch asked, DeskFinder finder) => Answers.Ok(await finder.Search(asked.Word))).AddEndpointFilter(Limited(SearchesPerTry));
+        box.MapPost("/units", static async (UnitSearch asked, DeskFinder finder) =>
+                Answers.Ok(await finder.Search(asked.Word))
+            )
+            .AddEndpointFilter(Limited(SearchesPerTry));
 
         var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
         coded.MapPost("/send", static async (FileDisclosure asked, DisclosureBox reports) =>
-            Answers.Done(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.File(receipt, asked) : Rulebook.Invalid));
+            Answers.Done(
+                Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.File(receipt, asked) : Rulebook.Invalid
+            )
+        );
         coded.MapPost("/open", static async (OpenBox asked, DisclosureBox reports) =>
-            Answers.Found(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Open(receipt) : null));
+            Answers.Found(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Open(receipt) : null)
+        );
         coded.MapPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
-            Answers.Done(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Add(receipt, asked.RequestId, asked.Text) : Rulebook.NotFound));
+            Answers.Done(
+                Receipt.TryRead(asked.Receipt, out var receipt)
+                    ? await reports.Add(receipt, asked.RequestId, asked.Text)
+                    : Rulebook.NotFound
+            )
+        );
         coded.MapPost("/picture", AddPicture);
     }
 
-    private static Func<EndpointFilterInvocationContext, EndpointFilterDelegate, ValueTask<object?>> Limited(int times) => (call, next) =>
-    {
-        var services = call.HttpContext.RequestServices;
-        var most = times * services.GetRequiredService<WebSettings>().DeclarationsPerAddress;
-        return services.GetRequiredService<BoxThrottle>().Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", most)
-            ? next(call)
-            : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
-    };
+    private static Func<EndpointFilterInvocationContext, EndpointFilterDelegate, ValueTask<object?>> Limited(
+        int times
+    ) =>
+        (call, next) =>
+        {
+            var services = call.HttpContext.RequestServices;
+            var most = times * services.GetRequiredService<WebSettings>().DeclarationsPerAddress;
+            return services
+                .GetRequiredService<BoxThrottle>()
+                .Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", most)
+                ? next(call)
+                : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
+        };
 
-    /// <summary>The body is the picture itself, so no file name comes with it. It is never written to a disk as it came.</summary>
-    private static async Task<Answer> AddPicture([FromHeader(Name = "X-Receipt")] string? code, HttpContext context, DisclosureBox reports, CancellationToken cancellation)
+    /// <summary>
+    /// The body is the picture itself, so no file name comes with it. It is never written to a disk as it came.
+    /// </summary>
+    private static async Task<Answer> AddPicture(
+        [FromHeader(Name = "X-Receipt")] string? code,
+        HttpContext context,
+        DisclosureBox reports,
+        CancellationToken cancellation
+    )
     {
         if (!Receipt.TryRead(code, out var receipt) || !await reports.Knows(receipt))
         {
             return Rulebook.NotFound;
         }
 
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = DisclosureRules.PictureBytes;
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+            DisclosureRules.PictureBytes;
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, cancellation);
-        return await Redraw(body.ToArray(), cancellation) is { } picture ? Answers.Done(await reports.AddPicture(receipt, picture.Jpeg)) : DisclosureRefusals.Picture;
+        return await Redraw(body.ToArray(), cancellation) is { } picture
+            ? Answers.Done(await reports.AddPicture(receipt, picture.Jpeg))
+            : DisclosureRefusals.Picture;
     }
 
     private static async Task<SmallPicture?> Redraw(byte[] bytes, CancellationToken cancellation)
@@ -63,7 +92,9 @@ public sealed class BoxRoutes : IRoutes
         await Drawing.WaitAsync(cancellation);
         try
         {
-            return PictureHeader.Read(bytes) is { Kind: not PictureKind.Gif } ? SmallPicture.From(bytes, Evidence) : null;
+            return PictureHeader.Read(bytes) is { Kind: not PictureKind.Gif }
+                ? SmallPicture.From(bytes, Evidence)
+                : null;
         }
         finally
         {

@@ -16,13 +16,16 @@ public sealed class SealedRoutes : IRoutes
 {
     public const string TokenHeader = "X-Unlock";
     private const int GuessesPerMinute = 10;
+
     /// <summary>Whoever has a copy of the database can guess as long as they like.</summary>
     private const int PassphraseLeast = 14;
 
     public void Map(IEndpointRouteBuilder api)
     {
         var desk = api.MapGroup("/sealed").AddEndpointFilter(InspectorsOnly);
-        desk.MapGet("/key", static async (HttpContext context, ReaderKeys keys) => Answers.Ok(new ReaderView(await keys.Has(context.User.Member()))));
+        desk.MapGet("/key", static async (HttpContext context, ReaderKeys keys) =>
+            Answers.Ok(new ReaderView(await keys.Has(context.User.Member())))
+        );
         desk.MapPost("/key", SetPassphrase).AddEndpointFilter(FewGuesses);
         desk.MapPost("/unlock", Unlock).AddEndpointFilter(FewGuesses);
         desk.MapPost("/lock", static async (HttpContext context, ReaderKeys keys) =>
@@ -32,30 +35,62 @@ public sealed class SealedRoutes : IRoutes
         });
 
         var open = desk.MapGroup("").AddEndpointFilter(UnlockedOnly);
-        open.MapPost("/list", static async (HttpContext context, DisclosureDesk reports) => Answers.Ok(await reports.List(By(context))));
-        open.MapPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) => Answers.Either(await reports.Open(By(context), asked.Id ?? "")));
+        open.MapPost("/list", static async (HttpContext context, DisclosureDesk reports) =>
+            Answers.Ok(await reports.List(By(context)))
+        );
+        open.MapPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Open(By(context), asked.Id ?? ""))
+        );
         open.MapPost("/picture", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Either(await reports.Picture(By(context), asked.Id ?? "", asked.About)));
+            Answers.Either(await reports.Picture(By(context), asked.Id ?? "", asked.About))
+        );
         open.MapPost("/look", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Either(await reports.Look(By(context), asked.Id ?? "", asked.About)));
+            Answers.Either(await reports.Look(By(context), asked.Id ?? "", asked.About))
+        );
         open.MapPost("/step", static async (SealedStep asked, HttpContext context, DisclosureDesk reports) =>
-            Answers.Done(asked.Step is null ? Rulebook.Invalid : await reports.Do(By(context), asked.Id ?? "", asked.Step)));
-        open.MapPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) => Answers.Done(await reports.TakeOver(By(context), asked.Id ?? "")));
+            Answers.Done(
+                asked.Step is null ? Rulebook.Invalid : await reports.Do(By(context), asked.Id ?? "", asked.Step)
+            )
+        );
+        open.MapPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+            Answers.Done(await reports.TakeOver(By(context), asked.Id ?? ""))
+        );
         open.MapPost("/hand-over", static async (HandOverSealed asked, HttpContext context, DisclosureDesk reports) =>
         {
             await reports.HandOver(By(context), asked.Member);
             return Answers.Done(null);
         });
 
-        api.MapGet("/disclosure-policy", static async Task<Answer<DisclosurePolicyView>> (Acting by, DisclosurePolicies policies, DisclosureRounds rounds) =>
-            Rights.AskOperator(by) is { } refusal ? refusal : new DisclosurePolicyView(await policies.Latest(), Rights.AskPolicy(by) is null, await rounds.Quarters()));
-        api.MapPost("/disclosure-policy", static async (SetDisclosurePolicy asked, Acting by, DisclosurePolicies policies) => Answers.Done(await policies.Set(by, asked)));
-        api.MapAdmin().MapGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
+        api.MapGet(
+            "/disclosure-policy",
+            static async Task<Answer<DisclosurePolicyView>> (
+                Acting by,
+                DisclosurePolicies policies,
+                DisclosureRounds rounds
+            ) =>
+                Rights.AskOperator(by) is { } refusal
+                    ? refusal
+                    : new DisclosurePolicyView(
+                        await policies.Latest(),
+                        Rights.AskPolicy(by) is null,
+                        await rounds.Quarters()
+                    )
+        );
+        api.MapPost(
+            "/disclosure-policy",
+            static async (SetDisclosurePolicy asked, Acting by, DisclosurePolicies policies) =>
+                Answers.Done(await policies.Set(by, asked))
+        );
+        api.MapAdmin()
+            .MapGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
     }
 
     private static OpenReaderKey By(HttpContext context) => context.Features.GetRequiredFeature<OpenReaderKey>();
 
-    private static async ValueTask<object?> InspectorsOnly(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    private static async ValueTask<object?> InspectorsOnly(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
     {
         var by = await Acting.BindAsync(call.HttpContext);
         call.HttpContext.Features.Set(by);
@@ -63,20 +98,35 @@ public sealed class SealedRoutes : IRoutes
     }
 
     private static ValueTask<object?> FewGuesses(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
-        call.HttpContext.RequestServices.GetRequiredService<BoxThrottle>().Allows(call.HttpContext.User.Member(), GuessesPerMinute)
+        call
+            .HttpContext.RequestServices.GetRequiredService<BoxThrottle>()
+            .Allows(call.HttpContext.User.Member(), GuessesPerMinute)
             ? next(call)
             : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
 
-    private static async ValueTask<object?> UnlockedOnly(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    private static async ValueTask<object?> UnlockedOnly(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
     {
         var context = call.HttpContext;
-        using var reading = await context.RequestServices.GetRequiredService<ReaderKeys>()
-            .Resume(context.Features.GetRequiredFeature<Acting>(), context.User.Session(), context.Request.Headers[TokenHeader]);
+        using var reading = await context
+            .RequestServices.GetRequiredService<ReaderKeys>()
+            .Resume(
+                context.Features.GetRequiredFeature<Acting>(),
+                context.User.Session(),
+                context.Request.Headers[TokenHeader]
+            );
         context.Features.Set(reading);
         return reading is null ? Answers.Refused(DisclosureRefusals.Locked) : await next(call);
     }
 
-    private static async Task<Answer<Unlocked>> Unlock(Passphrase asked, HttpContext context, ReaderKeys keys, DisclosureDesk reports)
+    private static async Task<Answer<Unlocked>> Unlock(
+        Passphrase asked,
+        HttpContext context,
+        ReaderKeys keys,
+        DisclosureDesk reports
+    )
     {
         var session = context.User.Session();
         if (await keys.Unlock(context.User.Member(), session, asked.Text ?? "") is not { } unlocked)
@@ -91,11 +141,21 @@ public sealed class SealedRoutes : IRoutes
     }
 
     private static async Task<Answer<Unlocked>> SetPassphrase(
-        Passphrase asked, HttpContext context, ReaderKeys keys, PasswordPolicy policy, Passwords passwords, AccountService accounts, MemberQueries members, CancellationToken cancellation)
+        Passphrase asked,
+        HttpContext context,
+        ReaderKeys keys,
+        PasswordPolicy policy,
+        Passwords passwords,
+        AccountService accounts,
+        MemberQueries members,
+        CancellationToken cancellation
+    )
     {
         var (member, text) = (context.User.Member(), asked.Text ?? "");
         // The password has a cheaper hash, and passes through other hands and other systems.
-        return text.EnumerateRunes().Count() < PassphraseLeast || policy.Advise(text, await members.Profile(member, cancellation)) is not null
+        return
+            text.EnumerateRunes().Count() < PassphraseLeast
+            || policy.Advise(text, await members.Profile(member, cancellation)) is not null
             || passwords.Check((await accounts.Load(member, cancellation))?.Hash ?? "", text).Right
             ? DisclosureRefusals.Weak
             : Answers.Either(await keys.Set(member, context.User.Session(), text, asked.Proof, asked.Anew == true));

@@ -6,7 +6,12 @@ using Web.Core;
 namespace Web.Cases;
 
 /// <summary>Pictures in consultations, for their parties.</summary>
-public sealed class ConsultationMedia(ConsultationQueries consultations, IOrganisationStore organisation, MediaStore media, TimeProvider clock) : IFeature, IMediaOwner
+public sealed class ConsultationMedia(
+    ConsultationQueries consultations,
+    IOrganisationStore organisation,
+    MediaStore media,
+    TimeProvider clock
+) : IFeature, IMediaOwner
 {
     public bool Owns(MediaPlace place) => place.Consultation is not null;
 
@@ -19,7 +24,9 @@ public sealed class ConsultationMedia(ConsultationQueries consultations, IOrgani
 
         if (place.Draft && await consultations.Find(place.Id, cancellation) is null)
         {
-            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null ? ConsultationRefusals.NoDesk : null;
+            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null
+                ? ConsultationRefusals.NoDesk
+                : null;
         }
 
         return await IsPartyAsync(place.Id, member, cancellation) ? null : Rulebook.NotFound;
@@ -28,8 +35,15 @@ public sealed class ConsultationMedia(ConsultationQueries consultations, IOrgani
     public Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         IsPartyAsync(row.Consultation!, member, cancellation);
 
-    /// <summary>Null: the picture is the member's own, uploaded for this consultation, and of the size it claims.</summary>
-    public async Task<Refusal?> AskConsultAsync(string consultation, string member, PictureRef picture, CancellationToken cancellation) =>
+    /// <summary>
+    /// Null: the picture is the member's own, uploaded for this consultation, and of the size it claims.
+    /// </summary>
+    public async Task<Refusal?> AskConsultAsync(
+        string consultation,
+        string member,
+        PictureRef picture,
+        CancellationToken cancellation
+    ) =>
         await media.FindAsync(picture.Media, cancellation) is { Purpose: MediaPurpose.Original } row
         && row.Owner == member
         && row.Consultation == consultation
@@ -39,5 +53,6 @@ public sealed class ConsultationMedia(ConsultationQueries consultations, IOrgani
             : PostRefusals.Picture;
 
     private async Task<bool> IsPartyAsync(string consultation, string member, CancellationToken cancellation) =>
-        await organisation.Actor(member, cancellation) is { } actor && await consultations.Open(actor, consultation, cancellation) is not null;
+        await organisation.Actor(member, cancellation) is { } actor
+        && await consultations.Open(actor, consultation, cancellation) is not null;
 }

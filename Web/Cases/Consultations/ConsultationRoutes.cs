@@ -11,54 +11,97 @@ using Web.Organisation;
 
 namespace Web.Cases;
 
-/// <summary>Asking one's branch, and answering. What is read comes from the database, what is said goes through the grain.</summary>
+/// <summary>
+/// Asking one's branch, and answering. What is read comes from the database, what is said goes through the grain.
+/// </summary>
 [Tags("Consultations")]
 public sealed class ConsultationRoutes : IRoutes
 {
     private const int LogMost = 500;
+
     /// <summary>Entries that come with the page of a consultation; older ones are read from its log.</summary>
     private const int Latest = 200;
+
     /// <summary>Days that a desk's figures look back.</summary>
     private const int Days = 90;
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/consultations", async (Acting by, OwnConsultations own, CancellationToken cancellation) => Answers.Ok(await own.Read(by.Actor.Member, cancellation)));
+        api.MapGet("/consultations", async (Acting by, OwnConsultations own, CancellationToken cancellation) =>
+            Answers.Ok(await own.Read(by.Actor.Member, cancellation))
+        );
         api.MapPost("/consultations", Open).Creates();
         api.MapGet("/consultations/desk", AtDesk);
         api.MapGet("/consultations/{id}", Page);
         api.MapGet("/consultations/{id}/log", Log);
         api.MapPost("/consultations/{id}/messages", Say);
         api.MapPost("/consultations/{id}/take", ([AsParameters] ConsultationCall on) => on.Do(new TakeInHand(on.By)));
-        api.MapPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) => on.Do(asked with { By = on.By }));
+        api.MapPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver asked) =>
+            on.Do(asked with { By = on.By })
+        );
         api.MapPost("/consultations/{id}/close", ([AsParameters] ConsultationCall on) => on.Do(new Settle(on.By)));
         api.MapPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)));
-        api.MapPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) => on.Do(asked with { By = on.By }));
-        api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) => on.Do(asked with { By = on.By }));
-        api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) => on.Do(asked with { By = on.By }));
-        api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) => on.Do(new ReferToServices(on.By)));
-        api.MapPost("/consultations/{id}/readers", async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>
-            Answers.Done(await sharing.Share(by, id, asked)));
+        api.MapPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) =>
+            on.Do(asked with { By = on.By })
+        );
+        api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) =>
+            on.Do(asked with { By = on.By })
+        );
+        api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) =>
+            on.Do(asked with { By = on.By })
+        );
+        api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) =>
+            on.Do(new ReferToServices(on.By))
+        );
+        api.MapPost(
+            "/consultations/{id}/readers",
+            async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>
+                Answers.Done(await sharing.Share(by, id, asked))
+        );
         api.MapGet("/nodes/{id}/consultations", Figures);
 
-        api.MapGet("/desk-duty", async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
-            ConsultationQueries.DesksOf(by) is [] ? RightRefusals.OfficerOnly : await duty.Read(by, cancellation));
-        api.MapPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetHours(by, asked)));
-        api.MapPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetRota(by, id, asked)));
+        api.MapGet(
+            "/desk-duty",
+            async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
+                ConsultationQueries.DesksOf(by) is [] ? RightRefusals.OfficerOnly : await duty.Read(by, cancellation)
+        );
+        api.MapPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) =>
+            Answers.Done(await duty.SetHours(by, asked))
+        );
+        api.MapPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) =>
+            Answers.Done(await duty.SetRota(by, id, asked))
+        );
     }
 
     private static async Task<Answer<DeskConsultationsView>> AtDesk(
-        Acting by, ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock, bool closed = false, CancellationToken cancellation = default)
+        Acting by,
+        ConsultationQueries consultations,
+        IOptions<ConsultationOptions> options,
+        TimeProvider clock,
+        bool closed = false,
+        CancellationToken cancellation = default
+    )
     {
         var nodes = ConsultationQueries.DesksOf(by);
         return nodes.Length == 0
             ? RightRefusals.OfficerOnly
-            : new DeskConsultationsView(Limit(options), await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation), await consultations.LateBelow(by, clock.Now(), cancellation));
+            : new DeskConsultationsView(
+                Limit(options),
+                await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation),
+                await consultations.LateBelow(by, clock.Now(), cancellation)
+            );
     }
 
     private static async Task<Answer<ConsultationPageView>> Page(
-        string id, Acting by, ConsultationQueries consultations, IOptions<ConsultationOptions> options, IGrainFactory grains, TimeProvider clock,
-        OwnConsultations own, CancellationToken cancellation)
+        string id,
+        Acting by,
+        ConsultationQueries consultations,
+        IOptions<ConsultationOptions> options,
+        IGrainFactory grains,
+        TimeProvider clock,
+        OwnConsultations own,
+        CancellationToken cancellation
+    )
     {
         if (await consultations.Open(by, id, cancellation) is not { } it)
         {
@@ -71,17 +114,34 @@ public sealed class ConsultationRoutes : IRoutes
         if (it.As == ConsultationSide.Officer)
         {
             var online = await grains.GetGrain<IBranchGrain>(it.Node).Online();
-            officers = officers.Select(o => o with { Online = Array.BinarySearch(online, o.Member, StringComparer.Ordinal) >= 0 });
+            officers = officers.Select(o =>
+                o with
+                {
+                    Online = Array.BinarySearch(online, o.Member, StringComparer.Ordinal) >= 0,
+                }
+            );
         }
 
-        var above = it.As == ConsultationSide.Member ? await consultations.DeskAbove(it, clock.Now(), cancellation) : null;
+        var above =
+            it.As == ConsultationSide.Member ? await consultations.DeskAbove(it, clock.Now(), cancellation) : null;
         return new ConsultationPageView(
-            it, Limit(options), [.. officers], ConsultationEntryView.Of(entries), await own.View(above, it.Member, cancellation),
-            it.As == ConsultationSide.Member ? parties.Newcomers : null);
+            it,
+            Limit(options),
+            [.. officers],
+            ConsultationEntryView.Of(entries),
+            await own.View(above, it.Member, cancellation),
+            it.As == ConsultationSide.Member ? parties.Newcomers : null
+        );
     }
 
     private static async Task<Answer<ConsultationLogView>> Log(
-        string id, Acting by, ConsultationQueries consultations, long after = 0, int count = LogMost, CancellationToken cancellation = default)
+        string id,
+        Acting by,
+        ConsultationQueries consultations,
+        long after = 0,
+        int count = LogMost,
+        CancellationToken cancellation = default
+    )
     {
         if (after < 0 || count is < 1 or > LogMost)
         {
@@ -94,10 +154,19 @@ public sealed class ConsultationRoutes : IRoutes
         }
 
         var entries = await consultations.Entries(id, after, count, cancellation);
-        return new ConsultationLogView(ConsultationEntryView.Of(entries), Math.Max(it.Head, entries.Length > 0 ? entries[^1].Seq : 0));
+        return new ConsultationLogView(
+            ConsultationEntryView.Of(entries),
+            Math.Max(it.Head, entries.Length > 0 ? entries[^1].Seq : 0)
+        );
     }
 
-    private static async Task<Answer<Consultation>> Open(Ask asked, Acting by, ConsultationMedia pictures, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<Answer<Consultation>> Open(
+        Ask asked,
+        Acting by,
+        ConsultationMedia pictures,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (!Shape.Id(asked.Id) || asked.Topic is null)
         {
@@ -113,39 +182,76 @@ public sealed class ConsultationRoutes : IRoutes
         return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(by.Actor.Member));
     }
 
-    private static async Task<Answer<ConsultationAckView>> Say([AsParameters] ConsultationCall on, Say asked, ConsultationMedia pictures) =>
-        await AskPicture(asked.Picture, on.Id, on.By, pictures, on.Cancellation) ?? await on.Do(asked with { By = on.By });
+    private static async Task<Answer<ConsultationAckView>> Say(
+        [AsParameters] ConsultationCall on,
+        Say asked,
+        ConsultationMedia pictures
+    ) =>
+        await AskPicture(asked.Picture, on.Id, on.By, pictures, on.Cancellation)
+        ?? await on.Do(asked with { By = on.By });
 
     private static async Task<Answer<ConsultationFigures>> Figures(
-        string id, HttpContext context, NodeDoor door, ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock,
-        CancellationToken cancellation) =>
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        ConsultationQueries consultations,
+        IOptions<ConsultationOptions> options,
+        TimeProvider clock,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : Rights.AskDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 
     // A picture that is not the caller's own for this very consultation looks like one that does not exist.
-    private static async Task<Refusal?> AskPicture(PictureRef? picture, string id, Acting by, ConsultationMedia pictures, CancellationToken cancellation) =>
+    private static async Task<Refusal?> AskPicture(
+        PictureRef? picture,
+        string id,
+        Acting by,
+        ConsultationMedia pictures,
+        CancellationToken cancellation
+    ) =>
         picture is null ? null
         : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
         : await pictures.AskConsultAsync(id, by.Actor.Member, picture, cancellation);
 
-    internal static long Limit(IOptions<ConsultationOptions> options) => (long)options.Value.FirstReplyLimit.TotalSeconds;
+    internal static long Limit(IOptions<ConsultationOptions> options) =>
+        (long)options.Value.FirstReplyLimit.TotalSeconds;
 }
 
 /// <summary>What a member has asked, and whom they can ask.</summary>
-public sealed class OwnConsultations(ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock) : IFeature
+public sealed class OwnConsultations(
+    ConsultationQueries consultations,
+    IOptions<ConsultationOptions> options,
+    TimeProvider clock
+) : IFeature
 {
-    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation) => new(
-        await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation), ConsultationRoutes.Limit(options),
-        await consultations.OfMember(member, cancellation), await consultations.IsLocked(member, cancellation) ? true : null);
+    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation) =>
+        new(
+            await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation),
+            ConsultationRoutes.Limit(options),
+            await consultations.OfMember(member, cancellation),
+            await consultations.IsLocked(member, cancellation) ? true : null
+        );
 
-    internal async Task<DeskView?> View(Desk? desk, string member, CancellationToken cancellation) => desk is null ? null
-        : new DeskView(desk.Node, desk.NodeName, [.. (await consultations.Officers(desk.Node, clock.Now(), cancellation)).Where(o => o.Member != member)]);
+    internal async Task<DeskView?> View(Desk? desk, string member, CancellationToken cancellation) =>
+        desk is null
+            ? null
+            : new DeskView(
+                desk.Node,
+                desk.NodeName,
+                [.. (await consultations.Officers(desk.Node, clock.Now(), cancellation)).Where(o => o.Member != member)]
+            );
 }
 
 /// <summary>What every command on a consultation comes with.</summary>
 public sealed record ConsultationCall(
-    string Id, Acting By, [FromServices] ConsultationQueries Consultations, [FromServices] IGrainFactory Grains, CancellationToken Cancellation)
+    string Id,
+    Acting By,
+    [FromServices] ConsultationQueries Consultations,
+    [FromServices] IGrainFactory Grains,
+    CancellationToken Cancellation
+)
 {
     public async Task<Answer<ConsultationAckView>> Do(ConsultationCommand command)
     {
@@ -156,8 +262,14 @@ public sealed record ConsultationCall(
         }
 
         var answer = await Grains.GetGrain<IConsultationGrain>(Id).Submit(command);
-        return answer.Refusal is { } refusal ? refusal
-            : new ConsultationAckView(answer.Seq, answer.At, (command as Say)?.ClientId, answer.Consultation!.For(By.Actor.Member));
+        return answer.Refusal is { } refusal
+            ? refusal
+            : new ConsultationAckView(
+                answer.Seq,
+                answer.At,
+                (command as Say)?.ClientId,
+                answer.Consultation!.For(By.Actor.Member)
+            );
     }
 }
 
@@ -167,11 +279,33 @@ public sealed record ConsultationAckView(long Seq, DateTimeOffset At, string? Cl
 
 /// <summary>An entry of a consultation's log, with the one-letter names that entries of rooms have.</summary>
 public sealed record ConsultationEntryView(
-    long S, ConsultationEntryKind K, DateTimeOffset At, string By, string Name, string? Id, string? Who, string? WhoName, string? Text, PictureView? Pic, long? V)
+    long S,
+    ConsultationEntryKind K,
+    DateTimeOffset At,
+    string By,
+    string Name,
+    string? Id,
+    string? Who,
+    string? WhoName,
+    string? Text,
+    PictureView? Pic,
+    long? V
+)
 {
-    public static ConsultationEntryView[] Of(ConsultationEntry[] entries) => Array.ConvertAll(entries, static entry => new ConsultationEntryView(
-        entry.Seq, entry.Kind, entry.At, entry.Author, entry.AuthorName, entry.ClientId, entry.Subject, entry.SubjectName, entry.Text,
-        PictureView.Of(entry.Picture), entry.Value));
+    public static ConsultationEntryView[] Of(ConsultationEntry[] entries) =>
+        Array.ConvertAll(entries, static entry => new ConsultationEntryView(
+            entry.Seq,
+            entry.Kind,
+            entry.At,
+            entry.Author,
+            entry.AuthorName,
+            entry.ClientId,
+            entry.Subject,
+            entry.SubjectName,
+            entry.Text,
+            PictureView.Of(entry.Picture),
+            entry.Value
+        ));
 }
 
 /// <summary>What the event <c>consultation</c> carries.</summary>
@@ -182,7 +316,12 @@ public sealed record DeskView(string Node, string NodeName, DeskOfficer[] Office
 
 /// <summary>The member's own consultations, newest first; without a desk nobody can be asked.</summary>
 /// <param name="Locked">After an officer's new code: earlier ones may be left out until another officer confirms the member.</param>
-public sealed record OwnConsultationsView(DeskView? Desk, long LimitSeconds, Consultation[] Consultations, bool? Locked);
+public sealed record OwnConsultationsView(
+    DeskView? Desk,
+    long LimitSeconds,
+    Consultation[] Consultations,
+    bool? Locked
+);
 
 /// <summary>An officer's waiting list, longest wait first, or what is closed.</summary>
 /// <param name="LateBelow">How many questions at desks below have waited beyond the limit.</param>
@@ -192,7 +331,12 @@ public sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Con
 /// <param name="Above">For the member: whom they can also ask once the limit has passed.</param>
 /// <param name="Newcomers">For the member: officers of the desk who read it only if the member agrees.</param>
 public sealed record ConsultationPageView(
-    Consultation Consultation, long LimitSeconds, DeskOfficer[] Officers, ConsultationEntryView[] Entries, DeskView? Above,
-    DeskOfficer[]? Newcomers);
+    Consultation Consultation,
+    long LimitSeconds,
+    DeskOfficer[] Officers,
+    ConsultationEntryView[] Entries,
+    DeskView? Above,
+    DeskOfficer[]? Newcomers
+);
 
 public sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);

@@ -12,21 +12,48 @@ public sealed class MediationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/mediators", async (Acting by, MediationQueries mediations, CancellationToken cancellation) => Answers.Ok(await mediations.Choices(by, cancellation)));
-        api.MapPost("/mediations", async (RaiseMediation asked, Acting by, MediationService mediations) => CaseRoutes.Filed(await mediations.Raise(by, asked)));
-        api.MapGet("/mediations/{id}", async (string id, Acting by, MediationQueries mediations, CancellationToken cancellation) =>
-            Answers.Found(await mediations.Open(CaseCaller.Of(by), id, cancellation)));
+        api.MapGet("/me/mediators", async (Acting by, MediationQueries mediations, CancellationToken cancellation) =>
+            Answers.Ok(await mediations.Choices(by, cancellation))
+        );
+        api.MapPost("/mediations", async (RaiseMediation asked, Acting by, MediationService mediations) =>
+            CaseRoutes.Filed(await mediations.Raise(by, asked))
+        );
+        api.MapGet(
+            "/mediations/{id}",
+            async (string id, Acting by, MediationQueries mediations, CancellationToken cancellation) =>
+                Answers.Found(await mediations.Open(CaseCaller.Of(by), id, cancellation))
+        );
         api.MapGet("/mediations/{id}/namesakes", Namesakes);
-        api.MapPost("/mediations/{id}/steps", async (string id, TakeMediationStep asked, Acting by, MediationService mediations) =>
-            Answers.Done(await mediations.Take(CaseCaller.Of(by), id, asked, CaseCodes.SecretOf(asked.Code))));
+        api.MapPost(
+            "/mediations/{id}/steps",
+            async (string id, TakeMediationStep asked, Acting by, MediationService mediations) =>
+                Answers.Done(await mediations.Take(CaseCaller.Of(by), id, asked, CaseCodes.SecretOf(asked.Code)))
+        );
 
-        api.MapPost("/case-code/mediation", (CaseCode asked, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
-            codes.Read(context, asked.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))).AllowAnonymous();
-        api.MapPost("/case-code/mediation/steps", (MediationStepByCode asked, HttpContext context, CaseCodes codes, MediationService mediations) =>
-            codes.Act(context, asked.Code, async (id, by) => asked.Step is null ? Rulebook.Invalid : await mediations.Take(by, id, asked.Step))).AllowAnonymous();
+        api.MapPost(
+                "/case-code/mediation",
+                (CaseCode asked, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
+                    codes.Read(context, asked.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))
+            )
+            .AllowAnonymous();
+        api.MapPost(
+                "/case-code/mediation/steps",
+                (MediationStepByCode asked, HttpContext context, CaseCodes codes, MediationService mediations) =>
+                    codes.Act(context, asked.Code, async (id, by) =>
+                        asked.Step is null ? Rulebook.Invalid : await mediations.Take(by, id, asked.Step)
+                    )
+            )
+            .AllowAnonymous();
     }
 
-    private static async Task<Answer<NamesakesView>> Namesakes(string id, string? side, Acting by, MediationQueries mediations, Looks looks, CancellationToken cancellation) =>
+    private static async Task<Answer<NamesakesView>> Namesakes(
+        string id,
+        string? side,
+        Acting by,
+        MediationQueries mediations,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
         await mediations.Namesakes(by, id, side, cancellation) is not var (node, people) ? Rulebook.NotFound
         : await looks.NoteAsync(by.Actor.Member, CaseActions.Look, node, id) is { } refusal ? refusal
         : new NamesakesView(people);

@@ -12,12 +12,28 @@ public sealed class SuggestionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/suggestions/draft", async (MakeSuggestion asked, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
-            Answers.Found(await suggestions.Draft(by, asked, cancellation)));
-        api.MapPost("/suggestions", async (MakeSuggestion asked, Acting by, SuggestionService suggestions) => CaseRoutes.Filed(await suggestions.Make(by, asked)));
-        api.MapGet("/suggestions/{id}", async (string id, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
-            Answers.Found(await suggestions.Open(by, id, cancellation)));
-        api.MapPost("/suggestions/{id}/follow", async (string id, FollowSuggestion asked, Acting by, SuggestionService suggestions) => Answers.Done(await suggestions.Follow(by, id, asked)));
-        api.MapPost("/suggestions/{id}/merge", async (string id, MergeSuggestion asked, Acting by, SuggestionService suggestions) => Answers.Done(await suggestions.Merge(by, id, asked)));
+        api.MapPost(
+            "/suggestions/draft",
+            async (MakeSuggestion asked, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
+                Answers.Found(await suggestions.Draft(by, asked, cancellation))
+        );
+        api.MapPost("/suggestions", async (MakeSuggestion asked, Acting by, SuggestionService suggestions) =>
+            CaseRoutes.Filed(await suggestions.Make(by, asked))
+        );
+        api.MapGet(
+            "/suggestions/{id}",
+            async (string id, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
+                Answers.Found(await suggestions.Open(by, id, cancellation))
+        );
+        api.MapPost(
+            "/suggestions/{id}/follow",
+            async (string id, FollowSuggestion asked, Acting by, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Follow(by, id, asked))
+        );
+        api.MapPost(
+            "/suggestions/{id}/merge",
+            async (string id, MergeSuggestion asked, Acting by, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Merge(by, id, asked))
+        );
     }
 }

@@ -13,7 +13,10 @@ internal interface IAnswer
     Refused? Refused { get; }
 }
 
-/// <summary>A value, or a refusal. A route that returns this may return either as it is, and the API's document learns the type from it.</summary>
+/// <summary>
+/// A value, or a refusal. A route that returns this may return either as it is, and the API's document learns the type
+/// from it.
+/// </summary>
 [SuppressMessage("Usage", "CA2225", Justification = "Answers has a method for each.")]
 [SuppressMessage("Design", "CA1000", Justification = "The framework calls it.")]
 public sealed class Answer<T> : IResult, IAnswer, IEndpointMetadataProvider
@@ -34,7 +37,9 @@ public sealed class Answer<T> : IResult, IAnswer, IEndpointMetadataProvider
     public static implicit operator Answer<T>(Refused refused) => new(refused);
 
     public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) =>
-        builder.Metadata.Add(new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(T), ["application/json"]));
+        builder.Metadata.Add(
+            new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(T), ["application/json"])
+        );
 
     public Task ExecuteAsync(HttpContext httpContext)
     {
@@ -45,7 +50,11 @@ public sealed class Answer<T> : IResult, IAnswer, IEndpointMetadataProvider
 
         // With its length known, an answer leaves in one packet instead of in chunks.
         var (response, json) = (httpContext.Response, JsonSerializer.SerializeToUtf8Bytes(_value, ApiJson.Options));
-        (response.StatusCode, response.ContentType, response.ContentLength) = (_status, "application/json; charset=utf-8", json.Length);
+        (response.StatusCode, response.ContentType, response.ContentLength) = (
+            _status,
+            "application/json; charset=utf-8",
+            json.Length
+        );
         return response.Body.WriteAsync(json).AsTask();
     }
 }
@@ -77,11 +86,14 @@ public sealed class Answer(Refused? refused) : IResult, IAnswer, IEndpointMetada
 
 /// <summary>A refusal with its own status.</summary>
 /// <param name="fields">What is wrong field by field, where a form was filled in.</param>
-public sealed class Refused(Refusal refusal, TimeSpan? retryAfter, IReadOnlyDictionary<string, Refusal>? fields) : IResult, IAnswer
+public sealed class Refused(Refusal refusal, TimeSpan? retryAfter, IReadOnlyDictionary<string, Refusal>? fields)
+    : IResult,
+        IAnswer
 {
     public Refusal Refusal => refusal;
 
     Refused? IAnswer.Refused => this;
 
-    public Task ExecuteAsync(HttpContext httpContext) => Answers.Write(httpContext, refusal, refusal.Status, retryAfter, fields);
+    public Task ExecuteAsync(HttpContext httpContext) =>
+        Answers.Write(httpContext, refusal, refusal.Status, retryAfter, fields);
 }

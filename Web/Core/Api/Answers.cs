@@ -23,7 +23,8 @@ public static class Answers
     public static Answer<T> Created<T>(T value) => new(value, StatusCodes.Status201Created);
 
     /// <summary>Tells the API's document that what the route answers is <see cref="Created"/>.</summary>
-    public static void Creates(this RouteHandlerBuilder route) => route.WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status201Created));
+    public static void Creates(this RouteHandlerBuilder route) =>
+        route.WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status201Created));
 
     /// <summary>Nothing to tell but that it is done, or why not.</summary>
     public static Answer Done(Refusal? refusal) => new(refusal is null ? null : Refused(refusal));
@@ -45,12 +46,19 @@ public static class Answers
     /// Where two changes collide, the one that came second is decided again on what is there by then, so that nobody is asked
     /// to press the button again. Every command carries an id by which it is done once.
     /// </summary>
-    public static async ValueTask<object?> UntilDecided(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    public static async ValueTask<object?> UntilDecided(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
     {
         for (var attempt = 1; ; attempt++)
         {
             var answer = await next(call);
-            if (attempt == Attempts || answer is not IAnswer { Refused.Refusal: var refusal } || refusal != Rulebook.Overtaken)
+            if (
+                attempt == Attempts
+                || answer is not IAnswer { Refused.Refusal: var refusal }
+                || refusal != Rulebook.Overtaken
+            )
             {
                 return answer;
             }
@@ -59,10 +67,17 @@ public static class Answers
 
     /// <summary>Writes a refusal where no handler runs; nothing where the answer has begun.</summary>
     public static Task Write(HttpContext context, Refusal refusal, int? status = null, TimeSpan? retryAfter = null) =>
-        context.Response.HasStarted ? Task.CompletedTask : Write(context, refusal, status ?? refusal.Status, retryAfter, null);
+        context.Response.HasStarted
+            ? Task.CompletedTask
+            : Write(context, refusal, status ?? refusal.Status, retryAfter, null);
 
     internal static Task Write(
-        HttpContext context, Refusal refusal, int status, TimeSpan? retryAfter, IReadOnlyDictionary<string, Refusal>? fields)
+        HttpContext context,
+        Refusal refusal,
+        int status,
+        TimeSpan? retryAfter,
+        IReadOnlyDictionary<string, Refusal>? fields
+    )
     {
         context.Response.StatusCode = status;
         context.Response.Headers.CacheControl = "no-store";
@@ -72,6 +87,10 @@ public static class Answers
             context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         }
 
-        return context.Response.WriteAsJsonAsync(RefusalView.Of(refusal, fields), ApiJson.Options, context.RequestAborted);
+        return context.Response.WriteAsJsonAsync(
+            RefusalView.Of(refusal, fields),
+            ApiJson.Options,
+            context.RequestAborted
+        );
     }
 }

@@ -6,7 +6,10 @@ using System.Text.Unicode;
 
 namespace Web.Core;
 
-/// <summary>How the HTTP API writes and reads JSON: camelCase, enums by name, moments as Unix milliseconds, absent instead of null, Chinese as it is, markup escaped.</summary>
+/// <summary>
+/// How the HTTP API writes and reads JSON: camelCase, enums by name, moments as Unix milliseconds, absent instead of
+/// null, Chinese as it is, markup escaped.
+/// </summary>
 public static class ApiJson
 {
     public static readonly JsonSerializerOptions Options = Ready();
@@ -17,7 +20,9 @@ public static class ApiJson
         options.Encoder = JavaScriptEncoder.Create(UnicodeRanges.All);
         options.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false));
         options.Converters.Add(new MomentConverter());
-        options.TypeInfoResolver = (options.TypeInfoResolver ?? new DefaultJsonTypeInfoResolver()).WithAddedModifier(NamedValues.Require);
+        options.TypeInfoResolver = (options.TypeInfoResolver ?? new DefaultJsonTypeInfoResolver()).WithAddedModifier(
+            NamedValues.Require
+        );
     }
 
     private static JsonSerializerOptions Ready()
@@ -30,8 +35,11 @@ public static class ApiJson
 
     private sealed class MomentConverter : JsonConverter<DateTimeOffset>
     {
-        public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            throw new JsonException("No request tells a moment.");
+        public override DateTimeOffset Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => throw new JsonException("No request tells a moment.");
 
         public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
             writer.WriteNumberValue(value.ToUnixTimeMilliseconds());

@@ -25,24 +25,47 @@ public sealed class DocumentRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         // Operators set up webhooks, and are often no members.
-        var docs = api.MapGroup("").AllowAnonymous().ExcludeFromDescription().AddEndpointFilter(static async (call, next) =>
-            call.HttpContext is var context && (context.User.Identity?.IsAuthenticated == true || (await context.AuthenticateAsync(Caller.OperatorScheme)).Succeeded)
-                ? await next(call) : Answers.Refused(Rulebook.NotSignedIn));
+        var docs = api.MapGroup("")
+            .AllowAnonymous()
+            .ExcludeFromDescription()
+            .AddEndpointFilter(
+                static async (call, next) =>
+                    call.HttpContext is var context
+                    && (
+                        context.User.Identity?.IsAuthenticated == true
+                        || (await context.AuthenticateAsync(Caller.OperatorScheme)).Succeeded
+                    )
+                        ? await next(call)
+                        : Answers.Refused(Rulebook.NotSignedIn)
+            );
         // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
-        docs.MapGet("/openapi.json", static () => Results.Stream(typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!, "application/json"));
+        docs.MapGet("/openapi.json", static () =>
+            Results.Stream(
+                typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!,
+                "application/json"
+            )
+        );
         docs.MapGet("/reference", static (HttpContext context) =>
         {
             // It sets its styles itself.
             var headers = context.Response.Headers;
-            headers.ContentSecurityPolicy = headers.ContentSecurityPolicy.ToString().Replace("style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
+            headers.ContentSecurityPolicy = headers
+                .ContentSecurityPolicy.ToString()
+                .Replace("style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
             return Results.Text(Page, "text/html");
         });
         docs.MapGet("/reference/openapi.json", static () => Results.Bytes(Annotated.Value, "application/json"));
         docs.MapGet("/reference/start.js", static () => Results.Text(Start, "text/javascript"));
         docs.MapGet("/reference/scalar.js", static (HttpContext context) =>
         {
-            (context.Response.Headers.ContentEncoding, context.Response.Headers.CacheControl) = ("gzip", "private, max-age=3600");
-            return Results.Stream(typeof(ScalarOptions).Assembly.GetManifestResourceStream("ScalarStaticAssets.scalar.js")!, "text/javascript");
+            (context.Response.Headers.ContentEncoding, context.Response.Headers.CacheControl) = (
+                "gzip",
+                "private, max-age=3600"
+            );
+            return Results.Stream(
+                typeof(ScalarOptions).Assembly.GetManifestResourceStream("ScalarStaticAssets.scalar.js")!,
+                "text/javascript"
+            );
         });
     }
 }

@@ -35,7 +35,8 @@ public sealed partial class Faults(RequestDelegate next, ILogger<Faults> logger)
         }
         catch (BadHttpRequestException fault)
         {
-            var refusal = fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid;
+            var refusal =
+                fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid;
             await Answers.Write(context, refusal, fault.StatusCode);
         }
         catch (DbException fault) when (fault.SqlState == NoText)
@@ -52,7 +53,12 @@ public sealed partial class Faults(RequestDelegate next, ILogger<Faults> logger)
         {
             if (!Unobserved.Covers(context.Request))
             {
-                LogFault(context.Request.Method, context.GetEndpoint()?.DisplayName ?? "", fault.GetType().FullName ?? "", PlaceOf(fault));
+                LogFault(
+                    context.Request.Method,
+                    context.GetEndpoint()?.DisplayName ?? "",
+                    fault.GetType().FullName ?? "",
+                    PlaceOf(fault)
+                );
             }
 
             var asksOnly = HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method);
@@ -60,14 +66,17 @@ public sealed partial class Faults(RequestDelegate next, ILogger<Faults> logger)
         }
     }
 
-    /// <summary>Where the framework itself refused an API request (too large, malformed), it told a status and no rule.</summary>
+    /// <summary>
+    /// Where the framework itself refused an API request (too large, malformed), it told a status and no rule.
+    /// </summary>
     private static Task TellBareStatusAsync(HttpContext context) =>
         context.Response is { StatusCode: >= 400 and < 500, HasStarted: false, ContentType: null } response
         && context.Request.Path.StartsWithSegments("/api")
             ? Answers.Write(
                 context,
                 response.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid,
-                response.StatusCode)
+                response.StatusCode
+            )
             : Task.CompletedTask;
 
     private static string PlaceOf(Exception fault) => fault.StackTrace?.Split('\n', 2)[0].Trim() ?? "";

@@ -2,7 +2,9 @@ using Storage.Journal;
 
 namespace Web.Core;
 
-/// <summary>Puts a look at a named list on record before the list is shown: what cannot be recorded is not shown.</summary>
+/// <summary>
+/// Puts a look at a named list on record before the list is shown: what cannot be recorded is not shown.
+/// </summary>
 public sealed class Looks(IJournal journal, TimeProvider clock) : IFeature
 {
     /// <summary>Null: on record. <paramref name="detail"/> holds no name and no text.</summary>

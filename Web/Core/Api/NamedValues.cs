@@ -12,7 +12,9 @@ internal static class NamedValues
 {
     public static void Require(JsonTypeInfo type)
     {
-        var fields = type.Properties.Where(static it => it.Get is not null && IsRead(it) && HoldsEnum(it.PropertyType)).ToArray();
+        var fields = type
+            .Properties.Where(static it => it.Get is not null && IsRead(it) && HoldsEnum(it.PropertyType))
+            .ToArray();
         if (fields.Length > 0)
         {
             type.OnDeserialized += read =>
@@ -25,20 +27,23 @@ internal static class NamedValues
         }
     }
 
-    private static bool IsRead(JsonPropertyInfo field) => field.Set is not null || field.AssociatedParameter is not null;
+    private static bool IsRead(JsonPropertyInfo field) =>
+        field.Set is not null || field.AssociatedParameter is not null;
 
-    private static bool HoldsEnum(Type type) => type.IsEnum ? !type.IsDefined(typeof(FlagsAttribute), inherit: false)
+    private static bool HoldsEnum(Type type) =>
+        type.IsEnum ? !type.IsDefined(typeof(FlagsAttribute), inherit: false)
         : type.IsArray ? HoldsEnum(type.GetElementType()!)
         : type.GenericTypeArguments.Any(HoldsEnum);
 
-    private static bool IsNamed(object? value) => value switch
-    {
-        // A field that was left out is 0, also where the enum begins at 1.
-        Enum one => Enum.IsDefined(one.GetType(), one) || one.ToString() == "0",
-        IDictionary map => IsNamed(map.Keys) && IsNamed(map.Values),
-        IEnumerable list => list.Cast<object?>().All(IsNamed),
-        _ => true,
-    };
+    private static bool IsNamed(object? value) =>
+        value switch
+        {
+            // A field that was left out is 0, also where the enum begins at 1.
+            Enum one => Enum.IsDefined(one.GetType(), one) || one.ToString() == "0",
+            IDictionary map => IsNamed(map.Keys) && IsNamed(map.Values),
+            IEnumerable list => list.Cast<object?>().All(IsNamed),
+            _ => true,
+        };
 }
 
 /// <summary>A field of a request holds none of its choices.</summary>

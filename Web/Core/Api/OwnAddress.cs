@@ -17,29 +17,44 @@ public sealed record PublicAddress(string Origin, bool IsLocal);
 /// </summary>
 public sealed class OwnAddress(WebSettings settings, IServer server) : IFeature
 {
-    public PublicAddress For(HttpRequest request) => Choose(
-        settings.Url ?? new Uri($"{request.Scheme}://{request.Host}"),
-        settings.Url is null && server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is { } own ? new Uri(own) : null,
-        InNetworks);
+    public PublicAddress For(HttpRequest request) =>
+        Choose(
+            settings.Url ?? new Uri($"{request.Scheme}://{request.Host}"),
+            settings.Url is null
+            && server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() is { } own
+                ? new Uri(own)
+                : null,
+            InNetworks
+        );
 
     /// <param name="opened">As configured, or else as the caller opened it.</param>
     /// <param name="listening">Null where the address is configured.</param>
     /// <param name="networks">This machine's addresses, the likeliest first.</param>
     internal static PublicAddress Choose(Uri opened, Uri? listening, Func<IEnumerable<IPAddress>> networks) =>
-        !opened.IsLoopback && !IsEveryAddress(opened) ? new PublicAddress(opened.GetLeftPart(UriPartial.Authority), IsLocal: false)
+        !opened.IsLoopback && !IsEveryAddress(opened)
+            ? new PublicAddress(opened.GetLeftPart(UriPartial.Authority), IsLocal: false)
         // Behind a container's or a tunnel's other port, this machine's own addresses say nothing.
-        : listening is not null && IsEveryAddress(listening) && listening.Port == opened.Port && networks().FirstOrDefault() is { } address
+        : listening is not null
+        && IsEveryAddress(listening)
+        && listening.Port == opened.Port
+        && networks().FirstOrDefault() is { } address
             ? new PublicAddress($"{listening.Scheme}://{address}:{listening.Port}", IsLocal: false)
         : new PublicAddress(opened.GetLeftPart(UriPartial.Authority), IsLocal: true);
 
     private static bool IsEveryAddress(Uri url) => url.Host is "0.0.0.0" or "[::]";
 
     // A network with a gateway is the office's; the others belong to virtual machines. Nobody outside reaches a container's.
-    private static IEnumerable<IPAddress> InNetworks() => Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") == "true" ? []
-        : NetworkInterface.GetAllNetworkInterfaces()
-            .Where(static it => it.OperationalStatus == OperationalStatus.Up && it.NetworkInterfaceType != NetworkInterfaceType.Loopback)
-            .Select(static it => it.GetIPProperties())
-            .OrderBy(static it => it.GatewayAddresses.Count == 0)
-            .SelectMany(static it => it.UnicastAddresses, static (_, own) => own.Address)
-            .Where(static it => it.AddressFamily == AddressFamily.InterNetwork);
+    private static IEnumerable<IPAddress> InNetworks() =>
+        Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") == "true"
+            ? []
+            : NetworkInterface
+                .GetAllNetworkInterfaces()
+                .Where(static it =>
+                    it.OperationalStatus == OperationalStatus.Up
+                    && it.NetworkInterfaceType != NetworkInterfaceType.Loopback
+                )
+                .Select(static it => it.GetIPProperties())
+                .OrderBy(static it => it.GatewayAddresses.Count == 0)
+                .SelectMany(static it => it.UnicastAddresses, static (_, own) => own.Address)
+                .Where(static it => it.AddressFamily == AddressFamily.InterNetwork);
 }

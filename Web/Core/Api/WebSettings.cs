@@ -5,7 +5,9 @@ namespace Web.Core;
 /// <summary>What a web node may be told from outside. Every default is fit for one node behind no proxy.</summary>
 public sealed class WebSettings
 {
-    /// <summary>Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.</summary>
+    /// <summary>
+    /// Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.
+    /// </summary>
     public string Node { get; set; } = $"w-{Guid.NewGuid():N}";
 
     /// <summary>
@@ -20,16 +22,26 @@ public sealed class WebSettings
     /// </summary>
     public IReadOnlyList<IPNetwork> Proxies { get; set; } = [];
 
-    /// <summary>What a collector shows to read <c>/metrics</c> (as a bearer token). Default null: only operators read them.</summary>
+    /// <summary>
+    /// What a collector shows to read <c>/metrics</c> (as a bearer token). Default null: only operators read them.
+    /// </summary>
     public string? MetricsToken { get; set; }
 
-    /// <summary>Sign-in attempts a minute from one address. Default 300, because a whole branch may share one; 0 lifts the limit.</summary>
+    /// <summary>
+    /// Sign-in attempts a minute from one address. Default 300, because a whole branch may share one; 0 lifts the
+    /// limit.
+    /// </summary>
     public int SignInsPerAddress { get; set; } = 300;
 
-    /// <summary>Declarations and looks at them a minute from one address, without a session. Default 30, because an office may share one; 0 lifts the limit.</summary>
+    /// <summary>
+    /// Declarations and looks at them a minute from one address, without a session. Default 30, because an office may
+    /// share one; 0 lifts the limit.
+    /// </summary>
     public int DeclarationsPerAddress { get; set; } = 30;
 
-    /// <summary>Requests a minute of one session or, before sign-in, one address. Default 1,200; 0 lifts the limit.</summary>
+    /// <summary>
+    /// Requests a minute of one session or, before sign-in, one address. Default 1,200; 0 lifts the limit.
+    /// </summary>
     public int RequestsPerMinute { get; set; } = 1_200;
 
     /// <summary>
@@ -38,6 +50,8 @@ public sealed class WebSettings
     /// </summary>
     public TimeSpan SessionTrust { get; set; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>Folder of the built client. Default: <c>wwwroot</c> beside the executable; where absent, only the API is served.</summary>
+    /// <summary>
+    /// Folder of the built client. Default: <c>wwwroot</c> beside the executable; where absent, only the API is served.
+    /// </summary>
     public string ClientFolder { get; set; } = Path.Combine(AppContext.BaseDirectory, "wwwroot");
 }

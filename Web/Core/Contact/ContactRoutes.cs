@@ -33,23 +33,31 @@ public static class SecurityTxt
     /// <summary>It is made from the settings of the moment, so only a copy of it can grow old.</summary>
     private const int Days = 90;
 
-    public static void MapSecurityTxt(this IEndpointRouteBuilder endpoints) => endpoints.MapGet(
-        Path, static (HttpRequest request, IOptions<ContactOptions> contact, TimeProvider clock) =>
-        {
-            var own = $"{request.Scheme}://{request.Host}";
-            return Results.Text(
-                string.Create(CultureInfo.InvariantCulture, $"""
-                    Contact: {Address(contact.Value.Security) ?? $"{own}/accessibility#contact"}
-                    Expires: {clock.GetUtcNow().AddDays(Days):yyyy-MM-dd}T00:00:00Z
-                    Preferred-Languages: zh, en
-                    Canonical: {own}{Path}
+    public static void MapSecurityTxt(this IEndpointRouteBuilder endpoints) =>
+        endpoints
+            .MapGet(Path, static (HttpRequest request, IOptions<ContactOptions> contact, TimeProvider clock) =>
+            {
+                var own = $"{request.Scheme}://{request.Host}";
+                return Results.Text(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"""
+                        Contact: {Address(contact.Value.Security) ?? $"{own}/accessibility#contact"}
+                        Expires: {clock.GetUtcNow().AddDays(Days):yyyy-MM-dd}T00:00:00Z
+                        Preferred-Languages: zh, en
+                        Canonical: {own}{Path}
 
-                    """),
-                "text/plain; charset=utf-8");
-        }).AllowAnonymous().ExcludeFromDescription();
+                        """
+                    ),
+                    "text/plain; charset=utf-8"
+                );
+            })
+            .AllowAnonymous()
+            .ExcludeFromDescription();
 
     /// <summary>Null for plain words, which the page shows instead.</summary>
-    private static string? Address(string typed) => typed.Any(static sign => sign is <= ' ' or > '~') ? null
+    private static string? Address(string typed) =>
+        typed.Any(static sign => sign is <= ' ' or > '~') ? null
         : typed.Split(':')[0] is "https" or "mailto" or "tel" ? typed
         : typed.Contains('@', StringComparison.Ordinal) ? $"mailto:{typed}"
         : null;

@@ -9,7 +9,11 @@ public static class CellText
     public static bool LooksLikeFormula(string text) => text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..];
 
     /// <summary>Without the characters that XML 1.0 cannot hold; a name never has them, a hostile one may.</summary>
-    public static string ForXml(string text) => text.All(static c => System.Xml.XmlConvert.IsXmlChar(c))
-        ? text
-        : string.Concat(text.EnumerateRunes().Where(static r => r.Value > 0xFFFF || System.Xml.XmlConvert.IsXmlChar((char)r.Value)));
+    public static string ForXml(string text) =>
+        text.All(static c => System.Xml.XmlConvert.IsXmlChar(c))
+            ? text
+            : string.Concat(
+                text.EnumerateRunes()
+                    .Where(static r => r.Value > 0xFFFF || System.Xml.XmlConvert.IsXmlChar((char)r.Value))
+            );
 }

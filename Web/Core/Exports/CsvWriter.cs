@@ -12,7 +12,12 @@ public sealed class CsvWriter(Stream stream) : IAsyncDisposable
 {
     private static readonly SearchValues<char> Quoted = SearchValues.Create(",\"\r\n\t '");
 
-    private readonly StreamWriter _writer = new(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: true), bufferSize: 16 * 1024, leaveOpen: true)
+    private readonly StreamWriter _writer = new(
+        stream,
+        new UTF8Encoding(encoderShouldEmitUTF8Identifier: true),
+        bufferSize: 16 * 1024,
+        leaveOpen: true
+    )
     {
         NewLine = "\r\n",
     };
@@ -23,13 +28,13 @@ public sealed class CsvWriter(Stream stream) : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _writer.DisposeAsync();
 
-    private static string Cell(object cell) => cell switch
-    {
-        int or long => Convert.ToString(cell, CultureInfo.InvariantCulture)!,
-        _ => Quote(CellText.Harmless((string)cell)),
-    };
+    private static string Cell(object cell) =>
+        cell switch
+        {
+            int or long => Convert.ToString(cell, CultureInfo.InvariantCulture)!,
+            _ => Quote(CellText.Harmless((string)cell)),
+        };
 
-    private static string Quote(string text) => text.AsSpan().IndexOfAny(Quoted) < 0
-        ? text
-        : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    private static string Quote(string text) =>
+        text.AsSpan().IndexOfAny(Quoted) < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }

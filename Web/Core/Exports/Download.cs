@@ -3,7 +3,9 @@ using Microsoft.Net.Http.Headers;
 
 namespace Web.Core;
 
-/// <summary>A file to save, under two names (RFC 6266): browsers take the readable one, and programs may go by the plain one.</summary>
+/// <summary>
+/// A file to save, under two names (RFC 6266): browsers take the readable one, and programs may go by the plain one.
+/// </summary>
 /// <param name="plain">In ASCII, with the ending.</param>
 /// <param name="parts">Of the readable name, such as an organisation, what the file holds, and a year.</param>
 public sealed class Download(IResult file, string plain, params string[] parts) : IResult
@@ -14,13 +16,23 @@ public sealed class Download(IResult file, string plain, params string[] parts) 
     public Task ExecuteAsync(HttpContext httpContext)
     {
         var name = string.Join('-', parts.Select(Fit).Where(static it => it.Length > 0)) + Path.GetExtension(plain);
-        httpContext.Response.Headers.ContentDisposition =
-            new ContentDispositionHeaderValue("attachment") { FileName = plain, FileNameStar = name }.ToString();
+        httpContext.Response.Headers.ContentDisposition = new ContentDispositionHeaderValue("attachment")
+        {
+            FileName = plain,
+            FileNameStar = name,
+        }.ToString();
         return file.ExecuteAsync(httpContext);
     }
 
     /// <summary>Without what Windows forbids in a name.</summary>
     private static string Fit(string part) =>
-        string.Concat(PlainText.Clean(part).EnumerateRunes().Select(static it => it.ToString())
-            .Where(static it => !"\\/:*?\"<>|".Contains(it, StringComparison.Ordinal)).Take(PartMost)).Trim(' ', '.');
+        string.Concat(
+                PlainText
+                    .Clean(part)
+                    .EnumerateRunes()
+                    .Select(static it => it.ToString())
+                    .Where(static it => !"\\/:*?\"<>|".Contains(it, StringComparison.Ordinal))
+                    .Take(PartMost)
+            )
+            .Trim(' ', '.');
 }

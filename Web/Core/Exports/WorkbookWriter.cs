@@ -12,8 +12,11 @@ namespace Web.Core;
 public sealed class WorkbookWriter : IDisposable
 {
     private const int MeasuredRows = 500;
+
     /// <summary>In digits. A Chinese character is as wide as two.</summary>
-    private const int NarrowestColumn = 8, EmptyColumn = 22, WidestColumn = 60;
+    private const int NarrowestColumn = 8,
+        EmptyColumn = 22,
+        WidestColumn = 60;
 
     private readonly SpreadsheetDocument _document;
     private readonly WorkbookPart _book;
@@ -40,7 +43,9 @@ public sealed class WorkbookWriter : IDisposable
         _first = [];
     }
 
-    /// <summary>Writes one row of <see cref="string"/>, <see cref="int"/>, <see cref="long"/> and <see cref="decimal"/> cells.</summary>
+    /// <summary>
+    /// Writes one row of <see cref="string"/>, <see cref="int"/>, <see cref="long"/> and <see cref="decimal"/> cells.
+    /// </summary>
     public void Row(IEnumerable<object> cells)
     {
         if (_first is null)
@@ -66,7 +71,14 @@ public sealed class WorkbookWriter : IDisposable
             var number = 0u;
             foreach (var (name, id) in _sheets)
             {
-                workbook.WriteElement(new Sheet { Name = name, SheetId = ++number, Id = id });
+                workbook.WriteElement(
+                    new Sheet
+                    {
+                        Name = name,
+                        SheetId = ++number,
+                        Id = id,
+                    }
+                );
             }
 
             workbook.WriteEndElement();
@@ -88,7 +100,10 @@ public sealed class WorkbookWriter : IDisposable
         if (rows.Exists(static row => row.Length > 0))
         {
             _sheet!.WriteElement(
-                new Columns(Enumerable.Range(0, rows.Max(static row => row.Length)).Select(column => ColumnOf(rows, column))));
+                new Columns(
+                    Enumerable.Range(0, rows.Max(static row => row.Length)).Select(column => ColumnOf(rows, column))
+                )
+            );
         }
 
         _sheet!.WriteStartElement(new SheetData());
@@ -101,7 +116,11 @@ public sealed class WorkbookWriter : IDisposable
         foreach (var value in cells)
         {
             var cell = value is string text
-                ? new Cell { DataType = CellValues.InlineString, InlineString = new InlineString { Text = TextOf(text) } }
+                ? new Cell
+                {
+                    DataType = CellValues.InlineString,
+                    InlineString = new InlineString { Text = TextOf(text) },
+                }
                 : new Cell { DataType = CellValues.Number, CellValue = new CellValue(Shown(value)) };
             cell.StyleIndex = (uint)CellStyles.Of(value);
             _sheet.WriteElement(cell);
@@ -123,14 +142,20 @@ public sealed class WorkbookWriter : IDisposable
     private static Column ColumnOf(List<object[]> rows, int column)
     {
         var isTable = rows.Exists(static row => row.Length > 1);
-        var cells = rows.Where(row => row.Length > column && (row.Length > 1 || !isTable)).Select(row => row[column]).ToList();
+        var cells = rows.Where(row => row.Length > column && (row.Length > 1 || !isTable))
+            .Select(row => row[column])
+            .ToList();
         var widest = cells.Max(static cell => Shown(cell).Sum(static letter => char.IsAscii(letter) ? 1 : 2));
         return new Column
         {
             Min = (uint)column + 1,
             Max = (uint)column + 1,
             // Where there are only headings, people will type more than those.
-            Width = Math.Clamp(widest + 2, cells.Count(static cell => cell is not "") > 1 ? NarrowestColumn : EmptyColumn, WidestColumn),
+            Width = Math.Clamp(
+                widest + 2,
+                cells.Count(static cell => cell is not "") > 1 ? NarrowestColumn : EmptyColumn,
+                WidestColumn
+            ),
             CustomWidth = true,
             Style = (uint)(cells.TrueForAll(static cell => cell is string) ? CellStyle.Text : CellStyle.General),
         };
@@ -138,5 +163,6 @@ public sealed class WorkbookWriter : IDisposable
 
     private static string Shown(object cell) => Convert.ToString(cell, CultureInfo.InvariantCulture)!;
 
-    private static Text TextOf(string text) => new(CellText.ForXml(text)) { Space = SpaceProcessingModeValues.Preserve };
+    private static Text TextOf(string text) =>
+        new(CellText.ForXml(text)) { Space = SpaceProcessingModeValues.Preserve };
 }

@@ -16,10 +16,17 @@ internal static class TableUpload
     private const int ChoicesMost = 10_000;
 
     /// <summary>For a file that fits into memory, which it never leaves.</summary>
-    /// <param name="unreadable">The rule by which a file is refused that is no table. Its words are those of the cause.</param>
+    /// <param name="unreadable">
+    /// The rule by which a file is refused that is no table. Its words are those of the cause.
+    /// </param>
     /// <param name="tooLarge">The same for one that is too large, where that is another rule.</param>
     public static async Task<Answer<T>> Take<T>(
-        HttpContext context, long bytesMost, Refusal unreadable, Func<TableFile, TableChoices, Task<Answer<T>>> take, Refusal? tooLarge = null)
+        HttpContext context,
+        long bytesMost,
+        Refusal unreadable,
+        Func<TableFile, TableChoices, Task<Answer<T>>> take,
+        Refusal? tooLarge = null
+    )
     {
         using var upload = new MemoryStream();
         var (refusal, choices) = await Receive(context, upload, bytesMost, tooLarge ?? unreadable);
@@ -40,12 +47,22 @@ internal static class TableUpload
     }
 
     /// <summary>Copies the file, and answers what was chosen in its preview.</summary>
-    public static async Task<(Refusal? Refusal, TableChoices Choices)> Receive(HttpContext context, Stream file, long bytesMost, Refusal rule)
+    public static async Task<(Refusal? Refusal, TableChoices Choices)> Receive(
+        HttpContext context,
+        Stream file,
+        long bytesMost,
+        Refusal rule
+    )
     {
         var (request, cancellation) = (context.Request, context.RequestAborted);
-        var boundary = MediaTypeHeaderValue.TryParse(request.ContentType, out var type) && type.MediaType == "multipart/form-data"
-            ? HeaderUtilities.RemoveQuotes(type.Boundary).Value : null;
-        var (most, tooLarge) = (bytesMost + (boundary is null ? 0 : ChoicesBytesMost), TableException.TooLarge(bytesMost).Problem.Refusing(rule));
+        var boundary =
+            MediaTypeHeaderValue.TryParse(request.ContentType, out var type) && type.MediaType == "multipart/form-data"
+                ? HeaderUtilities.RemoveQuotes(type.Boundary).Value
+                : null;
+        var (most, tooLarge) = (
+            bytesMost + (boundary is null ? 0 : ChoicesBytesMost),
+            TableException.TooLarge(bytesMost).Problem.Refusing(rule)
+        );
         if (request.ContentLength > most)
         {
             return (tooLarge, TableChoices.None);
@@ -68,13 +85,19 @@ internal static class TableUpload
                 choices = await ReadForm(new MultipartReader(boundary, request.Body), file, cancellation);
             }
 
-            return (file.Length > bytesMost ? tooLarge : IsWhole(choices) ? null : Rulebook.Invalid, choices ?? TableChoices.None);
+            return (
+                file.Length > bytesMost ? tooLarge
+                : IsWhole(choices) ? null
+                : Rulebook.Invalid,
+                choices ?? TableChoices.None
+            );
         }
         catch (BadHttpRequestException fault) when (fault.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
             return (tooLarge, TableChoices.None);
         }
-        catch (Exception fault) when (fault is JsonException or InvalidDataException || (fault is IOException && boundary is not null))
+        catch (Exception fault)
+            when (fault is JsonException or InvalidDataException || (fault is IOException && boundary is not null))
         {
             return (Rulebook.Invalid, TableChoices.None);
         }
@@ -91,7 +114,11 @@ internal static class TableUpload
                     await part.Body.CopyToAsync(file, cancellation);
                     break;
                 case "choices":
-                    choices = await JsonSerializer.DeserializeAsync<TableChoices>(part.Body, ApiJson.Options, cancellation);
+                    choices = await JsonSerializer.DeserializeAsync<TableChoices>(
+                        part.Body,
+                        ApiJson.Options,
+                        cancellation
+                    );
                     break;
             }
         }
@@ -102,8 +129,11 @@ internal static class TableUpload
     // JSON can put a null anywhere.
     private static bool IsWhole(TableChoices? choices) =>
         choices is { Columns: { } columns, Sheets: { } sheets, Cells: { } cells, Lines: { } lines, Values: { } values }
-        && columns.Length <= Table.ColumnsMost * 4 && sheets.Length + cells.Length + lines.Length + values.Count <= ChoicesMost
-        && columns.All(static it => it is not null) && sheets.All(static it => it?.Sheet is not null) && lines.All(static it => it?.Sheet is not null)
+        && columns.Length <= Table.ColumnsMost * 4
+        && sheets.Length + cells.Length + lines.Length + values.Count <= ChoicesMost
+        && columns.All(static it => it is not null)
+        && sheets.All(static it => it?.Sheet is not null)
+        && lines.All(static it => it?.Sheet is not null)
         && cells.All(static it => it is { Sheet: not null, Text.Length: <= Table.CellMost })
         && values.Values.All(static it => it is { Length: <= Table.CellMost });
 }

@@ -7,25 +7,60 @@ using Storage;
 
 namespace Web.Core;
 
-/// <summary>Pictures and recordings: taken in by content, served only to those who may see their gathering, consultation or dossier.</summary>
+/// <summary>
+/// Pictures and recordings: taken in by content, served only to those who may see their gathering, consultation or
+/// dossier.
+/// </summary>
 [Tags("Media")]
 public sealed class MediaRoutes : IRoutes
 {
-    /// <summary>The browser keeps it and asks each time: what was hidden, or is no longer for this member, is not shown from a cache.</summary>
+    /// <summary>
+    /// The browser keeps it and asks each time: what was hidden, or is no longer for this member, is not shown from a
+    /// cache.
+    /// </summary>
     private const string AskAgain = "private, no-cache";
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/media", Upload).Takes<MediaForm>("multipart/form-data").Produces<MediaView>(StatusCodes.Status201Created);
-        api.MapGet("/media/{id}", (string id, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation) =>
-            Serve(id, thumb: false, context, owners, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapGet("/media/{id}/thumb", (string id, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation) =>
-            Serve(id, thumb: true, context, owners, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapPost("/media", Upload)
+            .Takes<MediaForm>("multipart/form-data")
+            .Produces<MediaView>(StatusCodes.Status201Created);
+        api.MapGet(
+                "/media/{id}",
+                (
+                    string id,
+                    HttpContext context,
+                    IEnumerable<IMediaOwner> owners,
+                    MediaStore media,
+                    CancellationToken cancellation
+                ) => Serve(id, thumb: false, context, owners, media, cancellation)
+            )
+            .Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet(
+                "/media/{id}/thumb",
+                (
+                    string id,
+                    HttpContext context,
+                    IEnumerable<IMediaOwner> owners,
+                    MediaStore media,
+                    CancellationToken cancellation
+                ) => Serve(id, thumb: true, context, owners, media, cancellation)
+            )
+            .Produces<Stream>(contentType: "application/octet-stream");
     }
 
     private static async Task<IResult> Upload(
-        HttpContext context, IEnumerable<IMediaOwner> owners, UploadAllowance allowance, Spool spools, MediaStore media,
-        string? gathering, string? consultation, string? transfer, bool? draft, CancellationToken cancellation)
+        HttpContext context,
+        IEnumerable<IMediaOwner> owners,
+        UploadAllowance allowance,
+        Spool spools,
+        MediaStore media,
+        string? gathering,
+        string? consultation,
+        string? transfer,
+        bool? draft,
+        CancellationToken cancellation
+    )
     {
         var member = context.User.Member();
         if (new[] { gathering, consultation, transfer }.Count(static place => place is { Length: > 0 }) != 1)
@@ -74,13 +109,25 @@ public sealed class MediaRoutes : IRoutes
     private static string? OrNull(string? id) => string.IsNullOrEmpty(id) ? null : id;
 
     private static async Task<IResult> Store(
-        PictureUpload upload, MediaStore media, string member, MediaPlace place, CancellationToken cancellation)
+        PictureUpload upload,
+        MediaStore media,
+        string member,
+        MediaPlace place,
+        CancellationToken cancellation
+    )
     {
         if (upload.File is { } file)
         {
             Recording.RemoveLocation(file);
             var kept = await media.SaveAsync(
-                new NewMedia(member, place.Gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = UploadLimits.FileMost }, file, cancellation);
+                new NewMedia(member, place.Gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0)
+                {
+                    Name = upload.FileName,
+                    Most = UploadLimits.FileMost,
+                },
+                file,
+                cancellation
+            );
             return Answers.Created(new FileRef(kept.Id, kept.Name!, kept.Bytes));
         }
 
@@ -89,12 +136,21 @@ public sealed class MediaRoutes : IRoutes
             var kind = upload.ClipKind;
             var saved = await media.SaveAsync(
                 new NewMedia(
-                    member, place.Gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.Recording.ContentType, 0, 0)
+                    member,
+                    place.Gathering,
+                    kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video,
+                    null,
+                    clip.Recording.ContentType,
+                    0,
+                    0
+                )
                 {
-                    Seconds = upload.Seconds, Most = SpooledClip.VideoMost,
+                    Seconds = upload.Seconds,
+                    Most = SpooledClip.VideoMost,
                 },
                 clip.Open(),
-                cancellation);
+                cancellation
+            );
             return Answers.Created(new ClipRef(saved.Id, kind, upload.Seconds, saved.Bytes));
         }
 
@@ -109,7 +165,15 @@ public sealed class MediaRoutes : IRoutes
         Task<MediaRow> SaveAsync(SpooledPicture spooled, MediaPurpose purpose, string? original)
         {
             var facts = spooled.Facts;
-            var row = new NewMedia(member, place.Gathering, purpose, original, facts.ContentType, facts.Width, facts.Height)
+            var row = new NewMedia(
+                member,
+                place.Gathering,
+                purpose,
+                original,
+                facts.ContentType,
+                facts.Width,
+                facts.Height
+            )
             {
                 Consultation = place.Consultation,
                 Transfer = place.Transfer,
@@ -119,12 +183,23 @@ public sealed class MediaRoutes : IRoutes
     }
 
     private static async Task<IResult> Serve(
-        string id, bool thumb, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation)
+        string id,
+        bool thumb,
+        HttpContext context,
+        IEnumerable<IMediaOwner> owners,
+        MediaStore media,
+        CancellationToken cancellation
+    )
     {
         var member = context.User.Member();
-        if (await media.FindAsync(id, cancellation) is not { Purpose: not MediaPurpose.Thumb } row
-            || owners.SingleOrDefault(owner => owner.Owns(new MediaPlace(row.Gathering, row.Consultation, row.Transfer))) is not { } owner
-            || !await owner.MaySeeAsync(row, member, cancellation))
+        if (
+            await media.FindAsync(id, cancellation) is not { Purpose: not MediaPurpose.Thumb } row
+            || owners.SingleOrDefault(owner =>
+                owner.Owns(new MediaPlace(row.Gathering, row.Consultation, row.Transfer))
+            )
+                is not { } owner
+            || !await owner.MaySeeAsync(row, member, cancellation)
+        )
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -135,13 +210,21 @@ public sealed class MediaRoutes : IRoutes
     }
 
     /// <summary>Sends an upload that the caller is known to be allowed to see.</summary>
-    internal static async Task<IResult> Serve(MediaRow row, HttpContext context, MediaStore media, CancellationToken cancellation)
+    internal static async Task<IResult> Serve(
+        MediaRow row,
+        HttpContext context,
+        MediaStore media,
+        CancellationToken cancellation
+    )
     {
         var headers = context.Response.Headers;
         var tag = $"\"{row.Sha256}\"";
         headers.ContentSecurityPolicy = SecurityHeaders.Sandbox;
-        headers.ContentDisposition = row is { Purpose: MediaPurpose.File } or { Purpose: MediaPurpose.Invoice, Name: not null }
-            ? new ContentDispositionHeaderValue("attachment") { FileNameStar = row.Name }.ToString() : "inline";
+        headers.ContentDisposition = row
+            is { Purpose: MediaPurpose.File }
+                or { Purpose: MediaPurpose.Invoice, Name: not null }
+            ? new ContentDispositionHeaderValue("attachment") { FileNameStar = row.Name }.ToString()
+            : "inline";
         headers.CacheControl = AskAgain;
         headers.ETag = tag;
         if (context.Request.Headers.IfNoneMatch.ToString().Contains(tag, StringComparison.Ordinal))
@@ -156,12 +239,24 @@ public sealed class MediaRoutes : IRoutes
         }
 
         // A player asks for a part of a recording; a picture is read whole.
-        return Results.Stream(bytes, row.ContentType, entityTag: new EntityTagHeaderValue(tag), enableRangeProcessing: true);
+        return Results.Stream(
+            bytes,
+            row.ContentType,
+            entityTag: new EntityTagHeaderValue(tag),
+            enableRangeProcessing: true
+        );
     }
 }
 
 /// <summary>What is sent: a picture, with a small one beside it, a recording that lasts so many seconds, or in a chat a file.</summary>
-public sealed record MediaForm(Stream? Picture, Stream? Thumb, Stream? Voice, Stream? Video, int? Seconds, Stream? File);
+public sealed record MediaForm(
+    Stream? Picture,
+    Stream? Thumb,
+    Stream? Voice,
+    Stream? Video,
+    int? Seconds,
+    Stream? File
+);
 
 /// <summary>A picture that was taken in.</summary>
 public sealed record MediaView(string Media, int Width, int Height);

@@ -8,7 +8,9 @@ namespace Web.Core;
 /// </summary>
 public static class PictureHeader
 {
-    /// <summary>Bytes that suffice; a JPEG whose frame header lies further in (after 256 KB of metadata) is refused.</summary>
+    /// <summary>
+    /// Bytes that suffice; a JPEG whose frame header lies further in (after 256 KB of metadata) is refused.
+    /// </summary>
     public const int Enough = 256 * 1024;
 
     public static PictureFacts? Read(ReadOnlySpan<byte> bytes)
@@ -18,7 +20,8 @@ public static class PictureHeader
             [0xFF, 0xD8, 0xFF, ..] => Jpeg(bytes),
             [0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A, ..] => Png(bytes),
             [(byte)'G', (byte)'I', (byte)'F', (byte)'8', (byte)'7' or (byte)'9', (byte)'a', ..] => Gif(bytes),
-            [(byte)'R', (byte)'I', (byte)'F', (byte)'F', _, _, _, _, (byte)'W', (byte)'E', (byte)'B', (byte)'P', ..] => WebP(bytes),
+            [(byte)'R', (byte)'I', (byte)'F', (byte)'F', _, _, _, _, (byte)'W', (byte)'E', (byte)'B', (byte)'P', ..] =>
+                WebP(bytes),
             _ => null,
         };
         return facts is { Width: > 0, Height: > 0 } ? facts : null;
@@ -26,12 +29,20 @@ public static class PictureHeader
 
     private static PictureFacts? Png(ReadOnlySpan<byte> bytes) =>
         bytes.Length >= 24 && bytes[12..16].SequenceEqual("IHDR"u8)
-            ? Sized(PictureKind.Png, BinaryPrimitives.ReadUInt32BigEndian(bytes[16..]), BinaryPrimitives.ReadUInt32BigEndian(bytes[20..]))
+            ? Sized(
+                PictureKind.Png,
+                BinaryPrimitives.ReadUInt32BigEndian(bytes[16..]),
+                BinaryPrimitives.ReadUInt32BigEndian(bytes[20..])
+            )
             : null;
 
     private static PictureFacts? Gif(ReadOnlySpan<byte> bytes) =>
         bytes.Length >= 10
-            ? Sized(PictureKind.Gif, BinaryPrimitives.ReadUInt16LittleEndian(bytes[6..]), BinaryPrimitives.ReadUInt16LittleEndian(bytes[8..]))
+            ? Sized(
+                PictureKind.Gif,
+                BinaryPrimitives.ReadUInt16LittleEndian(bytes[6..]),
+                BinaryPrimitives.ReadUInt16LittleEndian(bytes[8..])
+            )
             : null;
 
     private static PictureFacts? WebP(ReadOnlySpan<byte> bytes)
@@ -58,7 +69,8 @@ public static class PictureHeader
             ? Sized(
                 PictureKind.WebP,
                 BinaryPrimitives.ReadUInt16LittleEndian(body[6..]) & 0x3FFFu,
-                BinaryPrimitives.ReadUInt16LittleEndian(body[8..]) & 0x3FFFu)
+                BinaryPrimitives.ReadUInt16LittleEndian(body[8..]) & 0x3FFFu
+            )
             : null;
     }
 
@@ -85,7 +97,8 @@ public static class PictureHeader
                 return Sized(
                     PictureKind.Jpeg,
                     BinaryPrimitives.ReadUInt16BigEndian(bytes[(at + 7)..]),
-                    BinaryPrimitives.ReadUInt16BigEndian(bytes[(at + 5)..]));
+                    BinaryPrimitives.ReadUInt16BigEndian(bytes[(at + 5)..])
+                );
             }
 
             var length = BinaryPrimitives.ReadUInt16BigEndian(bytes[(at + 2)..]);

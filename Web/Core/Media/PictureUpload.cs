@@ -13,6 +13,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 {
     public const long PictureMost = 10 * 1024 * 1024;
     public const long ThumbMost = 200 * 1024;
+
     /// <summary>Both pictures with the multipart frame around them.</summary>
     public const long BodyMost = PictureMost + ThumbMost + (16 * 1024);
 
@@ -40,13 +41,17 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
     /// <summary>Length of the recording as measured.</summary>
     public int Seconds => Clip?.Recording is { Duration: > 0 } recording ? recording.Seconds : _statedSeconds;
 
-    /// <summary>Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.</summary>
+    /// <summary>
+    /// Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.
+    /// </summary>
     /// <exception cref="InvalidDataException">The multipart frame is broken.</exception>
     public async Task<Refusal?> ReadAsync(HttpRequest request, CancellationToken cancellation)
     {
-        if (!MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
+        if (
+            !MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
             || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= BoundaryMost } boundary)
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= BoundaryMost } boundary
+        )
         {
             return MediaRefusals.Type;
         }
@@ -65,10 +70,19 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
             }
         }
 
-        return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
+        return File is not null
+            ? Picture is null && Clip is null
+                ? null
+                : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? UploadLimits.VideoSeconds : UploadLimits.ClipSeconds) ? null : MediaRefusals.ClipSize
-            : Picture is null ? Rulebook.Invalid : null;
+                ? Picture is null
+                && Seconds > 0
+                && Seconds <= (ClipKind == ClipKind.Video ? UploadLimits.VideoSeconds : UploadLimits.ClipSeconds)
+                    ? null
+                    : MediaRefusals.ClipSize
+                : Picture is null
+                    ? Rulebook.Invalid
+                    : null;
     }
 
     public async ValueTask DisposeAsync()
@@ -96,17 +110,33 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
             case "voice" or "video" when clips && Clip is null:
                 ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
                 (Clip, wrong) = await SpooledClip.TakeAsync(
-                    spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost, cancellation);
-                return wrong == MediaRefusals.ClipSize ? wrong : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? MediaRefusals.RecordingType
+                    spools,
+                    section.Body,
+                    ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost,
+                    cancellation
+                );
+                return wrong == MediaRefusals.ClipSize ? wrong
+                    : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? MediaRefusals.RecordingType
                     : wrong;
             case "file" when chat && File is null:
-                FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
+                FileName = PlainText.Clean(
+                    section.GetContentDispositionHeader()?.FileNameStar.Value
+                        ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"')
+                );
                 File = spools.Create();
-                return FileName.Length is 0 or > UploadLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
-                    ? MediaRefusals.FileSize : null;
+                return
+                    FileName.Length is 0 or > UploadLimits.FileNameLength
+                    || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
+                    ? MediaRefusals.FileSize
+                    : null;
             case "seconds":
                 var digits = new byte[8];
-                var length = await section.Body.ReadAtLeastAsync(digits, digits.Length, throwOnEndOfStream: false, cancellation);
+                var length = await section.Body.ReadAtLeastAsync(
+                    digits,
+                    digits.Length,
+                    throwOnEndOfStream: false,
+                    cancellation
+                );
                 _statedSeconds = int.TryParse(digits.AsSpan(0, length), out var seconds) ? seconds : 0;
                 return null;
             case "width" or "height":

@@ -5,10 +5,15 @@ namespace Web.Core;
 /// <summary>The most that a picture may measure after it is redrawn.</summary>
 internal sealed record PictureSize(float Width, float Height, long Bytes);
 
-/// <summary>A JPEG that is small enough for an item or a report. It is always redrawn, which also removes where and by whom a photo was taken.</summary>
+/// <summary>
+/// A JPEG that is small enough for an item or a report. It is always redrawn, which also removes where and by whom a
+/// photo was taken.
+/// </summary>
 internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
 {
-    /// <summary>100 MB while it is decoded. Larger photos pass, because a JPEG is decoded at a fraction of its size.</summary>
+    /// <summary>
+    /// 100 MB while it is decoded. Larger photos pass, because a JPEG is decoded at a fraction of its size.
+    /// </summary>
     private const long MaxDecodedPixels = 25_000_000;
     private const float ShrinkStep = 0.75f;
     private static readonly int[] Qualities = [85, 65];
@@ -28,14 +33,18 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             return null;
         }
 
-        var size = codec.GetScaledDimensions(Math.Min(1, 1.5f * most.Width / Math.Min(codec.Info.Width, codec.Info.Height)));
+        var size = codec.GetScaledDimensions(
+            Math.Min(1, 1.5f * most.Width / Math.Min(codec.Info.Width, codec.Info.Height))
+        );
         if ((long)size.Width * size.Height > MaxDecodedPixels)
         {
             return null;
         }
 
         using var srgb = SKColorSpace.CreateSrgb();
-        using var bitmap = new SKBitmap(new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Premul, srgb));
+        using var bitmap = new SKBitmap(
+            new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Premul, srgb)
+        );
         if (codec.GetPixels(bitmap.Info, bitmap.GetPixels()) != SKCodecResult.Success)
         {
             return null;
@@ -63,14 +72,22 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
         var (wide, high) = degrees % 180 == 0 ? (image.Width, image.Height) : (image.Height, image.Width);
         for (var scale = Math.Min(1, Math.Min(most.Width / wide, most.Height / high)); ; scale *= ShrinkStep)
         {
-            var (width, height) = (Math.Max(1, (int)MathF.Round(wide * scale)), Math.Max(1, (int)MathF.Round(high * scale)));
+            var (width, height) = (
+                Math.Max(1, (int)MathF.Round(wide * scale)),
+                Math.Max(1, (int)MathF.Round(high * scale))
+            );
             using var small = new SKBitmap(width, height);
             using var canvas = new SKCanvas(small);
             canvas.Clear(SKColors.White);
             canvas.Translate(width / 2f, height / 2f);
             canvas.Scale(mirrored ? -scale : scale, scale);
             canvas.RotateDegrees(degrees);
-            canvas.DrawImage(image, -image.Width / 2f, -image.Height / 2f, new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Linear));
+            canvas.DrawImage(
+                image,
+                -image.Width / 2f,
+                -image.Height / 2f,
+                new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Linear)
+            );
             foreach (var quality in Qualities)
             {
                 using var jpeg = small.Encode(SKEncodedImageFormat.Jpeg, quality);

@@ -2,7 +2,9 @@ using Storage;
 
 namespace Web.Core;
 
-/// <summary>A recording on its way in: its bytes in a file that vanishes when closed, its format from its content.</summary>
+/// <summary>
+/// A recording on its way in: its bytes in a file that vanishes when closed, its format from its content.
+/// </summary>
 public sealed class SpooledClip : IAsyncDisposable
 {
     /// <summary>2 MB: a minute of speech at 256 kbit/s, eight times what phones record.</summary>
@@ -24,8 +26,15 @@ public sealed class SpooledClip : IAsyncDisposable
         return _file;
     }
 
-    /// <summary>Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no recording.</summary>
-    public static async Task<(SpooledClip? Clip, Refusal? Refusal)> TakeAsync(Spool spools, Stream source, long most, CancellationToken cancellation)
+    /// <summary>
+    /// Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no recording.
+    /// </summary>
+    public static async Task<(SpooledClip? Clip, Refusal? Refusal)> TakeAsync(
+        Spool spools,
+        Stream source,
+        long most,
+        CancellationToken cancellation
+    )
     {
         var file = spools.Create();
         try

@@ -2,7 +2,9 @@ using Storage;
 
 namespace Web.Core;
 
-/// <summary>A picture on its way in: its bytes in a file that vanishes when closed, its facts from its own header.</summary>
+/// <summary>
+/// A picture on its way in: its bytes in a file that vanishes when closed, its facts from its own header.
+/// </summary>
 public sealed class SpooledPicture : IAsyncDisposable
 {
     private readonly FileStream _file;
@@ -24,15 +26,25 @@ public sealed class SpooledPicture : IAsyncDisposable
         return _file;
     }
 
-    /// <summary>Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no picture.</summary>
-    public static async Task<(SpooledPicture? Picture, Refusal? Refusal)> TakeAsync(Spool spools, Stream source, long most, CancellationToken cancellation)
+    /// <summary>
+    /// Copies at most <paramref name="most"/> bytes and looks at them; a refusal where they are more or no picture.
+    /// </summary>
+    public static async Task<(SpooledPicture? Picture, Refusal? Refusal)> TakeAsync(
+        Spool spools,
+        Stream source,
+        long most,
+        CancellationToken cancellation
+    )
     {
         var file = spools.Create();
         try
         {
             var refusal = await Spool.CopyAsync(source, file, most, cancellation) ? null : MediaRefusals.Size;
             var facts = refusal is null ? await LookAsync(file, cancellation) : null;
-            refusal ??= facts is null ? MediaRefusals.Type : facts.Value.Bomb ? MediaRefusals.Size : null;
+            refusal ??=
+                facts is null ? MediaRefusals.Type
+                : facts.Value.Bomb ? MediaRefusals.Size
+                : null;
             if (refusal is null)
             {
                 return (new SpooledPicture(file, facts!.Value), null);

@@ -7,17 +7,25 @@ namespace Web.Core;
 [Section("Uploads", Applies.AtOnce)]
 public sealed class UploadOptions
 {
-    /// <summary>Megabytes that a member may upload within 24 hours: two videos of the largest size and some 300 pictures. 0 lifts it.</summary>
+    /// <summary>
+    /// Megabytes that a member may upload within 24 hours: two videos of the largest size and some 300 pictures. 0
+    /// lifts it.
+    /// </summary>
     public int DayMegabytes { get; set; } = 500;
 
-    /// <summary>Megabytes that stay free on the data folder's disk for messages and whatever else has to be stored.</summary>
+    /// <summary>
+    /// Megabytes that stay free on the data folder's disk for messages and whatever else has to be stored.
+    /// </summary>
     public int FreeMegabytes { get; set; } = 1024;
 }
 
 /// <summary>Says before a byte is read whether a member may upload now.</summary>
-public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<UploadOptions> options, TimeProvider clock) : IFeature
+public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<UploadOptions> options, TimeProvider clock)
+    : IFeature
 {
-    /// <summary>Uploads of one member at once; what is under way counts towards the day's limit as if it were in.</summary>
+    /// <summary>
+    /// Uploads of one member at once; what is under way counts towards the day's limit as if it were in.
+    /// </summary>
     private const int AtOnceMost = 4;
     private const long Megabyte = 1024 * 1024;
     private static readonly TimeSpan Day = TimeSpan.FromHours(24);
@@ -25,7 +33,9 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
     private readonly Dictionary<string, (int Count, long Bytes)> _running = new(StringComparer.Ordinal);
 
     /// <param name="ownLimit">It is for a chat or a lesson, which have limits of their own.</param>
-    /// <summary>To be disposed of when the upload of <paramref name="bytes"/> is over, also where it is refused.</summary>
+    /// <summary>
+    /// To be disposed of when the upload of <paramref name="bytes"/> is over, also where it is refused.
+    /// </summary>
     public async Task<Turn> AskAsync(string member, long bytes, bool ownLimit, CancellationToken cancellation)
     {
         if (spool.Free() < options.Value.FreeMegabytes * Megabyte)
@@ -41,7 +51,10 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
         try
         {
             var most = options.Value.DayMegabytes * Megabyte;
-            var full = most > 0 && !ownLimit && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
+            var full =
+                most > 0
+                && !ownLimit
+                && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
             return new Turn(full ? MediaRefusals.Day : null, () => End(member, bytes));
         }
         catch

@@ -14,7 +14,10 @@ public sealed record Acting(Actor Actor)
     public static async ValueTask<Acting> BindAsync(HttpContext context) =>
         await context.RequestServices.GetRequiredService<ICallers>().ActorOf(context) is { } actor
             ? new Acting(actor)
-            : throw new BadHttpRequestException("The member or the session is gone.", StatusCodes.Status401Unauthorized);
+            : throw new BadHttpRequestException(
+                "The member or the session is gone.",
+                StatusCodes.Status401Unauthorized
+            );
 }
 
 /// <summary>Looks up who is calling; null if the member or the session is gone.</summary>

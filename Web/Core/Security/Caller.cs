@@ -3,10 +3,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Web.Core;
 
-/// <summary>What a request's session says of its caller. Standing and offices are read anew for each decision, never kept in a claim.</summary>
+/// <summary>
+/// What a request's session says of its caller. Standing and offices are read anew for each decision, never kept in a
+/// claim.
+/// </summary>
 public static class Caller
 {
-
     /// <summary>The name of the operators' scheme and of their cookie.</summary>
     public const string OperatorScheme = "hub-operator";
 
@@ -14,7 +16,9 @@ public static class Caller
 
     public const string Scheme = "hub-session";
 
-    /// <summary>Policy of routes that a session may call which has to set a new password or a second factor first.</summary>
+    /// <summary>
+    /// Policy of routes that a session may call which has to set a new password or a second factor first.
+    /// </summary>
     public const string EvenMustChange = "even-must-change";
 
     internal const string MemberClaim = "member";
@@ -40,6 +44,7 @@ public static class Caller
     /// <summary>What the session has to set up first is a second factor, not a password.</summary>
     public static bool MustEnrol(this ClaimsPrincipal user) => user.HasClaim(MustChangeClaim, MustEnrolValue);
 
-    public static bool HasToken(HttpRequest request) => request.Headers.Authorization is [{ } header, ..] && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase);
-
+    public static bool HasToken(HttpRequest request) =>
+        request.Headers.Authorization is [{ } header, ..]
+        && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase);
 }

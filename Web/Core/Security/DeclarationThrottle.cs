@@ -1,4 +1,9 @@
 namespace Web.Core;
 
-/// <summary>Bounds what an address without a session may declare, apply for or ask about, so that nobody fills the desks or guesses receipts.</summary>
-public sealed class DeclarationThrottle(WebSettings settings) : AddressThrottle(() => settings.DeclarationsPerAddress), IFeature;
+/// <summary>
+/// Bounds what an address without a session may declare, apply for or ask about, so that nobody fills the desks or
+/// guesses receipts.
+/// </summary>
+public sealed class DeclarationThrottle(WebSettings settings)
+    : AddressThrottle(() => settings.DeclarationsPerAddress),
+        IFeature;

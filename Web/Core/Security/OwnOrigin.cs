@@ -13,7 +13,11 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
 {
     public const string Header = "X-Hub-Client";
     public const string LivePath = "/hub";
-    /// <summary>Foreign origins that are logged, once each: whoever runs the hub finds the one that should be its own among them.</summary>
+
+    /// <summary>
+    /// Foreign origins that are logged, once each: whoever runs the hub finds the one that should be its own among
+    /// them.
+    /// </summary>
     private const int ToldMost = 100;
 
     private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.OrdinalIgnoreCase);
@@ -35,13 +39,17 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
         }
 
         // A payment provider cannot send the header, and has no session that could be misused.
-        return (request.Headers[Header] == "1" || (request.Path.StartsWithSegments(CallbackPaths.Payments) && request.Headers.Cookie.Count == 0))
+        return (
+                request.Headers[Header] == "1"
+                || (request.Path.StartsWithSegments(CallbackPaths.Payments) && request.Headers.Cookie.Count == 0)
+            )
             && IsOwn(request) != false
             && IsOwnPage(request);
     }
 
     /// <summary>Whether no page of another site makes this request, as far as the browser tells.</summary>
-    public static bool IsOwnPage(HttpRequest request) => request.Headers["Sec-Fetch-Site"].ToString() is "" or "same-origin" or "none";
+    public static bool IsOwnPage(HttpRequest request) =>
+        request.Headers["Sec-Fetch-Site"].ToString() is "" or "same-origin" or "none";
 
     /// <summary>Null where the request tells no origin.</summary>
     private bool? IsOwn(HttpRequest request)
@@ -58,8 +66,13 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
             return true;
         }
 
-        if (!Unobserved.Covers(request) && Uri.TryCreate(told, UriKind.Absolute, out var page) && page.Scheme is "http" or "https"
-            && _told.Count < ToldMost && _told.TryAdd(page.GetLeftPart(UriPartial.Authority), true))
+        if (
+            !Unobserved.Covers(request)
+            && Uri.TryCreate(told, UriKind.Absolute, out var page)
+            && page.Scheme is "http" or "https"
+            && _told.Count < ToldMost
+            && _told.TryAdd(page.GetLeftPart(UriPartial.Authority), true)
+        )
         {
             LogForeign(page.GetLeftPart(UriPartial.Authority), own);
         }
@@ -67,7 +80,10 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
         return false;
     }
 
-    [LoggerMessage(EventId = 3002, Level = LogLevel.Warning,
-        Message = "A page at {Page} was refused, because this hub takes itself to be at {Own}. If people open the hub at {Page}, start it with HUB__Url={Page}")]
+    [LoggerMessage(
+        EventId = 3002,
+        Level = LogLevel.Warning,
+        Message = "A page at {Page} was refused, because this hub takes itself to be at {Own}. If people open the hub at {Page}, start it with HUB__Url={Page}"
+    )]
     private partial void LogForeign(string page, string own);
 }

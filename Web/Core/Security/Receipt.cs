@@ -19,7 +19,9 @@ public static class Receipt
     /// <summary>The receipt without spaces and hyphens, in capitals; null where it is none.</summary>
     public static bool TryRead(string? typed, [NotNullWhen(true)] out string? receipt)
     {
-        receipt = typed is { Length: <= 64 } ? new string([.. typed.Where(static c => c is not (' ' or '-')).Select(char.ToUpperInvariant)]) : null;
+        receipt = typed is { Length: <= 64 }
+            ? new string([.. typed.Where(static c => c is not (' ' or '-')).Select(char.ToUpperInvariant)])
+            : null;
         return receipt is { Length: Length } && receipt.All(Alphabet.Contains);
     }
 

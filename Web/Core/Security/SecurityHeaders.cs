@@ -8,7 +8,9 @@ namespace Web.Core;
 /// </summary>
 public sealed class SecurityHeaders(RequestDelegate next)
 {
-    /// <summary>Everything from the hub itself and nothing inline; <c>{0}</c> takes the live socket's own origin.</summary>
+    /// <summary>
+    /// Everything from the hub itself and nothing inline; <c>{0}</c> takes the live socket's own origin.
+    /// </summary>
     private const string Policy =
         "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; connect-src 'self'{0}; "
         + "worker-src 'self'; manifest-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'";
@@ -37,13 +39,17 @@ public sealed class SecurityHeaders(RequestDelegate next)
         return next(context);
     }
 
-    /// <summary>Older browsers do not read <c>'self'</c> as the same host's socket, so it is named where the host is plain.</summary>
+    /// <summary>
+    /// Older browsers do not read <c>'self'</c> as the same host's socket, so it is named where the host is plain.
+    /// </summary>
     private static string PolicyFor(HttpRequest request)
     {
         var host = request.Host.Value;
-        var socket = host is { Length: > 0 and <= 255 } && host.All(static c => char.IsAsciiLetterOrDigit(c) || c is '.' or ':' or '-' or '[' or ']')
-            ? (request.IsHttps ? " wss://" : " ws://") + host
-            : "";
+        var socket =
+            host is { Length: > 0 and <= 255 }
+            && host.All(static c => char.IsAsciiLetterOrDigit(c) || c is '.' or ':' or '-' or '[' or ']')
+                ? (request.IsHttps ? " wss://" : " ws://") + host
+                : "";
         return Policy.Replace("{0}", socket, StringComparison.Ordinal);
     }
 }

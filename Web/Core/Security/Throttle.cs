@@ -20,12 +20,15 @@ public sealed class Throttle(WebSettings settings) : IMiddleware, IDisposable
             TokensPerPeriod = Math.Max(1, settings.RequestsPerMinute / SecondsInMinute),
             ReplenishmentPeriod = Second,
             QueueLimit = 0,
-        }));
+        })
+    );
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (!context.Request.Path.StartsWithSegments("/api")
-            || context.GetEndpoint()?.Metadata.GetMetadata<DisableRateLimitingAttribute>() is not null)
+        if (
+            !context.Request.Path.StartsWithSegments("/api")
+            || context.GetEndpoint()?.Metadata.GetMetadata<DisableRateLimitingAttribute>() is not null
+        )
         {
             return next(context);
         }

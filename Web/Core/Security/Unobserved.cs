@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Core;
 
-/// <summary>Keeps requests about reports out of logs, figures and traces, and a reporter's requests apart from any session (ADR 19).</summary>
+/// <summary>
+/// Keeps requests about reports out of logs, figures and traces, and a reporter's requests apart from any session (ADR
+/// 19).
+/// </summary>
 public sealed class Unobserved(RequestDelegate next)
 {
     /// <summary>The reporter's page and its files. The name says nothing in a browser's history.</summary>
@@ -22,11 +25,20 @@ public sealed class Unobserved(RequestDelegate next)
     /// loads, a picture by its memory, and a refused one by the type of its exception.
     /// </summary>
     public static bool Betrays(string instrument) =>
-        instrument is "http.server.active_requests" or "kestrel.active_connections" or "kestrel.connection.duration" or "kestrel.queued_connections"
-            or "kestrel.active_tls_handshakes" or "kestrel.tls_handshake.duration"
-            or "dotnet.assembly.count" or "dotnet.exceptions" or "dotnet.gc.heap.total_allocated" or "dotnet.thread_pool.work_item.count"
+        instrument
+            is "http.server.active_requests"
+                or "kestrel.active_connections"
+                or "kestrel.connection.duration"
+                or "kestrel.queued_connections"
+                or "kestrel.active_tls_handshakes"
+                or "kestrel.tls_handshake.duration"
+                or "dotnet.assembly.count"
+                or "dotnet.exceptions"
+                or "dotnet.gc.heap.total_allocated"
+                or "dotnet.thread_pool.work_item.count"
         || instrument.StartsWith("dotnet.jit.", StringComparison.Ordinal)
-        || instrument.StartsWith("db.client.operation", StringComparison.Ordinal) || instrument.StartsWith("db.client.commands", StringComparison.Ordinal);
+        || instrument.StartsWith("db.client.operation", StringComparison.Ordinal)
+        || instrument.StartsWith("db.client.commands", StringComparison.Ordinal);
 
     public Task InvokeAsync(HttpContext context)
     {
@@ -49,7 +61,9 @@ public sealed class Unobserved(RequestDelegate next)
         {
             context.Request.Headers.Remove("Cookie");
             // A program's token is refused as on every other route. No browser sends one, but a proxy may have asked it for a password.
-            context.Request.Headers.Authorization = Caller.HasToken(context.Request) ? context.Request.Headers.Authorization : default;
+            context.Request.Headers.Authorization = Caller.HasToken(context.Request)
+                ? context.Request.Headers.Authorization
+                : default;
         }
 
         if (!context.Request.Path.StartsWithSegments("/sw.js"))

@@ -20,7 +20,10 @@ public sealed class LiveMeter : IDisposable
     public const string SlowCloses = "hub.live.slow-closes";
     public const string SignIns = "hub.live.sign-ins";
 
-    /// <summary>Activities of the live path: a command's way from the socket to its acknowledgement. Without a listener they cost nothing.</summary>
+    /// <summary>
+    /// Activities of the live path: a command's way from the socket to its acknowledgement. Without a listener they
+    /// cost nothing.
+    /// </summary>
     public static readonly ActivitySource Source = new(Name);
 
     private readonly Meter _meter;
@@ -42,31 +45,55 @@ public sealed class LiveMeter : IDisposable
     private readonly Histogram<double> _round;
     private readonly Histogram<double> _lag;
 
-    /// <param name="factory">The host's, so that several hosts of one process keep their figures apart; null: none.</param>
+    /// <param name="factory">
+    /// The host's, so that several hosts of one process keep their figures apart; null: none.
+    /// </param>
     public LiveMeter(IMeterFactory? factory = null)
     {
         _meter = factory?.Create(Name) ?? new Meter(Name);
         _connections = _meter.CreateUpDownCounter<long>(Connections, description: "Connections now");
         _relays = _meter.CreateUpDownCounter<long>(Relays, description: "Gatherings with a relay on this node now");
         _posts = _meter.CreateCounter<long>(Posts, description: "Messages acknowledged through this node");
-        _postDuration = _meter.CreateHistogram<double>(PostDuration, "ms", "From a post's arrival to its acknowledgement");
+        _postDuration = _meter.CreateHistogram<double>(
+            PostDuration,
+            "ms",
+            "From a post's arrival to its acknowledgement"
+        );
         _refusals = _meter.CreateCounter<long>(Refusals, description: "Refused calls of the hub, by rule");
-        _turnedAway = _meter.CreateCounter<long>("hub.live.turned-away", description: "Handshakes refused to keep the node standing, by reason");
+        _turnedAway = _meter.CreateCounter<long>(
+            "hub.live.turned-away",
+            description: "Handshakes refused to keep the node standing, by reason"
+        );
         _frames = _meter.CreateCounter<long>(Frames, description: "Frames handed to connections");
         _bytes = _meter.CreateCounter<long>(FrameBytes, "By", "Bytes of frames handed to connections");
         _encoded = _meter.CreateCounter<long>("hub.live.frames.encoded", description: "Frames encoded");
-        _leftOut = _meter.CreateCounter<long>("hub.live.left-out", description: "Messages of large rooms that were not shown live");
+        _leftOut = _meter.CreateCounter<long>(
+            "hub.live.left-out",
+            description: "Messages of large rooms that were not shown live"
+        );
         _behind = _meter.CreateCounter<long>(BehindName, description: "Connections found more than two seconds behind");
-        _resyncs = _meter.CreateCounter<long>(Resyncs, description: "Connections sent a snapshot because they were past the ring");
+        _resyncs = _meter.CreateCounter<long>(
+            Resyncs,
+            description: "Connections sent a snapshot because they were past the ring"
+        );
         _heals = _meter.CreateCounter<long>("hub.live.heals", description: "Gaps read again from the database");
         _slow = _meter.CreateCounter<long>(SlowCloses, description: "Connections closed because a write was stuck");
         _signIns = _meter.CreateCounter<long>(SignIns, description: "Sign-ins, by outcome");
         _round = _meter.CreateHistogram<double>("hub.live.round", "ms", "How long one round over a room took");
-        _lag = _meter.CreateHistogram<double>(Lag, "ms", "From an entry's arrival at this node to its hand-over to the last connection of a round");
+        _lag = _meter.CreateHistogram<double>(
+            Lag,
+            "ms",
+            "From an entry's arrival at this node to its hand-over to the last connection of a round"
+        );
     }
 
     public void ShowPace(Func<long> milliseconds) =>
-        _meter.CreateObservableGauge("hub.live.pace", milliseconds, "ms", "Time from one frame to the next in the slowest room now; 0: every message goes out at once");
+        _meter.CreateObservableGauge(
+            "hub.live.pace",
+            milliseconds,
+            "ms",
+            "Time from one frame to the next in the slowest room now; 0: every message goes out at once"
+        );
 
     public void Connection(int change) => _connections.Add(change);
 
@@ -85,7 +112,10 @@ public sealed class LiveMeter : IDisposable
 
     public void Encoded() => _encoded.Add(1);
 
-    /// <summary>A round is over. <paramref name="lag"/>: age of the oldest entry that it told, in milliseconds; 0 where it told none.</summary>
+    /// <summary>
+    /// A round is over. <paramref name="lag"/>: age of the oldest entry that it told, in milliseconds; 0 where it told
+    /// none.
+    /// </summary>
     public void Round(int frames, long bytes, long milliseconds, long lag)
     {
         _frames.Add(frames);

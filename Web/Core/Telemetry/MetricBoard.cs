@@ -16,7 +16,10 @@ public sealed class MetricBoard : IDisposable
     /// <summary>Meters of others that are worth telling.</summary>
     public static readonly IReadOnlyList<string> Others =
     [
-        "System.Runtime", "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel", "Npgsql",
+        "System.Runtime",
+        "Microsoft.AspNetCore.Hosting",
+        "Microsoft.AspNetCore.Server.Kestrel",
+        "Npgsql",
     ];
 
     private readonly ConcurrentDictionary<(string Meter, string Name), Recorded> _recorded = new();
@@ -27,12 +30,24 @@ public sealed class MetricBoard : IDisposable
     {
         _factory = factory;
         _listener.InstrumentPublished = Enlist;
-        _listener.SetMeasurementEventCallback<byte>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
-        _listener.SetMeasurementEventCallback<short>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
-        _listener.SetMeasurementEventCallback<int>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
-        _listener.SetMeasurementEventCallback<long>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
-        _listener.SetMeasurementEventCallback<float>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
-        _listener.SetMeasurementEventCallback<double>(static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags));
+        _listener.SetMeasurementEventCallback<byte>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
+        _listener.SetMeasurementEventCallback<short>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
+        _listener.SetMeasurementEventCallback<int>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
+        _listener.SetMeasurementEventCallback<long>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
+        _listener.SetMeasurementEventCallback<float>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
+        _listener.SetMeasurementEventCallback<double>(
+            static (_, figure, tags, state) => ((Recorded)state!).Take(figure, tags)
+        );
         _listener.Start();
     }
 
@@ -40,13 +55,21 @@ public sealed class MetricBoard : IDisposable
     public IReadOnlyList<Recorded> Read()
     {
         _listener.RecordObservableInstruments();
-        return [.. _recorded.OrderBy(static r => r.Key.Name, StringComparer.Ordinal).ThenBy(static r => r.Key.Meter, StringComparer.Ordinal).Select(static r => r.Value)];
+        return
+        [
+            .. _recorded
+                .OrderBy(static r => r.Key.Name, StringComparer.Ordinal)
+                .ThenBy(static r => r.Key.Meter, StringComparer.Ordinal)
+                .Select(static r => r.Value),
+        ];
     }
 
     /// <summary>The sum over an own instrument's series; 0 where nothing was recorded.</summary>
     public double Total(string name) => Find(name)?.All().Sum(static s => s.Read().Value) ?? 0;
 
-    /// <summary>Upper ends of the buckets of an own histogram and what fell into them since the start, all series together.</summary>
+    /// <summary>
+    /// Upper ends of the buckets of an own histogram and what fell into them since the start, all series together.
+    /// </summary>
     public (double[] Bounds, long[] Buckets) Buckets(string name)
     {
         if (Find(name) is not { Keeping: Keeping.Histogram } recorded)
@@ -70,15 +93,23 @@ public sealed class MetricBoard : IDisposable
     public void Dispose() => _listener.Dispose();
 
     private Recorded? Find(string name) =>
-        _recorded.FirstOrDefault(r => r.Key.Name == name && r.Key.Meter.StartsWith(OwnPrefix, StringComparison.Ordinal)).Value;
+        _recorded
+            .FirstOrDefault(r => r.Key.Name == name && r.Key.Meter.StartsWith(OwnPrefix, StringComparison.Ordinal))
+            .Value;
 
     private void Enlist(Instrument instrument, MeterListener listener)
     {
         var meter = instrument.Meter;
-        if ((meter.Scope is null || ReferenceEquals(meter.Scope, _factory)) && !Unobserved.Betrays(instrument.Name)
-            && (meter.Name.StartsWith(OwnPrefix, StringComparison.Ordinal) || Others.Contains(meter.Name)))
+        if (
+            (meter.Scope is null || ReferenceEquals(meter.Scope, _factory))
+            && !Unobserved.Betrays(instrument.Name)
+            && (meter.Name.StartsWith(OwnPrefix, StringComparison.Ordinal) || Others.Contains(meter.Name))
+        )
         {
-            listener.EnableMeasurementEvents(instrument, _recorded.GetOrAdd((meter.Name, instrument.Name), _ => new Recorded(instrument)));
+            listener.EnableMeasurementEvents(
+                instrument,
+                _recorded.GetOrAdd((meter.Name, instrument.Name), _ => new Recorded(instrument))
+            );
         }
     }
 }

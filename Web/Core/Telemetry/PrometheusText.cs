@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Web.Core;
 
-/// <summary>Writes figures in the Prometheus text format, version 0.0.4: names with underscores and their unit, counters with <c>_total</c>.</summary>
+/// <summary>
+/// Writes figures in the Prometheus text format, version 0.0.4: names with underscores and their unit, counters with
+/// <c>_total</c>.
+/// </summary>
 public static class PrometheusText
 {
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
@@ -20,10 +23,21 @@ public static class PrometheusText
             }
 
             var name = NameOf(recorded);
-            var type = recorded.Keeping switch { Keeping.Counter => "counter", Keeping.Histogram => "histogram", _ => "gauge" };
+            var type = recorded.Keeping switch
+            {
+                Keeping.Counter => "counter",
+                Keeping.Histogram => "histogram",
+                _ => "gauge",
+            };
             if (recorded.Description.Length > 0)
             {
-                text.Append("# HELP ").Append(name).Append(' ').Append(recorded.Description.Replace("\\", "\\\\", StringComparison.Ordinal).ReplaceLineEndings("\\n")).Append('\n');
+                text.Append("# HELP ")
+                    .Append(name)
+                    .Append(' ')
+                    .Append(
+                        recorded.Description.Replace("\\", "\\\\", StringComparison.Ordinal).ReplaceLineEndings("\\n")
+                    )
+                    .Append('\n');
             }
 
             text.Append("# TYPE ").Append(name).Append(' ').Append(type).Append('\n');
@@ -51,9 +65,16 @@ public static class PrometheusText
         var text = new StringBuilder();
         foreach (var (name, value) in ordered)
         {
-            text.Append(text.Length > 0 ? "," : "").Append(Plain(name)).Append("=\"")
-                .Append(Convert.ToString(value, CultureInfo.InvariantCulture)?
-                    .Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal).ReplaceLineEndings("\\n"))
+            text.Append(text.Length > 0 ? "," : "")
+                .Append(Plain(name))
+                .Append("=\"")
+                .Append(
+                    Convert
+                        .ToString(value, CultureInfo.InvariantCulture)
+                        ?.Replace("\\", "\\\\", StringComparison.Ordinal)
+                        .Replace("\"", "\\\"", StringComparison.Ordinal)
+                        .ReplaceLineEndings("\\n")
+                )
                 .Append('"');
         }
 
@@ -68,7 +89,13 @@ public static class PrometheusText
         for (var i = 0; i < bounds.Length; i++)
         {
             below += buckets[i];
-            Line(text, name, "_bucket", $"{series.Labels}{comma}le=\"{bounds[i].ToString(CultureInfo.InvariantCulture)}\"", below);
+            Line(
+                text,
+                name,
+                "_bucket",
+                $"{series.Labels}{comma}le=\"{bounds[i].ToString(CultureInfo.InvariantCulture)}\"",
+                below
+            );
         }
 
         Line(text, name, "_bucket", $"{series.Labels}{comma}le=\"+Inf\"", count);
@@ -90,10 +117,19 @@ public static class PrometheusText
     private static string NameOf(Recorded recorded)
     {
         var name = Plain(recorded.Name);
-        var unit = recorded.Unit switch { "ms" => "_milliseconds", "s" => "_seconds", "By" => "_bytes", _ => "" };
+        var unit = recorded.Unit switch
+        {
+            "ms" => "_milliseconds",
+            "s" => "_seconds",
+            "By" => "_bytes",
+            _ => "",
+        };
         name = name.EndsWith(unit, StringComparison.Ordinal) ? name : name + unit;
-        return recorded.Keeping == Keeping.Counter && !name.EndsWith("_total", StringComparison.Ordinal) ? name + "_total" : name;
+        return recorded.Keeping == Keeping.Counter && !name.EndsWith("_total", StringComparison.Ordinal)
+            ? name + "_total"
+            : name;
     }
 
-    private static string Plain(string name) => string.Concat(name.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
+    private static string Plain(string name) =>
+        string.Concat(name.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
 }

@@ -7,10 +7,13 @@ public enum Keeping
 {
     /// <summary>Only rises; what is recorded is added.</summary>
     Counter,
+
     /// <summary>Rises and falls; what is recorded is added.</summary>
     Sum,
+
     /// <summary>What is recorded is the figure.</summary>
     Gauge,
+
     /// <summary>What is recorded falls into a bucket.</summary>
     Histogram,
 }
@@ -58,7 +61,9 @@ public sealed class Series(string labels, double[] bounds)
         }
     }
 
-    /// <summary>The figure (of a histogram: the sum), the number of records, and the buckets from the smallest on.</summary>
+    /// <summary>
+    /// The figure (of a histogram: the sum), the number of records, and the buckets from the smallest on.
+    /// </summary>
     public (double Value, long Count, long[] Buckets) Read()
     {
         lock (_gate)
@@ -71,18 +76,55 @@ public sealed class Series(string labels, double[] bounds)
 /// <summary>One instrument and what it recorded.</summary>
 public sealed class Recorded
 {
-    /// <summary>Sets of tags kept apart; what comes beyond shares one series, so that no client can fill the memory.</summary>
+    /// <summary>
+    /// Sets of tags kept apart; what comes beyond shares one series, so that no client can fill the memory.
+    /// </summary>
     public const int SeriesMost = 256;
     private const string Overflow = "overflow=\"true\"";
 
     // Milliseconds or plain numbers, and seconds where the unit says so.
-    private static readonly double[] Wide = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000];
-    private static readonly double[] Seconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 60];
-    private static readonly EqualityComparer<KeyValuePair<string, object?>> SameTag =
-        EqualityComparer<KeyValuePair<string, object?>>.Create(static (one, other) => one.Key == other.Key && Equals(one.Value, other.Value));
+    private static readonly double[] Wide =
+    [
+        0.25,
+        0.5,
+        1,
+        2.5,
+        5,
+        10,
+        25,
+        50,
+        100,
+        250,
+        500,
+        1_000,
+        2_500,
+        5_000,
+        10_000,
+    ];
+    private static readonly double[] Seconds =
+    [
+        0.001,
+        0.0025,
+        0.005,
+        0.01,
+        0.025,
+        0.05,
+        0.1,
+        0.25,
+        0.5,
+        1,
+        2.5,
+        5,
+        10,
+        60,
+    ];
+    private static readonly EqualityComparer<KeyValuePair<string, object?>> SameTag = EqualityComparer<
+        KeyValuePair<string, object?>
+    >.Create(static (one, other) => one.Key == other.Key && Equals(one.Value, other.Value));
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Series> _series = new(StringComparer.Ordinal);
+
     /// <summary>By the hash of their tags, so that a request does not spell out its labels each time.</summary>
     private readonly Dictionary<int, (KeyValuePair<string, object?>[] Tags, Series Series)> _recent = [];
     private readonly Series _plain;
@@ -92,12 +134,16 @@ public sealed class Recorded
     {
         (Name, Unit, Description) = (instrument.Name, instrument.Unit ?? "", instrument.Description ?? "");
         var kind = instrument.GetType().GetGenericTypeDefinition();
-        Keeping = kind == typeof(Counter<>) || kind == typeof(ObservableCounter<>) ? Keeping.Counter
+        Keeping =
+            kind == typeof(Counter<>) || kind == typeof(ObservableCounter<>) ? Keeping.Counter
             : kind == typeof(UpDownCounter<>) ? Keeping.Sum
             : kind == typeof(Histogram<>) ? Keeping.Histogram
             : Keeping.Gauge;
         Sets = instrument.IsObservable;
-        Bounds = Keeping != Keeping.Histogram ? [] : Unit == "s" ? Seconds : Wide;
+        Bounds =
+            Keeping != Keeping.Histogram ? []
+            : Unit == "s" ? Seconds
+            : Wide;
         _plain = new Series("", Bounds);
     }
 
@@ -105,6 +151,7 @@ public sealed class Recorded
     public string Unit { get; }
     public string Description { get; }
     public Keeping Keeping { get; }
+
     /// <summary>Upper ends of a histogram's buckets; the last bucket has none.</summary>
     public double[] Bounds { get; }
     private bool Sets { get; }

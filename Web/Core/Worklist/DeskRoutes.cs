@@ -10,7 +10,11 @@ public sealed class DeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/desk", async (Acting by, DeskService desk, CancellationToken cancellation) => Answers.Ok(await desk.Read(by, cancellation)));
-        api.MapPost("/desk/put-off", async (PutOffLine asked, Acting by, DeskService desk) => Answers.Done(await desk.PutOff(by, asked)));
+        api.MapGet("/desk", async (Acting by, DeskService desk, CancellationToken cancellation) =>
+            Answers.Ok(await desk.Read(by, cancellation))
+        );
+        api.MapPost("/desk/put-off", async (PutOffLine asked, Acting by, DeskService desk) =>
+            Answers.Done(await desk.PutOff(by, asked))
+        );
     }
 }

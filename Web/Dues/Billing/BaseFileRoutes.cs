@@ -6,7 +6,9 @@ using Web.Core;
 
 namespace Web.Dues;
 
-/// <summary>The template for bases and their import. The file is a payroll, so it is held in memory and never written to disk.</summary>
+/// <summary>
+/// The template for bases and their import. The file is a payroll, so it is held in memory and never written to disk.
+/// </summary>
 [Tags("Dues")]
 public sealed class BaseFileRoutes : IRoutes
 {
@@ -19,10 +21,24 @@ public sealed class BaseFileRoutes : IRoutes
         api.MapPost("/nodes/{id}/dues/bases", Import).TakesTable();
     }
 
-    private static async Task<IResult> Template(string id, Acting by, BaseService bases, Looks looks, HubCalendar calendar, TimeProvider clock)
+    private static async Task<IResult> Template(
+        string id,
+        Acting by,
+        BaseService bases,
+        Looks looks,
+        HubCalendar calendar,
+        TimeProvider clock
+    )
     {
         var people = await bases.People(by, id);
-        if ((people is null ? Rulebook.NotFound : await looks.NoteAsync(by.Actor.Member, DuesActions.Template, "", "")) is { } refusal)
+        if (
+            (
+                people is null
+                    ? Rulebook.NotFound
+                    : await looks.NoteAsync(by.Actor.Member, DuesActions.Template, "", "")
+            ) is
+            { } refusal
+        )
         {
             return Answers.Refused(refusal);
         }
@@ -33,24 +49,48 @@ public sealed class BaseFileRoutes : IRoutes
             workbook.Row(BaseSheet.Columns);
             foreach (var person in people!.Where(static it => it.Relation == Relation.Registered))
             {
-                workbook.Row(["", person.Path, person.Name, "", "", Money.Currency, $"{calendar.DateOf(clock.Now()):yyyy-MM}"]);
+                workbook.Row([
+                    "",
+                    person.Path,
+                    person.Name,
+                    "",
+                    "",
+                    Money.Currency,
+                    $"{calendar.DateOf(clock.Now()):yyyy-MM}",
+                ]);
             }
         }
 
-        return new Download(Results.File(file.ToArray(), File.ContentType), $"{File.Name}.{File.Ending}", "党费基数模板");
+        return new Download(
+            Results.File(file.ToArray(), File.ContentType),
+            $"{File.Name}.{File.Ending}",
+            "党费基数模板"
+        );
     }
 
-    private static async Task<Answer<BaseImport>> Import(string id, bool? write, Acting by, BaseService bases, HttpContext context)
+    private static async Task<Answer<BaseImport>> Import(
+        string id,
+        bool? write,
+        Acting by,
+        BaseService bases,
+        HttpContext context
+    )
     {
         if (await bases.People(by, id) is not { } people)
         {
             return Rulebook.NotFound;
         }
 
-        return await TableUpload.Take<BaseImport>(context, FileMost, DuesRefusals.File, async (file, choices) =>
-        {
-            var (refusal, result) = await bases.Import(by, people, file, write == true, choices);
-            return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));
-        }, Rulebook.TooLarge);
+        return await TableUpload.Take<BaseImport>(
+            context,
+            FileMost,
+            DuesRefusals.File,
+            async (file, choices) =>
+            {
+                var (refusal, result) = await bases.Import(by, people, file, write == true, choices);
+                return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));
+            },
+            Rulebook.TooLarge
+        );
     }
 }

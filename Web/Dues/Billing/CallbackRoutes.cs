@@ -11,7 +11,11 @@ namespace Web.Dues;
 [Tags("Dues")]
 public sealed class CallbackRoutes : IRoutes
 {
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/payments/{id}", Take).AllowAnonymous().DisableRateLimiting().Produces(StatusCodes.Status204NoContent);
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapPost("/payments/{id}", Take)
+            .AllowAnonymous()
+            .DisableRateLimiting()
+            .Produces(StatusCodes.Status204NoContent);
 
     private static async Task<IResult> Take(string id, HttpContext context, Orders orders, CallbackThrottle throttle)
     {
@@ -23,7 +27,10 @@ public sealed class CallbackRoutes : IRoutes
 
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, context.RequestAborted);
-        var (refusal, channel) = await orders.TakeCallback(id, new ProviderMessage(StatusCodes.Status200OK, name => context.Request.Headers[name], body.ToArray()));
+        var (refusal, channel) = await orders.TakeCallback(
+            id,
+            new ProviderMessage(StatusCodes.Status200OK, name => context.Request.Headers[name], body.ToArray())
+        );
         if (refusal == DuesRefusals.Callback)
         {
             throttle.Count(address);
@@ -31,15 +38,25 @@ public sealed class CallbackRoutes : IRoutes
 
         // The body cannot be read twice, so it is the provider that tries again.
         return refusal is not null ? Answers.Refused(refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal)
-            : channel == PayChannel.Alipay ? Results.Text("success") : Results.NoContent();
+            : channel == PayChannel.Alipay ? Results.Text("success")
+            : Results.NoContent();
     }
 }
 
-/// <summary>Only refused callbacks count against an address, so a provider can report any number of real payments.</summary>
+/// <summary>
+/// Only refused callbacks count against an address, so a provider can report any number of real payments.
+/// </summary>
 public sealed class CallbackThrottle : IFeature, IDisposable
 {
-    private readonly PartitionedRateLimiter<string> _refused = PartitionedRateLimiter.Create<string, string>(static address =>
-        RateLimitPartition.GetTokenBucketLimiter(address, static _ => new TokenBucketRateLimiterOptions { TokenLimit = 30, TokensPerPeriod = 1, ReplenishmentPeriod = TimeSpan.FromSeconds(1) }));
+    private readonly PartitionedRateLimiter<string> _refused = PartitionedRateLimiter.Create<string, string>(
+        static address =>
+            RateLimitPartition.GetTokenBucketLimiter(address, static _ => new TokenBucketRateLimiterOptions
+            {
+                TokenLimit = 30,
+                TokensPerPeriod = 1,
+                ReplenishmentPeriod = TimeSpan.FromSeconds(1),
+            })
+    );
 
     public bool Allows(string address) => _refused.GetStatistics(address)!.CurrentAvailablePermits > 0;
 

@@ -17,16 +17,33 @@ public sealed class EvidenceRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/funds/minutes", async (string id, Acting by, SpendingEvidence evidence) =>
-            Answers.Found(await evidence.Minutes(by, id) is { } minutes ? new CitableMinutesView(minutes) : null));
+            Answers.Found(await evidence.Minutes(by, id) is { } minutes ? new CitableMinutesView(minutes) : null)
+        );
         api.MapPost("/nodes/{id}/funds/documents", Upload).Takes<Stream>(Bytes).Creates();
         api.MapGet("/funds/entries/{id}/document", Download).Produces<Stream>(contentType: Bytes);
     }
 
-    private static async Task<IResult> Download(string id, Acting by, SpendingEvidence evidence, MediaStore media, HttpContext context) =>
-        await evidence.Document(by, id) is { } upload ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted) : Answers.Refused(Rulebook.NotFound);
+    private static async Task<IResult> Download(
+        string id,
+        Acting by,
+        SpendingEvidence evidence,
+        MediaStore media,
+        HttpContext context
+    ) =>
+        await evidence.Document(by, id) is { } upload
+            ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted)
+            : Answers.Refused(Rulebook.NotFound);
 
     private static async Task<Answer<FundDocumentView>> Upload(
-        string id, Acting by, SpendingEvidence evidence, UploadAllowance allowance, Spool spool, MediaStore media, HttpContext context, CancellationToken cancellation)
+        string id,
+        Acting by,
+        SpendingEvidence evidence,
+        UploadAllowance allowance,
+        Spool spool,
+        MediaStore media,
+        HttpContext context,
+        CancellationToken cancellation
+    )
     {
         if (!await evidence.MaySpend(by, id))
         {
@@ -38,14 +55,22 @@ public sealed class EvidenceRoutes : IRoutes
             size.MaxRequestBodySize = PictureUpload.BodyMost;
         }
 
-        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? MediaStore.MostBytes, ownLimit: false, cancellation);
+        using var turn = await allowance.AskAsync(
+            by.Actor.Member,
+            context.Request.ContentLength ?? MediaStore.MostBytes,
+            ownLimit: false,
+            cancellation
+        );
         if (turn.Refusal is { } full)
         {
             return full;
         }
 
         await using var file = spool.Create();
-        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation) || await Recognise(file, by.Actor.Member) is not { } document)
+        if (
+            !await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation)
+            || await Recognise(file, by.Actor.Member) is not { } document
+        )
         {
             return FundsRefusals.Document;
         }
@@ -64,7 +89,9 @@ public sealed class EvidenceRoutes : IRoutes
             return new NewMedia(owner, null, MediaPurpose.Invoice, null, "application/pdf", 0, 0) { Name = "票据.pdf" };
         }
 
-        return PictureHeader.Read(start) is { Bomb: false } it ? new NewMedia(owner, null, MediaPurpose.Invoice, null, it.ContentType, it.Width, it.Height) : null;
+        return PictureHeader.Read(start) is { Bomb: false } it
+            ? new NewMedia(owner, null, MediaPurpose.Invoice, null, it.ContentType, it.Width, it.Height)
+            : null;
     }
 }
 

@@ -17,21 +17,50 @@ public sealed class FundRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/funds", async (Acting by, FundQueries funds) => Answers.Ok(await funds.Desks(by)));
-        api.MapGet("/nodes/{id}/funds", async (string id, Acting by, FundQueries funds) => Answers.Found(await funds.Read(by, id)));
-        api.MapGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting by, FundQueries funds) => Answers.Found(await funds.Entries(by, id, page ?? 0)));
+        api.MapGet("/nodes/{id}/funds", async (string id, Acting by, FundQueries funds) =>
+            Answers.Found(await funds.Read(by, id))
+        );
+        api.MapGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting by, FundQueries funds) =>
+            Answers.Found(await funds.Entries(by, id, page ?? 0))
+        );
         api.MapPost("/nodes/{id}/funds/entries", Make).Creates();
-        api.MapPost("/funds/entries/{id}", async (string id, SignFundEntry asked, Acting by, FundService funds) => Answers.Done(await funds.Sign(by, id, asked)));
-        api.MapGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) => Answers.Found(await funds.Report(by, id, year)));
+        api.MapPost("/funds/entries/{id}", async (string id, SignFundEntry asked, Acting by, FundService funds) =>
+            Answers.Done(await funds.Sign(by, id, asked))
+        );
+        api.MapGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) =>
+            Answers.Found(await funds.Report(by, id, year))
+        );
         api.MapGet("/nodes/{id}/funds/report.xlsx", Export).Produces<Stream>(contentType: Workbook.ContentType);
 
-        api.MapPost("/books/{id}", async (string id, OpenBooks asked, Acting by, Closing closing) => Answers.Done(await closing.Open(by, id, asked)));
-        api.MapGet("/books/{id}/vouchers", async (string id, DateOnly? month, int? page, Acting by, FundQueries funds) => Answers.Found(await funds.Vouchers(by, id, month, page ?? 0)));
-        api.MapGet("/books/{id}/statements", async (string id, int? page, Acting by, FundQueries funds) => Answers.Found(await funds.StatementLines(by, id, page ?? 0)));
-        api.MapPost("/books/{id}/statements", async (string id, Acting by, Statements statements) => Answers.Done(await statements.Fetch(by, id)));
-        api.MapPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) => Answers.Done(await closing.Close(by, id, asked)));
-        api.MapGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) => await closing.File(by, id, month ?? default) is { } bytes
-            ? (IResult)new Download(Results.File(bytes, JsonLines), $"books-{month:yyyy-MM}.jsonl", "党费账", $"{month:yyyy-MM}")
-            : Answers.Refused(Rulebook.NotFound)).Produces<Stream>(contentType: JsonLines);
+        api.MapPost("/books/{id}", async (string id, OpenBooks asked, Acting by, Closing closing) =>
+            Answers.Done(await closing.Open(by, id, asked))
+        );
+        api.MapGet(
+            "/books/{id}/vouchers",
+            async (string id, DateOnly? month, int? page, Acting by, FundQueries funds) =>
+                Answers.Found(await funds.Vouchers(by, id, month, page ?? 0))
+        );
+        api.MapGet("/books/{id}/statements", async (string id, int? page, Acting by, FundQueries funds) =>
+            Answers.Found(await funds.StatementLines(by, id, page ?? 0))
+        );
+        api.MapPost("/books/{id}/statements", async (string id, Acting by, Statements statements) =>
+            Answers.Done(await statements.Fetch(by, id))
+        );
+        api.MapPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) =>
+            Answers.Done(await closing.Close(by, id, asked))
+        );
+        api.MapGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) =>
+                await closing.File(by, id, month ?? default) is { } bytes
+                    ? (IResult)
+                        new Download(
+                            Results.File(bytes, JsonLines),
+                            $"books-{month:yyyy-MM}.jsonl",
+                            "党费账",
+                            $"{month:yyyy-MM}"
+                        )
+                    : Answers.Refused(Rulebook.NotFound)
+            )
+            .Produces<Stream>(contentType: JsonLines);
     }
 
     private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry asked, Acting by, FundService funds)
@@ -40,10 +69,25 @@ public sealed class FundRoutes : IRoutes
         return refusal ?? Answers.Created(new MadeEntryView(entry));
     }
 
-    private static async Task<IResult> Export(string id, int? year, Acting by, FundQueries funds, Looks looks, Spool spool, HttpResponse response)
+    private static async Task<IResult> Export(
+        string id,
+        int? year,
+        Acting by,
+        FundQueries funds,
+        Looks looks,
+        Spool spool,
+        HttpResponse response
+    )
     {
         var report = await funds.Report(by, id, year);
-        if ((report is not { Reports.Length: > 0 } ? Rulebook.NotFound : await looks.NoteAsync(by.Actor.Member, FundActions.Export, "", $"{report.Year}")) is { } refusal)
+        if (
+            (
+                report is not { Reports.Length: > 0 }
+                    ? Rulebook.NotFound
+                    : await looks.NoteAsync(by.Actor.Member, FundActions.Export, "", $"{report.Year}")
+            ) is
+            { } refusal
+        )
         {
             return Answers.Refused(refusal);
         }
@@ -53,8 +97,11 @@ public sealed class FundRoutes : IRoutes
         await FundWorkbook.Write(file, report!, await funds.VouchersOfYear(by, id, report!.Year));
         file.Position = 0;
         return new Download(
-            Results.File(file, Workbook.ContentType), $"{Workbook.Name}-{report.Year}.{Workbook.Ending}",
-            report.Reports[0].Name, $"{report.Year}年党费收支报告");
+            Results.File(file, Workbook.ContentType),
+            $"{Workbook.Name}-{report.Year}.{Workbook.Ending}",
+            report.Reports[0].Name,
+            $"{report.Year}年党费收支报告"
+        );
     }
 }
 

@@ -6,26 +6,74 @@ using Web.Core;
 
 namespace Web.Elections;
 
-/// <summary>Elections of committees and secretaries. Their ballots are votes of a meeting and have its routes.</summary>
+/// <summary>
+/// Elections of committees and secretaries. Their ballots are votes of a meeting and have its routes.
+/// </summary>
 [Tags("Elections")]
 public sealed class ElectionRoutes : IRoutes
 {
-    private static readonly MatterKind[] FromBelow = [MatterKind.Candidates, MatterKind.Elected, MatterKind.Admission, MatterKind.Exclusion];
+    private static readonly MatterKind[] FromBelow =
+    [
+        MatterKind.Candidates,
+        MatterKind.Elected,
+        MatterKind.Admission,
+        MatterKind.Exclusion,
+    ];
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/elections", async (string id, Acting by, ElectionQueries queries) => Answers.Found(await queries.List(by, id)));
-        api.MapPost("/nodes/{id}/elections", async (string id, CallElection asked, Acting by, ElectionService elections) => StartedView.Of(await elections.Call(by, id, asked))).Creates();
-        api.MapGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) => Answers.Found(await queries.Read(by, id)));
-        api.MapGet("/elections/{id}/people", async (string id, string? word, bool? anyMember, Acting by, ElectionQueries queries) =>
-            Answers.Found(await queries.People(by, id, word, anyMember ?? false)));
-        api.MapPost("/elections/{id}/suggest", async (string id, SuggestNames asked, Acting by, ElectionService elections) => Answers.Done(await elections.Suggest(by, id, asked)));
-        api.MapPost("/elections/{id}/candidates", async (string id, ProposeCandidates asked, Acting by, ElectionService elections) => Answers.Done(await elections.Propose(by, id, asked)));
-        api.MapPost("/elections/{id}/consent", async (string id, ConsentToCandidates asked, Acting by, ElectionService elections) => Answers.Done(await elections.Consent(by, id, asked)));
-        api.MapPost("/elections/{id}/method", async (string id, ProposeMethod asked, Acting by, ElectionService elections) => Answers.Done(await elections.SetMethod(by, id, asked)));
-        api.MapPost("/elections/{id}/portfolios", async (string id, SharePortfolios asked, Acting by, ElectionService elections) => Answers.Done(await elections.Share(by, id, asked)));
-        api.MapPost("/elections/{id}/confirm", async (string id, ConfirmElection asked, Acting by, ElectionService elections) => Answers.Done(await elections.Confirm(by, id, asked)));
-        api.MapPost("/elections/{id}/cancel", async (string id, GiveReason asked, Acting by, ElectionService elections) => Answers.Done(await elections.Cancel(by, id, asked)));
+        api.MapGet("/nodes/{id}/elections", async (string id, Acting by, ElectionQueries queries) =>
+            Answers.Found(await queries.List(by, id))
+        );
+        api.MapPost(
+                "/nodes/{id}/elections",
+                async (string id, CallElection asked, Acting by, ElectionService elections) =>
+                    StartedView.Of(await elections.Call(by, id, asked))
+            )
+            .Creates();
+        api.MapGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) =>
+            Answers.Found(await queries.Read(by, id))
+        );
+        api.MapGet(
+            "/elections/{id}/people",
+            async (string id, string? word, bool? anyMember, Acting by, ElectionQueries queries) =>
+                Answers.Found(await queries.People(by, id, word, anyMember ?? false))
+        );
+        api.MapPost(
+            "/elections/{id}/suggest",
+            async (string id, SuggestNames asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Suggest(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/candidates",
+            async (string id, ProposeCandidates asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Propose(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/consent",
+            async (string id, ConsentToCandidates asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Consent(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/method",
+            async (string id, ProposeMethod asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.SetMethod(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/portfolios",
+            async (string id, SharePortfolios asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Share(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/confirm",
+            async (string id, ConfirmElection asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Confirm(by, id, asked))
+        );
+        api.MapPost(
+            "/elections/{id}/cancel",
+            async (string id, GiveReason asked, Acting by, ElectionService elections) =>
+                Answers.Done(await elections.Cancel(by, id, asked))
+        );
         api.MapPost("/stroke-order", Sort);
         api.MapGet("/approvals", Waiting);
     }
@@ -33,14 +81,29 @@ public sealed class ElectionRoutes : IRoutes
     /// <summary>Shows the order in which these names would stand on a ballot.</summary>
     private static Answer<BallotName[]> Sort(SortNames asked) =>
         asked.Names is { Length: <= ElectionRules.MaxCandidates } names && names.All(static name => name is not null)
-            ? StrokeOrder.Sort([.. names.Select(static (name, place) => new BallotName(name, place, !StrokeOrder.Knows(name)))], static it => it.Name)
+            ? StrokeOrder.Sort(
+                [.. names.Select(static (name, place) => new BallotName(name, place, !StrokeOrder.Knows(name)))],
+                static it => it.Name
+            )
             : ElectionRefusals.Eligible;
 
-    /// <summary>The consents, admissions and results that wait for the caller as the level above, oldest first.</summary>
-    private static async Task<Answer<Matter[]>> Waiting(Acting by, IEnumerable<IDesk> desks, TimeProvider clock, CancellationToken cancellation)
+    /// <summary>
+    /// The consents, admissions and results that wait for the caller as the level above, oldest first.
+    /// </summary>
+    private static async Task<Answer<Matter[]>> Waiting(
+        Acting by,
+        IEnumerable<IDesk> desks,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var waiting = await Task.WhenAll(desks.Select(desk => desk.Waits(by, clock.Now(), cancellation)));
-        return waiting.SelectMany(static it => it).Where(static it => FromBelow.Contains(it.Kind)).OrderBy(static it => it.Since).ThenBy(static it => it.Kind).ToArray();
+        return waiting
+            .SelectMany(static it => it)
+            .Where(static it => FromBelow.Contains(it.Kind))
+            .OrderBy(static it => it.Since)
+            .ThenBy(static it => it.Kind)
+            .ToArray();
     }
 }
 
@@ -49,5 +112,6 @@ public sealed record SortNames(string[]? Names);
 /// <summary>The id of the election or evaluation that was started.</summary>
 public sealed record StartedView(string Id)
 {
-    internal static Answer<StartedView> Of(CommandOutcome outcome) => outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));
+    internal static Answer<StartedView> Of(CommandOutcome outcome) =>
+        outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));
 }

@@ -12,14 +12,47 @@ public sealed class EvaluationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/evaluations", async (string id, Acting by, EvaluationQueries queries) => Answers.Found(await queries.List(by, id)));
-        api.MapPost("/nodes/{id}/evaluations", async (string id, StartEvaluation asked, Acting by, EvaluationService evaluations) => StartedView.Of(await evaluations.Start(by, id, asked))).Creates();
-        api.MapGet("/evaluations/{id}", async (string id, Acting by, EvaluationQueries queries) => Answers.Found(await queries.Read(by, id)));
-        api.MapPost("/evaluations/{id}/form", async (string id, RateMembers asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Rate(by, id, asked)));
-        api.MapPost("/evaluations/{id}/close", async (string id, CloseForms asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Close(by, id, asked)));
-        api.MapPost("/evaluations/{id}/cancel", async (string id, Proceed asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Cancel(by, id, asked)));
-        api.MapPost("/evaluations/{id}/grade", async (string id, SetGrade asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Set(by, id, asked)));
-        api.MapPost("/evaluations/{id}/release", async (string id, Proceed asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Release(by, id, asked)));
-        api.MapPost("/evaluations/{id}/dispute", async (string id, GiveReason asked, Acting by, EvaluationService evaluations) => Answers.Done(await evaluations.Dispute(by, id, asked)));
+        api.MapGet("/nodes/{id}/evaluations", async (string id, Acting by, EvaluationQueries queries) =>
+            Answers.Found(await queries.List(by, id))
+        );
+        api.MapPost(
+                "/nodes/{id}/evaluations",
+                async (string id, StartEvaluation asked, Acting by, EvaluationService evaluations) =>
+                    StartedView.Of(await evaluations.Start(by, id, asked))
+            )
+            .Creates();
+        api.MapGet("/evaluations/{id}", async (string id, Acting by, EvaluationQueries queries) =>
+            Answers.Found(await queries.Read(by, id))
+        );
+        api.MapPost(
+            "/evaluations/{id}/form",
+            async (string id, RateMembers asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Rate(by, id, asked))
+        );
+        api.MapPost(
+            "/evaluations/{id}/close",
+            async (string id, CloseForms asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Close(by, id, asked))
+        );
+        api.MapPost(
+            "/evaluations/{id}/cancel",
+            async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Cancel(by, id, asked))
+        );
+        api.MapPost(
+            "/evaluations/{id}/grade",
+            async (string id, SetGrade asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Set(by, id, asked))
+        );
+        api.MapPost(
+            "/evaluations/{id}/release",
+            async (string id, Proceed asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Release(by, id, asked))
+        );
+        api.MapPost(
+            "/evaluations/{id}/dispute",
+            async (string id, GiveReason asked, Acting by, EvaluationService evaluations) =>
+                Answers.Done(await evaluations.Dispute(by, id, asked))
+        );
     }
 }

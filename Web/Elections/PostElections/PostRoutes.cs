@@ -12,12 +12,35 @@ public sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/post-elections", async (string id, Acting by, PostQueries queries) => Answers.Found(await queries.List(by, id)));
-        api.MapPost("/nodes/{id}/post-elections", async (string id, CallPostElection asked, Acting by, PostElections posts) => StartedView.Of(await posts.Call(by, id, asked))).Creates();
-        api.MapGet("/post-elections/{id}", async (string id, Acting by, PostQueries queries) => Answers.Found(await queries.Read(by, id)));
-        api.MapPost("/post-elections/{id}/stand", async (string id, NominateSelf asked, Acting by, PostElections posts) => Answers.Done(await posts.Stand(by, id, asked)));
-        api.MapPost("/post-elections/{id}/vote", async (string id, VoteForPost asked, Acting by, PostElections posts) => Answers.Done(await posts.Vote(by, id, asked)));
-        api.MapPost("/post-elections/{id}/accept", async (string id, WinnersAnswer asked, Acting by, PostElections posts) => Answers.Done(await posts.Accept(by, id, asked)));
-        api.MapPost("/post-elections/{id}/cancel", async (string id, GiveReason asked, Acting by, PostElections posts) => Answers.Done(await posts.Cancel(by, id, asked)));
+        api.MapGet("/nodes/{id}/post-elections", async (string id, Acting by, PostQueries queries) =>
+            Answers.Found(await queries.List(by, id))
+        );
+        api.MapPost(
+                "/nodes/{id}/post-elections",
+                async (string id, CallPostElection asked, Acting by, PostElections posts) =>
+                    StartedView.Of(await posts.Call(by, id, asked))
+            )
+            .Creates();
+        api.MapGet("/post-elections/{id}", async (string id, Acting by, PostQueries queries) =>
+            Answers.Found(await queries.Read(by, id))
+        );
+        api.MapPost(
+            "/post-elections/{id}/stand",
+            async (string id, NominateSelf asked, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Stand(by, id, asked))
+        );
+        api.MapPost("/post-elections/{id}/vote", async (string id, VoteForPost asked, Acting by, PostElections posts) =>
+            Answers.Done(await posts.Vote(by, id, asked))
+        );
+        api.MapPost(
+            "/post-elections/{id}/accept",
+            async (string id, WinnersAnswer asked, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Accept(by, id, asked))
+        );
+        api.MapPost(
+            "/post-elections/{id}/cancel",
+            async (string id, GiveReason asked, Acting by, PostElections posts) =>
+                Answers.Done(await posts.Cancel(by, id, asked))
+        );
     }
 }

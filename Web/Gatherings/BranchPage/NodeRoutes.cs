@@ -8,7 +8,9 @@ using Web.Organisation;
 
 namespace Web.Gatherings;
 
-/// <summary>Pages of nodes, the first page with the own branch, and the nodes for which the member may summon.</summary>
+/// <summary>
+/// Pages of nodes, the first page with the own branch, and the nodes for which the member may summon.
+/// </summary>
 [Tags("Organisation")]
 public sealed class NodeRoutes : IRoutes
 {
@@ -17,24 +19,49 @@ public sealed class NodeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/now", async (Acting by, OwnGatherings own, CancellationToken cancellation) => Answers.Found(await own.Read(by, cancellation)));
+        api.MapGet("/now", async (Acting by, OwnGatherings own, CancellationToken cancellation) =>
+            Answers.Found(await own.Read(by, cancellation))
+        );
         api.MapGet("/nodes", Summonable);
         api.MapGet("/nodes/{id}", Read);
         api.MapGet("/nodes/{id}/online", Online);
     }
 
-    private static async Task<Answer<NodeView>> Read(string id, HttpContext context, NodeDoor door, NodeReader nodes, CancellationToken cancellation) =>
-        await door.OpenAsync(id, context.User.Member(), cancellation) is { } place ? await nodes.Read(place, cancellation) : Rulebook.NotFound;
+    private static async Task<Answer<NodeView>> Read(
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        NodeReader nodes,
+        CancellationToken cancellation
+    ) =>
+        await door.OpenAsync(id, context.User.Member(), cancellation) is { } place
+            ? await nodes.Read(place, cancellation)
+            : Rulebook.NotFound;
 
     private static async Task<Answer<OnlineView>> Online(
-        string id, HttpContext context, NodeDoor door, NodeQueries nodes, WithheldNames names, IGrainFactory grains, Looks looks, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        NodeQueries nodes,
+        WithheldNames names,
+        IGrainFactory grains,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
 
-        if ((place.Officer ? await looks.NoteAsync(place.Actor.Member, OnlineActions.Look, id, "") : RightRefusals.OfficerOnly) is { } refusal)
+        if (
+            (
+                place.Officer
+                    ? await looks.NoteAsync(place.Actor.Member, OnlineActions.Look, id, "")
+                    : RightRefusals.OfficerOnly
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -42,9 +69,19 @@ public sealed class NodeRoutes : IRoutes
         var online = await grains.GetGrain<IBranchGrain>(id).Online();
         var known = await nodes.Present(id, [.. online.Take(OnlineMost)], cancellation);
         // Who chose not to be named is counted all the same.
-        var withheld = await names.AmongAsync(place.Actor, [.. known.Select(static row => new Subject(row.Id, row.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            place.Actor,
+            [.. known.Select(static row => new Subject(row.Id, row.Path))],
+            cancellation
+        );
         return new OnlineView(
-            online.Length, [.. known.Where(row => !withheld.Contains(row.Id)).Select(static row => new OnlineMemberView(row.Id, row.Name))]);
+            online.Length,
+            [
+                .. known
+                    .Where(row => !withheld.Contains(row.Id))
+                    .Select(static row => new OnlineMemberView(row.Id, row.Name)),
+            ]
+        );
     }
 
     /// <summary>
@@ -52,19 +89,34 @@ public sealed class NodeRoutes : IRoutes
     /// and the virtual branches and life groups in which the member may summon.
     /// </summary>
     private static async Task<Answer<SummonNodeView[]>> Summonable(
-        HttpContext context, IOrganisationStore organisation, NodeQueries nodes, VirtualQueries virtuals, Summoning summoning, CancellationToken cancellation)
+        HttpContext context,
+        IOrganisationStore organisation,
+        NodeQueries nodes,
+        VirtualQueries virtuals,
+        Summoning summoning,
+        CancellationToken cancellation
+    )
     {
         if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor)
         {
             return Rulebook.NotFound;
         }
 
-        var ids = actor.Offices.Where(o => !OutsideTree.IsOutside(o.Path) && Rights.Convenes(actor, o.Path))
-            .Select(static o => o.Node).Distinct().ToArray();
+        var ids = actor
+            .Offices.Where(o => !OutsideTree.IsOutside(o.Path) && Rights.Convenes(actor, o.Path))
+            .Select(static o => o.Node)
+            .Distinct()
+            .ToArray();
         var delegated = await summoning.Delegated(actor);
-        var summonable = (await nodes.WithBelow(ids, cancellation)).Concat((await nodes.WithBelow(delegated, cancellation)).Where(n => delegated.Contains(n.Id)))
-            .Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree)).ToList();
-        foreach (var membership in actor.Memberships.Where(m => OutsideTree.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null))
+        var summonable = (await nodes.WithBelow(ids, cancellation))
+            .Concat((await nodes.WithBelow(delegated, cancellation)).Where(n => delegated.Contains(n.Id)))
+            .Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree))
+            .ToList();
+        foreach (
+            var membership in actor.Memberships.Where(m =>
+                OutsideTree.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null
+            )
+        )
         {
             if (await virtuals.One(membership.Node, cancellation) is { } found)
             {
@@ -82,15 +134,26 @@ public sealed class OwnGatherings(GatheringDoor gatherings, NodeDoor door, NodeR
     private const int Recent = 10;
 
     public async Task<NowView?> Read(Actor actor, CancellationToken cancellation) =>
-        await door.OpenAsync(actor.Node, actor, cancellation) is not { } place ? null : new NowView(
-            await gatherings.OfActor(actor, GatheringScope.Live, null, cancellation),
-            await gatherings.OfActor(actor, GatheringScope.Planned, null, cancellation),
-            await gatherings.OfActor(actor, GatheringScope.Recent, Recent, cancellation),
-            await nodes.Read(place, cancellation));
+        await door.OpenAsync(actor.Node, actor, cancellation) is not { } place
+            ? null
+            : new NowView(
+                await gatherings.OfActor(actor, GatheringScope.Live, null, cancellation),
+                await gatherings.OfActor(actor, GatheringScope.Planned, null, cancellation),
+                await gatherings.OfActor(actor, GatheringScope.Recent, Recent, cancellation),
+                await nodes.Read(place, cancellation)
+            );
 }
 
-/// <summary>Puts a node's page together. Party members are counted; activists and others stand apart in the categories.</summary>
-public sealed class NodeReader(NodeQueries nodes, NodeCountCache counts, GatheringDoor gatherings, IGrainFactory grains, TimeProvider clock) : IFeature
+/// <summary>
+/// Puts a node's page together. Party members are counted; activists and others stand apart in the categories.
+/// </summary>
+public sealed class NodeReader(
+    NodeQueries nodes,
+    NodeCountCache counts,
+    GatheringDoor gatherings,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IFeature
 {
     public async Task<NodeView> Read(NodePlace place, CancellationToken cancellation)
     {
@@ -116,16 +179,32 @@ public sealed class NodeReader(NodeQueries nodes, NodeCountCache counts, Gatheri
             await nodes.Officers(node.Id, clock.Now(), cancellation),
             [.. below.Select(static c => new ChildView(c.Id, c.Name, c.Kind, c.Subtree))],
             place.Officer,
-            Rights.AskSummon(place.Actor, node.Path) is null);
+            Rights.AskSummon(place.Actor, node.Path) is null
+        );
     }
 }
 
 /// <summary>A node with its live page: of the tree, a virtual branch or a life group.</summary>
 /// <param name="Officer">Whether who reads moderates here; <paramref name="MaySummon"/>: may summon.</param>
 public sealed record NodeView(
-    string Id, string Name, NodeKind Kind, string? Parent, string? ParentName, int Members, int SubtreeMembers, int Online, int Registered,
-    int Unregistered, CategoryCountView[] ByCategory, BriefView[] Live, BriefView[] Planned, IReadOnlyList<PostHolder> Officers, ChildView[] Children,
-    bool Officer, bool MaySummon);
+    string Id,
+    string Name,
+    NodeKind Kind,
+    string? Parent,
+    string? ParentName,
+    int Members,
+    int SubtreeMembers,
+    int Online,
+    int Registered,
+    int Unregistered,
+    CategoryCountView[] ByCategory,
+    BriefView[] Live,
+    BriefView[] Planned,
+    IReadOnlyList<PostHolder> Officers,
+    ChildView[] Children,
+    bool Officer,
+    bool MaySummon
+);
 
 /// <summary>What runs, what is planned and what ended lately for the member, with the own branch.</summary>
 public sealed record NowView(BriefView[] Live, BriefView[] Planned, BriefView[] Recent, NodeView Branch);

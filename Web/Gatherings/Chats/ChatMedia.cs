@@ -5,7 +5,9 @@ using Web.Core;
 namespace Web.Gatherings;
 
 /// <summary>Pictures, recordings and files in chats.</summary>
-public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock) : IFeature, IMediaOwner
+public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock)
+    : IFeature,
+        IMediaOwner
 {
     public bool TakesVideo => true;
 
@@ -23,12 +25,17 @@ public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationSt
         if (await chats.Since(chat, member, cancellation) is { } since)
         {
             // Somebody who joined later sees what was sent since, all files, and what a notice shows.
-            var isShown = row.CreatedAt >= since || row.Purpose == MediaPurpose.File || await chats.IsOnTop(chat, row.Id, clock.GetUtcNow(), cancellation);
+            var isShown =
+                row.CreatedAt >= since
+                || row.Purpose == MediaPurpose.File
+                || await chats.IsOnTop(chat, row.Id, clock.GetUtcNow(), cancellation);
             return isShown && !await log.IsHidden(chat, row.Owner, row.Id, cancellation);
         }
 
         // An officer above sees the upload of a message that they have to judge.
         return await organisation.Actor(member, cancellation) is { Offices.Length: > 0 } actor
-            && (await chats.Above(actor, cancellation: cancellation)).Any(message => message.Chat == chat && (message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media) == row.Id);
+            && (await chats.Above(actor, cancellation: cancellation)).Any(message =>
+                message.Chat == chat && (message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media) == row.Id
+            );
     }
 }

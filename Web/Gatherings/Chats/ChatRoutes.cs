@@ -7,7 +7,9 @@ using Web.Core;
 
 namespace Web.Gatherings;
 
-/// <summary>The chats of a member; what is said in one goes over the live hub. For who does not take part there is none.</summary>
+/// <summary>
+/// The chats of a member; what is said in one goes over the live hub. For who does not take part there is none.
+/// </summary>
 [Tags("Chats")]
 public sealed class ChatRoutes : IRoutes
 {
@@ -17,20 +19,48 @@ public sealed class ChatRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/chats", async (Acting by, OwnChats own, CancellationToken cancellation) => Answers.Ok(await own.Read(by.Actor.Member, cancellation)));
-        api.MapGet("/chats/matters", async Task<Answer<ChatMattersView>> (Acting by, ChatQueries chats, CancellationToken cancellation) =>
-            new ChatMattersView(Array.ConvertAll(await chats.Above(by, cancellation: cancellation), ChatMatterView.Of)));
+        api.MapGet("/chats", async (Acting by, OwnChats own, CancellationToken cancellation) =>
+            Answers.Ok(await own.Read(by.Actor.Member, cancellation))
+        );
+        api.MapGet(
+            "/chats/matters",
+            async Task<Answer<ChatMattersView>> (Acting by, ChatQueries chats, CancellationToken cancellation) =>
+                new ChatMattersView(
+                    Array.ConvertAll(await chats.Above(by, cancellation: cancellation), ChatMatterView.Of)
+                )
+        );
         // Who has nothing to decide there is turned away before the grain is woken.
-        api.MapPost("/chats/{id}/judge", async Task<Answer> (string id, JudgeMessage asked, Acting by, ChatQueries chats, IGrainFactory grains, CancellationToken cancellation) =>
-            (await chats.Above(by, id, asked.Seq, cancellation)).Length == 0 ? Rulebook.NotFound
-            : Answers.Done(await grains.GetGrain<IChatGrain>(id).Judge(by, asked.Seq, asked.Stands, asked.Reason ?? "")));
+        api.MapPost(
+            "/chats/{id}/judge",
+            async Task<Answer> (
+                string id,
+                JudgeMessage asked,
+                Acting by,
+                ChatQueries chats,
+                IGrainFactory grains,
+                CancellationToken cancellation
+            ) =>
+                (await chats.Above(by, id, asked.Seq, cancellation)).Length == 0
+                    ? Rulebook.NotFound
+                    : Answers.Done(
+                        await grains.GetGrain<IChatGrain>(id).Judge(by, asked.Seq, asked.Stands, asked.Reason ?? "")
+                    )
+        );
         api.MapGet("/chats/{id}/log", Log);
         api.MapGet("/chats/{id}/files", Files);
         api.MapGet("/chats/{id}/flags", Flags);
     }
 
     private static async Task<Answer<LogView>> Log(
-        string id, Acting by, ChatQueries chats, IGatheringStore store, LogQueries log, long after = 0, int count = Page, CancellationToken cancellation = default)
+        string id,
+        Acting by,
+        ChatQueries chats,
+        IGatheringStore store,
+        LogQueries log,
+        long after = 0,
+        int count = Page,
+        CancellationToken cancellation = default
+    )
     {
         if (after < 0 || count is < 1 or > PageMost)
         {
@@ -47,19 +77,48 @@ public sealed class ChatRoutes : IRoutes
         var entries = await store.Entries(id, Math.Max(after, from), count, cancellation);
         // Read after the page, so that what is hidden or changed meanwhile does not slip through.
         var retractions = await log.About(id, entries, cancellation);
-        return new LogView([.. entries.Select(entry => EntryView.Of(retractions.Told(entry).For(by.Actor.Member, officer: false, from)))], head);
+        return new LogView(
+            [
+                .. entries.Select(entry =>
+                    EntryView.Of(retractions.Told(entry).For(by.Actor.Member, officer: false, from))
+                ),
+            ],
+            head
+        );
     }
 
-    private static async Task<Answer<ChatFilesView>> Files(string id, Acting by, ChatQueries chats, long? before = null, CancellationToken cancellation = default) =>
-        await chats.Since(id, by.Actor.Member, cancellation) is null ? Rulebook.NotFound
-        : new ChatFilesView(
-            await chats.Files(id, before is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(at, 0, ChatView.MomentMost)) : null, FilesMost, cancellation),
-            await chats.Bytes(id, cancellation), UploadLimits.ChatMost);
+    private static async Task<Answer<ChatFilesView>> Files(
+        string id,
+        Acting by,
+        ChatQueries chats,
+        long? before = null,
+        CancellationToken cancellation = default
+    ) =>
+        await chats.Since(id, by.Actor.Member, cancellation) is null
+            ? Rulebook.NotFound
+            : new ChatFilesView(
+                await chats.Files(
+                    id,
+                    before is { } at
+                        ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(at, 0, ChatView.MomentMost))
+                        : null,
+                    FilesMost,
+                    cancellation
+                ),
+                await chats.Bytes(id, cancellation),
+                UploadLimits.ChatMost
+            );
 
     /// <summary>For those who lead the chat, but for what is said of one of them.</summary>
-    private static async Task<Answer<ChatFlagsView>> Flags(string id, Acting by, ChatQueries chats, CancellationToken cancellation) =>
+    private static async Task<Answer<ChatFlagsView>> Flags(
+        string id,
+        Acting by,
+        ChatQueries chats,
+        CancellationToken cancellation
+    ) =>
         await chats.Since(id, by.Actor.Member, cancellation) is null ? Rulebook.NotFound
-        : !by.Actor.Offices.Any(o => Chat.IdOf(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role)) ? RightRefusals.OfficerOnly
+        : !by.Actor.Offices.Any(o => Chat.IdOf(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role))
+            ? RightRefusals.OfficerOnly
         : new ChatFlagsView(await chats.Flags(id, cancellation));
 }
 
@@ -70,14 +129,26 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IFeature
 
     public async Task<ChatsView> Read(string member, CancellationToken cancellation)
     {
-        var read = (await grains.Known<IOwnStateGrain>(member).Read()).Read.ToDictionary(static mark => mark.Place, static mark => mark.Seq, StringComparer.Ordinal);
+        var read = (await grains.Known<IOwnStateGrain>(member).Read()).Read.ToDictionary(
+            static mark => mark.Place,
+            static mark => mark.Seq,
+            StringComparer.Ordinal
+        );
         var views = new List<ChatView>();
         foreach (var chat in await chats.OfMember(member, cancellation))
         {
             var last = await chats.Last(chat.Id, chat.Since, Latest, cancellation);
-            views.Add(new ChatView(
-                chat.Id, chat.Node, chat.Name, chat.Kind, chat.People, Array.ConvertAll(last, EntryView.Of),
-                last is [.., var newest] && newest.Author != member && newest.Seq > read.GetValueOrDefault(chat.Id)));
+            views.Add(
+                new ChatView(
+                    chat.Id,
+                    chat.Node,
+                    chat.Name,
+                    chat.Kind,
+                    chat.People,
+                    Array.ConvertAll(last, EntryView.Of),
+                    last is [.., var newest] && newest.Author != member && newest.Seq > read.GetValueOrDefault(chat.Id)
+                )
+            );
         }
 
         return new ChatsView([.. views]);
@@ -93,7 +164,15 @@ public sealed record ChatsView(ChatView[] Chats);
 
 /// <summary>A chat with its last messages, oldest first.</summary>
 /// <param name="Fresh">Somebody else said something that none of the member's devices has shown.</param>
-public sealed record ChatView(string Id, string Node, string Name, NodeKind Kind, long People, EntryView[] Last, bool Fresh)
+public sealed record ChatView(
+    string Id,
+    string Node,
+    string Name,
+    NodeKind Kind,
+    long People,
+    EntryView[] Last,
+    bool Fresh
+)
 {
     internal const long MomentMost = 253_402_300_799_000;
 }
@@ -108,8 +187,31 @@ public sealed record ChatFlagsView(FlaggedMessage[] Flags);
 public sealed record ChatMattersView(ChatMatterView[] Matters);
 
 public sealed record ChatMatterView(
-    string Chat, string NodeName, long Seq, string Name, string Text, PictureView? Pic, ClipRef? Clip, FileRef? File, string[] Reasons, string? Appeal, DateTimeOffset At)
+    string Chat,
+    string NodeName,
+    long Seq,
+    string Name,
+    string Text,
+    PictureView? Pic,
+    ClipRef? Clip,
+    FileRef? File,
+    string[] Reasons,
+    string? Appeal,
+    DateTimeOffset At
+)
 {
-    public static ChatMatterView Of(ChatMatter it) => new(
-        it.Chat, it.NodeName, it.Seq, it.Name, it.Text, PictureView.Of(it.Picture), it.Clip, it.File, it.Reasons, it.Appeal, it.At);
+    public static ChatMatterView Of(ChatMatter it) =>
+        new(
+            it.Chat,
+            it.NodeName,
+            it.Seq,
+            it.Name,
+            it.Text,
+            PictureView.Of(it.Picture),
+            it.Clip,
+            it.File,
+            it.Reasons,
+            it.Appeal,
+            it.At
+        );
 }

@@ -5,38 +5,54 @@ using Web.Organisation;
 
 namespace Web.Gatherings;
 
-/// <summary>The attendance as a table of text and whole numbers, the same for every format. Names of categories are the Party's own.</summary>
+/// <summary>
+/// The attendance as a table of text and whole numbers, the same for every format. Names of categories are the Party's
+/// own.
+/// </summary>
 public static class AttendanceTable
 {
     public static readonly string[] Header =
-        ["姓名", "单位", "类别", "组织关系", "应到", "有表决权", "到会情况", "首次进入", "在场分钟", "发言", "请假事由"];
-
-    /// <summary>One member's cells: <see cref="string"/> or <see cref="int"/>. Times are of the hub's calendar.</summary>
-    public static object[] Cells(RosterStatus status, HubCalendar calendar) =>
     [
-        status.Line.Name.Length > 0 ? status.Line.Name : RollTable.Withheld,
-        status.Line.Unit,
-        RosterWords.Of(status.Line.Category),
-        RosterWords.InFull(status.Line.Relation),
-        status.Line.Expected ? "是" : "否",
-        status.Line.Eligible ? "是" : "否",
-        status.Disputed ? $"{NameOf(status.Presence)}（有异议）"
-            : status.NotJoined ? $"{NameOf(status.Presence)}（还没加入）"
-            : NameOf(status.Presence),
-        status.FirstIn is { } first
-            ? first.ToOffset(calendar.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)
-            : "",
-        status.Seconds / 60,
-        status.Messages,
-        status.Reason ?? "",
+        "姓名",
+        "单位",
+        "类别",
+        "组织关系",
+        "应到",
+        "有表决权",
+        "到会情况",
+        "首次进入",
+        "在场分钟",
+        "发言",
+        "请假事由",
     ];
 
+    /// <summary>
+    /// One member's cells: <see cref="string"/> or <see cref="int"/>. Times are of the hub's calendar.
+    /// </summary>
+    public static object[] Cells(RosterStatus status, HubCalendar calendar) =>
+        [
+            status.Line.Name.Length > 0 ? status.Line.Name : RollTable.Withheld,
+            status.Line.Unit,
+            RosterWords.Of(status.Line.Category),
+            RosterWords.InFull(status.Line.Relation),
+            status.Line.Expected ? "是" : "否",
+            status.Line.Eligible ? "是" : "否",
+            status.Disputed ? $"{NameOf(status.Presence)}（有异议）"
+            : status.NotJoined ? $"{NameOf(status.Presence)}（还没加入）"
+            : NameOf(status.Presence),
+            status.FirstIn is { } first
+                ? first.ToOffset(calendar.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)
+                : "",
+            status.Seconds / 60,
+            status.Messages,
+            status.Reason ?? "",
+        ];
 
-
-    private static string NameOf(Presence presence) => presence switch
-    {
-        Presence.Present => "实到",
-        Presence.Excused => "请假",
-        _ => "缺席",
-    };
+    private static string NameOf(Presence presence) =>
+        presence switch
+        {
+            Presence.Present => "实到",
+            Presence.Excused => "请假",
+            _ => "缺席",
+        };
 }

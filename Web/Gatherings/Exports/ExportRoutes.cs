@@ -16,27 +16,65 @@ public sealed class ExportRoutes : IRoutes
     {
         foreach (var file in (ExportFile[])[ExportFile.Csv("attendance"), ExportFile.Xlsx("attendance")])
         {
-            api.MapGet($"/gatherings/{{id}}/attendance.{file.Ending}", (Entrance? entrance, GatheringExports exports, HttpContext context, CancellationToken cancellation) =>
-                exports.Answer(entrance, context, file, "到会情况", here => Task.FromResult<IAsyncEnumerable<object[]>?>(exports.Attendance(here, cancellation)), cancellation));
+            api.MapGet(
+                $"/gatherings/{{id}}/attendance.{file.Ending}",
+                (Entrance? entrance, GatheringExports exports, HttpContext context, CancellationToken cancellation) =>
+                    exports.Answer(
+                        entrance,
+                        context,
+                        file,
+                        "到会情况",
+                        here => Task.FromResult<IAsyncEnumerable<object[]>?>(exports.Attendance(here, cancellation)),
+                        cancellation
+                    )
+            );
         }
 
         foreach (var file in (ExportFile[])[ExportFile.Csv("poll"), ExportFile.Xlsx("poll")])
         {
-            api.MapGet($"/gatherings/{{id}}/polls/{{poll}}/result.{file.Ending}", (string poll, Entrance? entrance, GatheringExports exports, HttpContext context, CancellationToken cancellation) =>
-                exports.Answer(entrance, context, file, "投票结果", here => exports.Poll(here, poll, cancellation), cancellation));
+            api.MapGet(
+                $"/gatherings/{{id}}/polls/{{poll}}/result.{file.Ending}",
+                (
+                    string poll,
+                    Entrance? entrance,
+                    GatheringExports exports,
+                    HttpContext context,
+                    CancellationToken cancellation
+                ) =>
+                    exports.Answer(
+                        entrance,
+                        context,
+                        file,
+                        "投票结果",
+                        here => exports.Poll(here, poll, cancellation),
+                        cancellation
+                    )
+            );
         }
     }
 }
 
 /// <summary>Checks who exports, puts it on record, and writes the file line by line.</summary>
-public sealed class GatheringExports(Looks looks, GatheringRosterReader rosters, LogQueries log, HubCalendar calendar, Spool spools) : IFeature
+public sealed class GatheringExports(
+    Looks looks,
+    GatheringRosterReader rosters,
+    LogQueries log,
+    HubCalendar calendar,
+    Spool spools
+) : IFeature
 {
     /// <param name="table">The rows; null where there is no such thing.</param>
     public async Task<IResult> Answer(
-        Entrance? entrance, HttpContext context, ExportFile file, string sheet, Func<Entrance, Task<IAsyncEnumerable<object[]>?>> table,
-        CancellationToken cancellation)
+        Entrance? entrance,
+        HttpContext context,
+        ExportFile file,
+        string sheet,
+        Func<Entrance, Task<IAsyncEnumerable<object[]>?>> table,
+        CancellationToken cancellation
+    )
     {
-        var refusal = entrance is null ? Rulebook.NotFound
+        var refusal = entrance is null
+            ? Rulebook.NotFound
             : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor)
                 ?? await looks.NoteAsync(entrance.Actor.Member, file.Action, entrance.Id, file.Ending);
         if (refusal is not null || await table(entrance!) is not { } rows)
@@ -53,8 +91,13 @@ public sealed class GatheringExports(Looks looks, GatheringRosterReader rosters,
             context.Response.Headers.CacheControl = "private, no-store";
             var charter = entrance!.Gathering.Charter;
             return new Download(
-                Results.Stream(spool, file.ContentType), $"{file.Name}-{charter.Id}.{file.Ending}",
-                charter.NodeName, charter.Topic, charter.Trial ? $"试开{sheet}" : sheet, $"{calendar.DateOf(charter.OpensAt):yyyy-MM-dd}");
+                Results.Stream(spool, file.ContentType),
+                $"{file.Name}-{charter.Id}.{file.Ending}",
+                charter.NodeName,
+                charter.Topic,
+                charter.Trial ? $"试开{sheet}" : sheet,
+                $"{calendar.DateOf(charter.OpensAt):yyyy-MM-dd}"
+            );
         }
         catch
         {
@@ -63,7 +106,10 @@ public sealed class GatheringExports(Looks looks, GatheringRosterReader rosters,
         }
     }
 
-    public async IAsyncEnumerable<object[]> Attendance(Entrance entrance, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<object[]> Attendance(
+        Entrance entrance,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         yield return AttendanceTable.Header;
         await foreach (var line in rosters.All(entrance, cancellation))
@@ -73,12 +119,27 @@ public sealed class GatheringExports(Looks looks, GatheringRosterReader rosters,
     }
 
     /// <summary>The result of one poll; where it is named, who chose what.</summary>
-    public async Task<IAsyncEnumerable<object[]>?> Poll(Entrance entrance, string poll, CancellationToken cancellation) =>
+    public async Task<IAsyncEnumerable<object[]>?> Poll(
+        Entrance entrance,
+        string poll,
+        CancellationToken cancellation
+    ) =>
         (await log.Polls(entrance.Id, cancellation)).FirstOrDefault(p => p.Opened.Poll!.Id == poll) is { } state
-            ? PollTable.Rows(state, await rosters.Cover(await log.Ballots(entrance.Id, state, cancellation), entrance, cancellation)).ToAsyncEnumerable()
+            ? PollTable
+                .Rows(
+                    state,
+                    await rosters.Cover(await log.Ballots(entrance.Id, state, cancellation), entrance, cancellation)
+                )
+                .ToAsyncEnumerable()
             : null;
 
-    private static async Task Write(IAsyncEnumerable<object[]> rows, ExportFile file, string sheet, Stream stream, CancellationToken cancellation)
+    private static async Task Write(
+        IAsyncEnumerable<object[]> rows,
+        ExportFile file,
+        string sheet,
+        Stream stream,
+        CancellationToken cancellation
+    )
     {
         if (file.Ending == "csv")
         {

@@ -13,7 +13,11 @@ public static class PollTable
     {
         var form = poll.Opened.Poll!;
         yield return ["投票", form.Title];
-        yield return ["方式", $"{(form.Anonymous ? "无记名" : "记名")}，{(form.Most > 1 ? $"最多选 {form.Most} 项" : "单选")}"];
+        yield return
+        [
+            "方式",
+            $"{(form.Anonymous ? "无记名" : "记名")}，{(form.Most > 1 ? $"最多选 {form.Most} 项" : "单选")}",
+        ];
         yield return ["状态", poll.Closed ? "已结束" : "进行中"];
         yield return ["可投票", (int)(poll.Opened.Value ?? 0)];
         yield return ["已投票", poll.Ballots];
@@ -34,7 +38,14 @@ public static class PollTable
         foreach (var ballot in ballots)
         {
             var chosen = string.Join("；", (ballot.Choices ?? []).Order().Select(choice => form.Options[choice]));
-            yield return [ballot.Name.Length > 0 ? ballot.Name : RollTable.Withheld, ballot.Unit, RosterWords.Of(ballot.Category), RosterWords.InFull(ballot.Relation), chosen];
+            yield return
+            [
+                ballot.Name.Length > 0 ? ballot.Name : RollTable.Withheld,
+                ballot.Unit,
+                RosterWords.Of(ballot.Category),
+                RosterWords.InFull(ballot.Relation),
+                chosen,
+            ];
         }
     }
 }

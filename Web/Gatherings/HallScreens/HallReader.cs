@@ -7,9 +7,24 @@ namespace Web.Gatherings;
 /// <param name="Pinned">The text of a message that an officer has pinned.</param>
 /// <param name="Code">The check-in code, while the meeting is open.</param>
 public sealed record HallView(
-    string Id, string Organisation, GatheringType Type, string Topic, GatheringState State, DateTimeOffset OpensAt, DateTimeOffset ClosesAt, DateTimeOffset ServerAt,
-    string[] Agenda, int Item, HallSeats Seats, HallGate? Gate, HallSpeaker? Speaker, HallPoll? Poll, HallVote? Vote,
-    string? Pinned, string? Code)
+    string Id,
+    string Organisation,
+    GatheringType Type,
+    string Topic,
+    GatheringState State,
+    DateTimeOffset OpensAt,
+    DateTimeOffset ClosesAt,
+    DateTimeOffset ServerAt,
+    string[] Agenda,
+    int Item,
+    HallSeats Seats,
+    HallGate? Gate,
+    HallSpeaker? Speaker,
+    HallPoll? Poll,
+    HallVote? Vote,
+    string? Pinned,
+    string? Code
+)
 {
     /// <summary>试开</summary>
     public bool? Trial { get; init; }
@@ -24,7 +39,8 @@ public sealed record HallGate(int Present, int Needed);
 /// <summary>Who has the floor; <paramref name="Left"/>: milliseconds left while the time is stopped.</summary>
 public sealed record HallSpeaker(string Name, long? EndsAt, long? Left, bool Paused)
 {
-    public static HallSpeaker? Of(Speaker? speaker) => speaker is null ? null : new HallSpeaker(speaker.Name, speaker.EndsAt, speaker.Left, speaker.Paused);
+    public static HallSpeaker? Of(Speaker? speaker) =>
+        speaker is null ? null : new HallSpeaker(speaker.Name, speaker.EndsAt, speaker.Left, speaker.Paused);
 }
 
 /// <summary>The poll, and how many have voted. <paramref name="Counts"/> is absent while a partial result could sway anybody.</summary>
@@ -38,54 +54,114 @@ public sealed record HallPoll(string Title, string[] Options, long Eligible, int
         }
 
         var running = form.Anonymous ? null : poll.Counts ?? new int[form.Options.Length];
-        return new HallPoll(form.Title, form.Options, poll.Opened.Value ?? 0, poll.Ballots, poll.Closed ? poll.Counts : running, poll.Closed);
+        return new HallPoll(
+            form.Title,
+            form.Options,
+            poll.Opened.Value ?? 0,
+            poll.Ballots,
+            poll.Closed ? poll.Counts : running,
+            poll.Closed
+        );
     }
 }
 
 /// <summary>A vote. Until it is closed, the number of ballots is its only count.</summary>
 /// <param name="Counts">Of a closed motion: ayes, noes and abstentions.</param>
-public sealed record HallVote(string Title, VoteState State, VoteMethod Method, int Base, int Needed, int Ballots, bool Passed, int[]? Counts, HallCandidate[] Candidates)
+public sealed record HallVote(
+    string Title,
+    VoteState State,
+    VoteMethod Method,
+    int Base,
+    int Needed,
+    int Ballots,
+    bool Passed,
+    int[]? Counts,
+    HallCandidate[] Candidates
+)
 {
     public static HallVote Of(VoteRecord vote, int ballots)
     {
         var open = new HallVote(
-            vote.HallTitle, vote.State, vote.Method, vote.Base, vote.Needed, ballots, vote.Passed, null,
-            [.. vote.Candidates.Select(static it => new HallCandidate(it.Name, null, false))]);
-        return vote.Result is not { } result ? open : open with
-        {
-            Ballots = result.Ballots,
-            Counts = result.Lines.Length == 0 ? [result.Ayes, result.Noes, result.Abstentions] : null,
-            // Somebody who was written in is not a candidate, so only their election puts the name on the wall.
-            Candidates = [.. result.Lines.Where(it => !it.WrittenIn || result.Elected.Contains(it.Member)).Select(it => new HallCandidate(it.Name, it.Ayes, result.Elected.Contains(it.Member)))],
-        };
+            vote.HallTitle,
+            vote.State,
+            vote.Method,
+            vote.Base,
+            vote.Needed,
+            ballots,
+            vote.Passed,
+            null,
+            [.. vote.Candidates.Select(static it => new HallCandidate(it.Name, null, false))]
+        );
+        return vote.Result is not { } result
+            ? open
+            : open with
+            {
+                Ballots = result.Ballots,
+                Counts = result.Lines.Length == 0 ? [result.Ayes, result.Noes, result.Abstentions] : null,
+                // Somebody who was written in is not a candidate, so only their election puts the name on the wall.
+                Candidates =
+                [
+                    .. result
+                        .Lines.Where(it => !it.WrittenIn || result.Elected.Contains(it.Member))
+                        .Select(it => new HallCandidate(it.Name, it.Ayes, result.Elected.Contains(it.Member))),
+                ],
+            };
     }
 }
 
 public sealed record HallCandidate(string Name, int? Ayes, bool Elected);
 
-/// <summary>Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by accident.</summary>
-public sealed class HallReader(ILiveRooms rooms, IGrainFactory grains, LogQueries log, VoteQueries votes, HallScreens screens, HallCodes codes, TimeProvider clock) : IFeature
+/// <summary>
+/// Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by
+/// accident.
+/// </summary>
+public sealed class HallReader(
+    ILiveRooms rooms,
+    IGrainFactory grains,
+    LogQueries log,
+    VoteQueries votes,
+    HallScreens screens,
+    HallCodes codes,
+    TimeProvider clock
+) : IFeature
 {
     /// <param name="officer">Null for a paired screen.</param>
     public async Task<HallView> Read(GatheringSummary meeting, string? officer)
     {
         var (charter, terms) = (meeting.Charter, meeting.Terms);
         var isOpen = terms.State == GatheringState.Open;
-        var counts = isOpen ? (await grains.GetGrain<IGatheringGrain>(charter.Id).Roster(0, 1, null)).Counts : meeting.Counts();
+        var counts = isOpen
+            ? (await grains.GetGrain<IGatheringGrain>(charter.Id).Roster(0, 1, null)).Counts
+            : meeting.Counts();
         var speaker = isOpen && await rooms.Read(charter.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);
         return new HallView(
-            charter.Id, charter.NodeName, charter.Type, charter.Topic, terms.State, charter.OpensAt, terms.ClosesAt, clock.GetUtcNow(),
-            [.. terms.Proceedings.Agenda.Select(static item => item.Title)], terms.Proceedings.Current,
-            new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused), GateOf(counts.Voting, vote) ?? GateToBegin(meeting, counts),
-            HallSpeaker.Of(speaker), HallPoll.Of(poll), vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
-            isOpen ? await screens.Pinned(charter.Id, officer) : null, isOpen ? await codes.Current(charter.Id) : null)
+            charter.Id,
+            charter.NodeName,
+            charter.Type,
+            charter.Topic,
+            terms.State,
+            charter.OpensAt,
+            terms.ClosesAt,
+            clock.GetUtcNow(),
+            [.. terms.Proceedings.Agenda.Select(static item => item.Title)],
+            terms.Proceedings.Current,
+            new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused),
+            GateOf(counts.Voting, vote) ?? GateToBegin(meeting, counts),
+            HallSpeaker.Of(speaker),
+            HallPoll.Of(poll),
+            vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
+            isOpen ? await screens.Pinned(charter.Id, officer) : null,
+            isOpen ? await codes.Current(charter.Id) : null
+        )
         {
             Trial = charter.Trial ? true : null,
         };
     }
 
-    /// <summary>What is being decided, or else what was decided last. A vote's result leaves with its agenda item.</summary>
+    /// <summary>
+    /// What is being decided, or else what was decided last. A vote's result leaves with its agenda item.
+    /// </summary>
     private async Task<(PollState? Poll, VoteRecord? Vote)> Question(GatheringSummary meeting)
     {
         var poll = (await log.Polls(meeting.Charter.Id)).MaxBy(static it => (!it.Closed, it.Opened.Seq));
@@ -104,14 +180,16 @@ public sealed class HallReader(ILiveRooms rooms, IGrainFactory grains, LogQuerie
     }
 
     private static HallGate? GateToBegin(GatheringSummary meeting, Counts counts) =>
-        meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 } && meeting.Charter.Type.NeededToBegin(counts.Expected) is > 0 and var needed
+        meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
+        && meeting.Charter.Type.NeededToBegin(counts.Expected) is > 0 and var needed
             ? new HallGate(counts.Inside, needed)
             : null;
 
-    private static HallGate? GateOf(VotingCounts? voting, VoteRecord? vote) => (voting, vote) switch
-    {
-        (null, _) => null,
-        (_, { State: VoteState.Open }) => new HallGate(vote.Present, vote.Gate),
-        _ => new HallGate(voting.Present, voting.Gate),
-    };
+    private static HallGate? GateOf(VotingCounts? voting, VoteRecord? vote) =>
+        (voting, vote) switch
+        {
+            (null, _) => null,
+            (_, { State: VoteState.Open }) => new HallGate(vote.Present, vote.Gate),
+            _ => new HallGate(voting.Present, voting.Gate),
+        };
 }

@@ -17,17 +17,38 @@ public sealed class HallRoutes : IRoutes
     {
         api.MapPost("/hall", Register).AllowAnonymous();
         api.MapGet("/hall", Show).AllowAnonymous();
-        api.MapGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) => ForOfficer(entrance, it => reader.Read(it.Gathering, it.Actor.Member)));
+        api.MapGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) =>
+            ForOfficer(entrance, it => reader.Read(it.Gathering, it.Actor.Member))
+        );
         api.MapGet("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
-            ForOfficer(entrance, async it => new HallScreensView(await screens.Count(it.Id), await screens.Pinned(it.Id, it.Actor.Member))));
+            ForOfficer(entrance, async it => new HallScreensView(
+                await screens.Count(it.Id),
+                await screens.Pinned(it.Id, it.Actor.Member)
+            ))
+        );
         api.MapPost("/gatherings/{id}/screens", (PairScreen asked, Entrance? entrance, HallScreens screens) =>
-            entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, asked)));
-        api.MapDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) => entrance.RunAsOfficer(it => screens.Unpair(it.Actor, it.Id)));
-        api.MapPost("/gatherings/{id}/pin", (PinRequest asked, Entrance? entrance, HallScreens screens, MeetingLogs logs) =>
-            entrance.RunAsOfficer(async it => await logs.Ask(it.Id, it.Actor.Member) ?? await screens.Pin(it.Actor, it.Id, asked.Seq)));
-        api.MapPost("/gatherings/{id}/check-in", (CheckInRequest asked, Entrance? entrance, HallCodes codes, IGrainFactory grains, WebSettings settings) =>
-            entrance.Run(async it => await codes.Ask(it.Id, asked.Code, it.Actor.Member)
-                ?? (await grains.GetGrain<IGatheringGrain>(it.Id).Submit(settings.Node, [new CheckIn(it.Actor)]))[0].Refusal));
+            entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, asked))
+        );
+        api.MapDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
+            entrance.RunAsOfficer(it => screens.Unpair(it.Actor, it.Id))
+        );
+        api.MapPost(
+            "/gatherings/{id}/pin",
+            (PinRequest asked, Entrance? entrance, HallScreens screens, MeetingLogs logs) =>
+                entrance.RunAsOfficer(async it =>
+                    await logs.Ask(it.Id, it.Actor.Member) ?? await screens.Pin(it.Actor, it.Id, asked.Seq)
+                )
+        );
+        api.MapPost(
+            "/gatherings/{id}/check-in",
+            (CheckInRequest asked, Entrance? entrance, HallCodes codes, IGrainFactory grains, WebSettings settings) =>
+                entrance.Run(async it =>
+                    await codes.Ask(it.Id, asked.Code, it.Actor.Member)
+                    ?? (await grains.GetGrain<IGatheringGrain>(it.Id).Submit(settings.Node, [new CheckIn(it.Actor)]))[
+                        0
+                    ].Refusal
+                )
+        );
     }
 
     private static async Task<Answer> Register(HttpContext context, HallScreens screens)
@@ -38,7 +59,12 @@ public sealed class HallRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    private static async Task<Answer<HallScreenView>> Show(HttpContext context, HallScreens screens, GatheringQueries gatherings, HallReader reader)
+    private static async Task<Answer<HallScreenView>> Show(
+        HttpContext context,
+        HallScreens screens,
+        GatheringQueries gatherings,
+        HallReader reader
+    )
     {
         var screen = context.Request.Cookies[Cookie] is { } token ? await screens.Find(token) : null;
         return screen?.Gathering is { } id && await gatherings.One(id) is { } meeting
@@ -46,12 +72,13 @@ public sealed class HallRoutes : IRoutes
             : new HallScreenView(screen?.Code, null);
     }
 
-    private static async Task<Answer<T>> ForOfficer<T>(Entrance? entrance, Func<Entrance, Task<T>> read) => entrance switch
-    {
-        null => Rulebook.NotFound,
-        { Officer: false } => RightRefusals.OfficerOnly,
-        _ => await read(entrance),
-    };
+    private static async Task<Answer<T>> ForOfficer<T>(Entrance? entrance, Func<Entrance, Task<T>> read) =>
+        entrance switch
+        {
+            null => Rulebook.NotFound,
+            { Officer: false } => RightRefusals.OfficerOnly,
+            _ => await read(entrance),
+        };
 }
 
 /// <summary>A screen has a pairing code, then a meeting. It has neither if it is unknown, its code has expired or its meeting is over.</summary>

@@ -6,26 +6,62 @@ namespace Web.Gatherings;
 /// <summary>The minutes of a meeting for one reader. Both parts are empty for a member until they are signed.</summary>
 /// <param name="Versions">The newest first.</param>
 /// <param name="Corrected">For officers: attendance was corrected after the last signature.</param>
-public sealed record MinutesListView(MinutesView[] Versions, MinutesContent? Content, bool CanSign, bool CanPublish, bool Corrected);
+public sealed record MinutesListView(
+    MinutesView[] Versions,
+    MinutesContent? Content,
+    bool CanSign,
+    bool CanPublish,
+    bool Corrected
+);
 
 /// <summary>What all versions have in common.</summary>
 /// <param name="EnteredLater">事后录入</param>
 /// <param name="Published">Ids of the decisions and votes that are public.</param>
 public sealed record MinutesContent(
-    int Year, int Number, string Place, string[] Chairs, string? Recorder, bool EnteredLater, MinutesItem[] Items, PollView[] Polls, MeetingPaper[] Papers, string[] Published);
+    int Year,
+    int Number,
+    string Place,
+    string[] Chairs,
+    string? Recorder,
+    bool EnteredLater,
+    MinutesItem[] Items,
+    PollView[] Polls,
+    MeetingPaper[] Papers,
+    string[] Published
+);
 
 /// <summary>One version of the minutes; a draft while <paramref name="SignedBy"/> is absent.</summary>
 /// <param name="People">The people who came. Only the officers' copy also has the excused and the absent.</param>
 public sealed record MinutesView(
-    int Version, DateTimeOffset At, Counts Counts, DateTimeOffset OpenedAt, DateTimeOffset ClosedAt, MinutesName[] People, MinutesQuote[] Quotes,
-    string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason, string[] Decisions, TopPostView[] TopPosts, int Messages,
-    int Speakers);
+    int Version,
+    DateTimeOffset At,
+    Counts Counts,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset ClosedAt,
+    MinutesName[] People,
+    MinutesQuote[] Quotes,
+    string Remarks,
+    string? SignedBy,
+    DateTimeOffset? SignedAt,
+    string? Reason,
+    string[] Decisions,
+    TopPostView[] TopPosts,
+    int Messages,
+    int Speakers
+);
 
 /// <summary>The beginning of a message. Its weight is the number of its reactions and replies.</summary>
 public sealed record TopPostView(long Seq, string Author, string Text, int Weight);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
-public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool? Disputed)
+public sealed record MinutesName(
+    string Name,
+    Capacity Capacity,
+    Presence Presence,
+    bool Late,
+    bool LeftEarly,
+    bool? Disputed
+)
 {
     /// <summary>还没加入: absent, and had never signed in when the meeting ended.</summary>
     public bool? NotJoined { get; init; }
@@ -33,16 +69,27 @@ public sealed record MinutesName(string Name, Capacity Capacity, Presence Presen
 
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
-    MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes,
-    WithheldNames names, IAttendanceDisputes disputes, NotJoinedQueries notJoined, MinutesTalk talks) : IFeature
+    MinutesService minutes,
+    PublishedDecisions published,
+    MeetingPapers papers,
+    LogQueries log,
+    VoteQueries votes,
+    WithheldNames names,
+    IAttendanceDisputes disputes,
+    NotJoinedQueries notJoined,
+    MinutesTalk talks
+) : IFeature
 {
-    public static bool NamesAbsent(Entrance entrance) => RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
+    public static bool NamesAbsent(Entrance entrance) =>
+        RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
     public async Task<MinutesListView> Read(Entrance entrance)
     {
         var meeting = entrance.Gathering;
         var readsDraft = RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, entrance.Actor);
-        var versions = Array.FindAll(await minutes.Versions(entrance.Id), version => readsDraft || version.SignedBy is not null);
+        var versions = Array.FindAll(await minutes.Versions(entrance.Id), version =>
+            readsDraft || version.SignedBy is not null
+        );
         if (versions.Length == 0)
         {
             return new MinutesListView([], null, false, false, false);
@@ -50,9 +97,12 @@ public sealed class MinutesReader(
 
         var talk = await talks.Of(meeting.Charter, versions[0].Body, entrance.Actor.Member, entrance.Officer);
         return new MinutesListView(
-            await Task.WhenAll(versions.Select(version => View(entrance, version, talk))), await Content(meeting),
-            PlanRules.MayArrange(meeting.Charter, entrance.Actor), entrance.Officer && PublishedDecisions.AppliesTo(meeting),
-            entrance.Officer && await IsCorrected(meeting, versions[0]));
+            await Task.WhenAll(versions.Select(version => View(entrance, version, talk))),
+            await Content(meeting),
+            PlanRules.MayArrange(meeting.Charter, entrance.Actor),
+            entrance.Officer && PublishedDecisions.AppliesTo(meeting),
+            entrance.Officer && await IsCorrected(meeting, versions[0])
+        );
     }
 
     public async Task<MinutesView> View(Entrance entrance, MinutesVersion version, Talk? talk = null)
@@ -60,10 +110,25 @@ public sealed class MinutesReader(
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version));
         talk ??= await talks.Of(entrance.Gathering.Charter, body, entrance.Actor.Member, entrance.Officer);
         return new MinutesView(
-            version.Version, version.At, record.Counts with { Eligible = body.Counts.Eligible }, body.OpenedAt, body.ClosedAt,
-            await People(entrance, record), await minutes.Quotes(entrance.Id, record), body.Remarks, version.SignedByName, version.SignedAt,
-            version.Reason, body.Decisions, [.. talk.TopPosts.Select(static it => new TopPostView(it.Seq, it.AuthorName, it.Text, it.Weight))],
-            talk.Messages, talk.Speakers);
+            version.Version,
+            version.At,
+            record.Counts with
+            {
+                Eligible = body.Counts.Eligible,
+            },
+            body.OpenedAt,
+            body.ClosedAt,
+            await People(entrance, record),
+            await minutes.Quotes(entrance.Id, record),
+            body.Remarks,
+            version.SignedByName,
+            version.SignedAt,
+            version.Reason,
+            body.Decisions,
+            [.. talk.TopPosts.Select(static it => new TopPostView(it.Seq, it.AuthorName, it.Text, it.Weight))],
+            talk.Messages,
+            talk.Speakers
+        );
     }
 
     private async Task<MinutesRecord> RecordOf(GatheringSummary meeting, MinutesVersion version)
@@ -74,7 +139,9 @@ public sealed class MinutesReader(
         }
 
         var current = await minutes.Current(meeting);
-        return version.SignedBy is null ? current : MinutesService.AsSigned(version, current, await disputes.FirstMarks(meeting.Charter.Id));
+        return version.SignedBy is null
+            ? current
+            : MinutesService.AsSigned(version, current, await disputes.FirstMarks(meeting.Charter.Id));
     }
 
     private async Task<bool> IsCorrected(GatheringSummary meeting, MinutesVersion latest)
@@ -86,37 +153,67 @@ public sealed class MinutesReader(
 
         var (signed, current) = ((await RecordOf(meeting, latest)).People, (await minutes.Current(meeting)).People);
         return latest.Body.Record is null
-            ? !signed.Select(static it => it.Presence).SequenceEqual(current.Select(static it => it.Presence)) : !signed.SequenceEqual(current);
+            ? !signed.Select(static it => it.Presence).SequenceEqual(current.Select(static it => it.Presence))
+            : !signed.SequenceEqual(current);
     }
 
     private async Task<MinutesName[]> People(Entrance entrance, MinutesRecord record)
     {
         var charter = entrance.Gathering.Charter;
-        var people = NamesAbsent(entrance) ? record.People : Array.FindAll(record.People, static it => it.Presence == Presence.Present);
+        var people = NamesAbsent(entrance)
+            ? record.People
+            : Array.FindAll(record.People, static it => it.Presence == Presence.Present);
         // People in one meeting see each other as members of one branch do, wherever they are registered.
         var withheld = await names.AmongAsync(
-            entrance.Actor with { Path = charter.NodePath },
-            RosterScope.KeepsAttendance(charter, entrance.Actor) ? [] : Array.ConvertAll(people, it => new Subject(it.Member, charter.NodePath)), default);
+            entrance.Actor with
+            {
+                Path = charter.NodePath,
+            },
+            RosterScope.KeepsAttendance(charter, entrance.Actor)
+                ? []
+                : Array.ConvertAll(people, it => new Subject(it.Member, charter.NodePath)),
+            default
+        );
         var disputed = await disputes.OfMeeting(charter.Id);
         string[] absent = [.. people.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Member)];
         var outside = await notJoined.Among(entrance.Gathering, absent, default);
         return [.. people.Select(NameOf).OrderBy(static it => it.Name.Length == 0)];
 
-        MinutesName NameOf(MinutesPerson it) => new(
-            withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly,
-            disputed.Contains(it.Member) ? true : null)
-        {
-            NotJoined = outside.Contains(it.Member) ? true : null,
-        };
+        MinutesName NameOf(MinutesPerson it) =>
+            new(
+                withheld.Contains(it.Member) ? "" : it.Name,
+                it.Capacity,
+                it.Presence,
+                it.Late,
+                it.LeftEarly,
+                disputed.Contains(it.Member) ? true : null
+            )
+            {
+                NotJoined = outside.Contains(it.Member) ? true : null,
+            };
     }
 
     private async Task<MinutesContent> Content(GatheringSummary meeting)
     {
         var (charter, proceedings) = (meeting.Charter, meeting.Terms.Proceedings);
         var (year, number) = await minutes.Number(meeting);
-        string[] chairs = [.. proceedings.FormerChairs.Select(static it => it.Name).Union([proceedings.Chair?.Name ?? charter.SummonerName])];
+        string[] chairs =
+        [
+            .. proceedings
+                .FormerChairs.Select(static it => it.Name)
+                .Union([proceedings.Chair?.Name ?? charter.SummonerName]),
+        ];
         return new MinutesContent(
-            year, number, charter.Place, chairs, proceedings.Recorder?.Name, await votes.IsLate(charter.Id), await minutes.Items(meeting),
-            [.. (await log.Polls(charter.Id)).Select(PollView.Of)], await papers.Latest(charter.Id), [.. (await published.Of(charter.Id)).Select(static it => it.Decision)]);
+            year,
+            number,
+            charter.Place,
+            chairs,
+            proceedings.Recorder?.Name,
+            await votes.IsLate(charter.Id),
+            await minutes.Items(meeting),
+            [.. (await log.Polls(charter.Id)).Select(PollView.Of)],
+            await papers.Latest(charter.Id),
+            [.. (await published.Of(charter.Id)).Select(static it => it.Decision)]
+        );
     }
 }

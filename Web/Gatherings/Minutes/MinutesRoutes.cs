@@ -15,14 +15,23 @@ public sealed class MinutesRoutes : IRoutes
     {
         api.MapGet("/gatherings/{id}/minutes", Read);
         api.MapPost("/gatherings/{id}/minutes", Sign);
-        api.MapPost("/gatherings/{id}/published", (PublishDecision asked, Entrance? entrance, PublishedDecisions decisions) =>
-            entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, asked)));
+        api.MapPost(
+            "/gatherings/{id}/published",
+            (PublishDecision asked, Entrance? entrance, PublishedDecisions decisions) =>
+                entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, asked))
+        );
         api.MapGet("/decisions", Decisions);
         api.MapPost("/gatherings/{id}/catch-up", (CatchUpRequest asked, Entrance? entrance, CatchUps catchUps) =>
-            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, asked)));
+            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, asked))
+        );
     }
 
-    private static async Task<Answer<MinutesListView>> Read(Entrance? entrance, MinutesReader reader, CatchUps catchUps, Looks looks)
+    private static async Task<Answer<MinutesListView>> Read(
+        Entrance? entrance,
+        MinutesReader reader,
+        CatchUps catchUps,
+        Looks looks
+    )
     {
         if (entrance is null)
         {
@@ -36,10 +45,19 @@ public sealed class MinutesRoutes : IRoutes
         }
 
         await catchUps.Opened(entrance.Id, entrance.Actor.Member, CatchUps.TheMinutes);
-        return MinutesReader.NamesAbsent(entrance) && await looks.NoteAsync(entrance.Actor.Member, RosterActions.Look, entrance.Id, "all") is { } refusal ? refusal : view;
+        return
+            MinutesReader.NamesAbsent(entrance)
+            && await looks.NoteAsync(entrance.Actor.Member, RosterActions.Look, entrance.Id, "all") is { } refusal
+            ? refusal
+            : view;
     }
 
-    private static async Task<Answer<MinutesView>> Sign(SignMinutes asked, Entrance? entrance, MinutesService minutes, MinutesReader reader)
+    private static async Task<Answer<MinutesView>> Sign(
+        SignMinutes asked,
+        Entrance? entrance,
+        MinutesService minutes,
+        MinutesReader reader
+    )
     {
         if (entrance is null)
         {
@@ -52,7 +70,11 @@ public sealed class MinutesRoutes : IRoutes
             : answer.Refusal ?? Rulebook.Unavailable;
     }
 
-    private static async Task<Answer<CommitteeMeetingsView>> Decisions(Acting by, PublishedDecisions decisions, int after = 0)
+    private static async Task<Answer<CommitteeMeetingsView>> Decisions(
+        Acting by,
+        PublishedDecisions decisions,
+        int after = 0
+    )
     {
         if (after < 0)
         {

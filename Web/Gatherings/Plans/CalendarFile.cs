@@ -6,17 +6,31 @@ using Ical.Net.Serialization;
 
 namespace Web.Gatherings;
 
-/// <summary>Meetings as an .ics file. Calendars often belong to the employer, so it names no organisation or topic unless the member asks.</summary>
+/// <summary>
+/// Meetings as an .ics file. Calendars often belong to the employer, so it names no organisation or topic unless the
+/// member asks.
+/// </summary>
 internal static class CalendarFile
 {
-    public static string Write(IEnumerable<(GatheringSummary Meeting, int Revision)> meetings, bool fullTitle, Uri hub, DateTimeOffset now)
+    public static string Write(
+        IEnumerable<(GatheringSummary Meeting, int Revision)> meetings,
+        bool fullTitle,
+        Uri hub,
+        DateTimeOffset now
+    )
     {
         var calendar = new Calendar { Method = CalendarMethods.Publish };
         calendar.Events.AddRange(meetings.Select(it => EventOf(it.Meeting, it.Revision, fullTitle, hub, now)));
         return new CalendarSerializer().SerializeToString(calendar)!;
     }
 
-    private static CalendarEvent EventOf(GatheringSummary meeting, int revision, bool fullTitle, Uri hub, DateTimeOffset now)
+    private static CalendarEvent EventOf(
+        GatheringSummary meeting,
+        int revision,
+        bool fullTitle,
+        Uri hub,
+        DateTimeOffset now
+    )
     {
         var charter = meeting.Charter;
         var link = new Uri(hub, $"/meeting/{charter.Id}");

@@ -21,21 +21,39 @@ public sealed class CalendarRoutes : IRoutes
         api.MapGet("/gatherings/{id}/calendar.ics", One).Produces<string>(contentType: Calendar);
         api.MapGet("/calendars/{secret}/meetings.ics", All).Produces<string>(contentType: Calendar).AllowAnonymous();
         api.MapPost("/me/calendar", Renew);
-        api.MapDelete("/me/calendar", static async (HttpContext context, CalendarAddresses addresses) => Answers.Done(await addresses.Set(context.User.Member(), null)));
+        api.MapDelete("/me/calendar", static async (HttpContext context, CalendarAddresses addresses) =>
+            Answers.Done(await addresses.Set(context.User.Member(), null))
+        );
     }
 
     private static async Task<Answer<ShownOnce>> Renew(HttpContext context, CalendarAddresses addresses)
     {
         var (secret, request) = (SessionToken.Create(), context.Request);
-        return await addresses.Set(context.User.Member(), secret) ?? Answers.Ok(new ShownOnce($"{request.Scheme}://{request.Host}/api/calendars/{secret}/meetings.ics"));
+        return await addresses.Set(context.User.Member(), secret)
+            ?? Answers.Ok(new ShownOnce($"{request.Scheme}://{request.Host}/api/calendars/{secret}/meetings.ics"));
     }
 
-    private static async Task<IResult> One(Entrance? entrance, PlanQueries plans, IOptions<InboxOptions> hub, TimeProvider clock, bool full = false) =>
-        entrance is null ? Answers.Refused(Rulebook.NotFound) : await File([entrance.Gathering], full, plans, hub.Value.Url, clock.Now());
+    private static async Task<IResult> One(
+        Entrance? entrance,
+        PlanQueries plans,
+        IOptions<InboxOptions> hub,
+        TimeProvider clock,
+        bool full = false
+    ) =>
+        entrance is null
+            ? Answers.Refused(Rulebook.NotFound)
+            : await File([entrance.Gathering], full, plans, hub.Value.Url, clock.Now());
 
     // What was called off is left out, and calendar apps drop it at their next look.
     private static async Task<IResult> All(
-        string secret, CalendarAddresses addresses, GatheringQueries gatherings, PlanQueries plans, IOptions<InboxOptions> hub, TimeProvider clock, CancellationToken cancellation)
+        string secret,
+        CalendarAddresses addresses,
+        GatheringQueries gatherings,
+        PlanQueries plans,
+        IOptions<InboxOptions> hub,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await addresses.Owner(secret, cancellation) is not { } member)
         {
@@ -48,10 +66,22 @@ public sealed class CalendarRoutes : IRoutes
             .. await gatherings.OfMember(member, GatheringScope.Live, cancellation: cancellation),
             .. await gatherings.OfMember(member, GatheringScope.Recent, cancellation: cancellation),
         ];
-        return await File(meetings.DistinctBy(static it => it.Charter.Id), fullTitle: false, plans, hub.Value.Url, clock.Now());
+        return await File(
+            meetings.DistinctBy(static it => it.Charter.Id),
+            fullTitle: false,
+            plans,
+            hub.Value.Url,
+            clock.Now()
+        );
     }
 
-    private static async Task<IResult> File(IEnumerable<GatheringSummary> meetings, bool fullTitle, PlanQueries plans, Uri hub, DateTimeOffset now)
+    private static async Task<IResult> File(
+        IEnumerable<GatheringSummary> meetings,
+        bool fullTitle,
+        PlanQueries plans,
+        Uri hub,
+        DateTimeOffset now
+    )
     {
         var revised = new List<(GatheringSummary, int)>();
         foreach (var meeting in meetings)
@@ -59,6 +89,10 @@ public sealed class CalendarRoutes : IRoutes
             revised.Add((meeting, (await plans.Status(meeting.Charter.Id)).Revision));
         }
 
-        return Results.File(Encoding.UTF8.GetBytes(CalendarFile.Write(revised, fullTitle, hub, now)), $"{Calendar}; charset=utf-8", "meeting.ics");
+        return Results.File(
+            Encoding.UTF8.GetBytes(CalendarFile.Write(revised, fullTitle, hub, now)),
+            $"{Calendar}; charset=utf-8",
+            "meeting.ics"
+        );
     }
 }

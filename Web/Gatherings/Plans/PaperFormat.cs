@@ -55,9 +55,16 @@ public static class PaperFormat
         {
             using var package = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
             using var manifest = package.GetEntry("[Content_Types].xml")?.Open() ?? Stream.Null;
-            using var reader = XmlReader.Create(manifest, new XmlReaderSettings { MaxCharactersInDocument = MaxManifestChars });
-            string[] types = [.. XDocument.Load(reader).Descendants().Attributes("ContentType").Select(static it => it.Value)];
-            var hasMacros = types.Concat(package.Entries.Select(static entry => entry.FullName))
+            using var reader = XmlReader.Create(
+                manifest,
+                new XmlReaderSettings { MaxCharactersInDocument = MaxManifestChars }
+            );
+            string[] types =
+            [
+                .. XDocument.Load(reader).Descendants().Attributes("ContentType").Select(static it => it.Value),
+            ];
+            var hasMacros = types
+                .Concat(package.Entries.Select(static entry => entry.FullName))
                 .Any(static name => MacroMarks.Any(mark => name.Contains(mark, StringComparison.OrdinalIgnoreCase)));
             return hasMacros ? null : types.Select(MainParts.GetValueOrDefault).OfType<string>().FirstOrDefault();
         }

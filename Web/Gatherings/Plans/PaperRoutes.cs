@@ -14,17 +14,36 @@ public sealed class PaperRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/gatherings/{id}/papers", async Task<Answer<MeetingPapersView>> (Entrance? entrance, MeetingPapers papers) => entrance is null
-            ? Rulebook.NotFound
-            : new MeetingPapersView(await papers.Of(entrance.Id), MeetingPapers.AskChange(entrance.Gathering, entrance.Actor) is null));
+        api.MapGet(
+            "/gatherings/{id}/papers",
+            async Task<Answer<MeetingPapersView>> (Entrance? entrance, MeetingPapers papers) =>
+                entrance is null
+                    ? Rulebook.NotFound
+                    : new MeetingPapersView(
+                        await papers.Of(entrance.Id),
+                        MeetingPapers.AskChange(entrance.Gathering, entrance.Actor) is null
+                    )
+        );
         api.MapPost("/gatherings/{id}/papers", Upload).Takes<Stream>("application/octet-stream");
-        api.MapGet("/gatherings/{id}/papers/{file}", Download).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet("/gatherings/{id}/papers/{file}", Download)
+            .Produces<Stream>(contentType: "application/octet-stream");
         api.MapDelete("/gatherings/{id}/papers/{file}", async (string file, Entrance? entrance, MeetingPapers papers) =>
-            Answers.Done(entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)));
+            Answers.Done(
+                entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
+            )
+        );
     }
 
     private static async Task<Answer> Upload(
-        string? requestId, string? name, string? paper, Entrance? entrance, HttpContext context, MeetingPapers papers, UploadAllowance allowance, Spool spool)
+        string? requestId,
+        string? name,
+        string? paper,
+        Entrance? entrance,
+        HttpContext context,
+        MeetingPapers papers,
+        UploadAllowance allowance,
+        Spool spool
+    )
     {
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -32,12 +51,20 @@ public sealed class PaperRoutes : IRoutes
             size.MaxRequestBodySize = 2 * PlanRules.MaxPaperBytes;
         }
 
-        if ((entrance is null ? Rulebook.NotFound : MeetingPapers.AskChange(entrance.Gathering, entrance.Actor)) is { } refusal)
+        if (
+            (entrance is null ? Rulebook.NotFound : MeetingPapers.AskChange(entrance.Gathering, entrance.Actor)) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
-        using var turn = await allowance.AskAsync(entrance!.Actor.Member, PlanRules.MaxPaperBytes, ownLimit: false, context.RequestAborted);
+        using var turn = await allowance.AskAsync(
+            entrance!.Actor.Member,
+            PlanRules.MaxPaperBytes,
+            ownLimit: false,
+            context.RequestAborted
+        );
         if (turn.Refusal is { } full)
         {
             return full;
@@ -55,14 +82,27 @@ public sealed class PaperRoutes : IRoutes
             return PlanRefusals.PaperSize;
         }
 
-        return Answers.Done(PaperFormat.ExtensionOf(file) is { } extension
-            ? await papers.Add(entrance.Actor, entrance.Id, requestId, paper, title + extension, file)
-            : PlanRefusals.PaperFormat);
+        return Answers.Done(
+            PaperFormat.ExtensionOf(file) is { } extension
+                ? await papers.Add(entrance.Actor, entrance.Id, requestId, paper, title + extension, file)
+                : PlanRefusals.PaperFormat
+        );
     }
 
-    private static async Task<IResult> Download(string file, Entrance? entrance, HttpContext context, MeetingPapers papers, MediaStore media, CatchUps catchUps)
+    private static async Task<IResult> Download(
+        string file,
+        Entrance? entrance,
+        HttpContext context,
+        MeetingPapers papers,
+        MediaStore media,
+        CatchUps catchUps
+    )
     {
-        if (entrance is null || !(await papers.Of(entrance.Id)).Any(it => it.Media == file) || await media.FindAsync(file) is not { } row)
+        if (
+            entrance is null
+            || !(await papers.Of(entrance.Id)).Any(it => it.Media == file)
+            || await media.FindAsync(file) is not { } row
+        )
         {
             return Answers.Refused(Rulebook.NotFound);
         }

@@ -15,24 +15,51 @@ public sealed class PlanRoutes : IRoutes
     {
         api.MapGet("/gatherings/{id}/plan", Read);
         api.MapPost("/gatherings/{id}/reply", (ReplyRequest asked, Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, by => asked.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)));
+            Reply(entrance, plans, by =>
+                asked.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)
+            )
+        );
         api.MapPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, asked.Reason ?? "")));
-        api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) => Reply(entrance, plans, static by => new AcceptInvitation(by)));
-        api.MapPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) => entrance.Run(async it => Moments.Is(asked.OpensAt)
-            ? await plans.Submit(it.Id, new Reschedule(it.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt), asked.Place))
-            : GatheringRefusals.OpensAtPast));
+            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, asked.Reason ?? ""))
+        );
+        api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) =>
+            Reply(entrance, plans, static by => new AcceptInvitation(by))
+        );
+        api.MapPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) =>
+            entrance.Run(async it =>
+                Moments.Is(asked.OpensAt)
+                    ? await plans.Submit(
+                        it.Id,
+                        new Reschedule(it.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt), asked.Place)
+                    )
+                    : GatheringRefusals.OpensAtPast
+            )
+        );
         api.MapPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following)));
+            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following))
+        );
         api.MapPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked)));
+            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked))
+        );
         api.MapPost("/gatherings/{id}/proposals", (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
-            entrance.Run(async it => MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : PlanRefusals.ProposalMembers));
-        api.MapPost("/gatherings/{id}/proposals/{proposal}", (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
-            entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked)));
+            entrance.Run(async it =>
+                MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : PlanRefusals.ProposalMembers
+            )
+        );
+        api.MapPost(
+            "/gatherings/{id}/proposals/{proposal}",
+            (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
+                entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked))
+        );
     }
 
-    private static async Task<Answer<MeetingPlanView>> Read(Entrance? entrance, GatheringDoor door, PlanQueries plans, AgendaProposals proposals, CancellationToken cancellation)
+    private static async Task<Answer<MeetingPlanView>> Read(
+        Entrance? entrance,
+        GatheringDoor door,
+        PlanQueries plans,
+        AgendaProposals proposals,
+        CancellationToken cancellation
+    )
     {
         if (entrance is null)
         {
@@ -41,16 +68,29 @@ public sealed class PlanRoutes : IRoutes
 
         var (charter, by) = (entrance.Gathering.Charter, entrance.Actor);
         return new MeetingPlanView(
-            (await door.Briefs([entrance], cancellation))[0], charter.Place, entrance.Gathering.Terms.Proceedings.Agenda,
-            (await plans.Status(charter.Id)).CancelReason, await plans.Series(charter.Id), await proposals.Of(charter, by),
-            Invited: entrance.Place is not null, MayPropose(entrance), PlanRules.MayArrange(charter, by),
-            await plans.ReplyOf(charter.Id, by.Member), entrance.Officer ? await plans.Replies(charter, by) : null);
+            (await door.Briefs([entrance], cancellation))[0],
+            charter.Place,
+            entrance.Gathering.Terms.Proceedings.Agenda,
+            (await plans.Status(charter.Id)).CancelReason,
+            await plans.Series(charter.Id),
+            await proposals.Of(charter, by),
+            Invited: entrance.Place is not null,
+            MayPropose(entrance),
+            PlanRules.MayArrange(charter, by),
+            await plans.ReplyOf(charter.Id, by.Member),
+            entrance.Officer ? await plans.Replies(charter, by) : null
+        );
     }
 
-    private static bool MayPropose(Entrance entrance) => entrance.Place is not null && Rights.IsPartyMember(entrance.Actor.Category);
+    private static bool MayPropose(Entrance entrance) =>
+        entrance.Place is not null && Rights.IsPartyMember(entrance.Actor.Category);
 
     private static Task<Answer> Reply(Entrance? entrance, PlanService plans, Func<Actor, RoomCommand> reply) =>
-        entrance.Run(async it => it.Place is null ? GatheringRefusals.ExcuseNotExpected : await plans.Reply(it.Gathering.Charter, reply(it.Actor)));
+        entrance.Run(async it =>
+            it.Place is null
+                ? GatheringRefusals.ExcuseNotExpected
+                : await plans.Reply(it.Gathering.Charter, reply(it.Actor))
+        );
 }
 
 /// <summary>参加, or 请假 without a reason.</summary>
@@ -69,5 +109,15 @@ public sealed record CancelRequest(string? Reason, [Optional] bool Following);
 /// <param name="Reply">The caller's own.</param>
 /// <param name="Replies">For officers.</param>
 public sealed record MeetingPlanView(
-    BriefView Brief, string Place, AgendaItem[] Agenda, string? CancelReason, IReadOnlyList<SeriesMeeting> Series, IReadOnlyList<AgendaProposal> Proposals,
-    bool Invited, bool CanPropose, bool CanArrange, MeetingReply? Reply, MeetingReplies? Replies);
+    BriefView Brief,
+    string Place,
+    AgendaItem[] Agenda,
+    string? CancelReason,
+    IReadOnlyList<SeriesMeeting> Series,
+    IReadOnlyList<AgendaProposal> Proposals,
+    bool Invited,
+    bool CanPropose,
+    bool CanArrange,
+    MeetingReply? Reply,
+    MeetingReplies? Replies
+);

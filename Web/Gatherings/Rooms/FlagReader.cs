@@ -14,14 +14,24 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Looks looks) : 
 {
     /// <param name="place">The gathering or study item.</param>
     /// <param name="officer">Whether the reader judges there; null: for them it is not there.</param>
-    public async Task<IResult> Read(string place, Actor by, bool? officer, string? known, CancellationToken cancellation)
+    public async Task<IResult> Read(
+        string place,
+        Actor by,
+        bool? officer,
+        string? known,
+        CancellationToken cancellation
+    )
     {
         if (officer is not true)
         {
             return Answers.Refused(officer is null ? Rulebook.NotFound : RightRefusals.OfficerOnly);
         }
 
-        var view = new FlagsView(await log.Flags(place, by.Member, cancellation), await log.Appeals(place, by.Member, cancellation), "");
+        var view = new FlagsView(
+            await log.Flags(place, by.Member, cancellation),
+            await log.Appeals(place, by.Member, cancellation),
+            ""
+        );
         if (await logs.Ask(place, by.Member) is not null)
         {
             // Neither carries words out of a 生活会. An officer who wasn't inside goes by what the flag or the appeal itself says.
@@ -33,9 +43,12 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Looks looks) : 
             };
         }
 
-        var version = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8));
+        var version = Convert.ToHexStringLower(
+            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8)
+        );
         return version == known ? Results.NoContent()
-            : await looks.NoteAsync(by.Member, MessageActions.ReadFlags, place, "") is { } refusal ? Answers.Refused(refusal)
+            : await looks.NoteAsync(by.Member, MessageActions.ReadFlags, place, "") is { } refusal
+                ? Answers.Refused(refusal)
             : Answers.Ok(view with { Version = version });
     }
 }

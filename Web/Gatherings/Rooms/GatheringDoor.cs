@@ -11,7 +11,10 @@ namespace Web.Gatherings;
 /// A gathering as one member may see it. A route of <c>/gatherings/{id}</c> takes it as a parameter; null: for the caller
 /// there is no such gathering.
 /// </summary>
-/// <param name="Place">The member's place on the roster; before the opening, as it would be frozen now; null for an officer or instructor who is not on it.</param>
+/// <param name="Place">
+/// The member's place on the roster; before the opening, as it would be frozen now; null for an officer or instructor
+/// who is not on it.
+/// </param>
 public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Officer, OwnPlace? Place)
 {
     public string Id => Gathering.Charter.Id;
@@ -19,7 +22,8 @@ public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Offi
     public Mine Mine => new(Place?.Expected ?? false, Place?.Presence, Officer) { Inside = Place?.Inside };
 
     public static async ValueTask<Entrance?> BindAsync(HttpContext context) =>
-        await context.RequestServices.GetRequiredService<GatheringDoor>()
+        await context
+            .RequestServices.GetRequiredService<GatheringDoor>()
             .Open((string)context.Request.RouteValues["id"]!, context.User.Member(), context.RequestAborted);
 }
 
@@ -30,80 +34,146 @@ public sealed record OwnPlace(bool Expected, Presence Presence, bool Inside);
 /// Lets those whom the roster covers, the officers of the gathering's node and above, and who instructs the node see a
 /// gathering. For everyone else it is not there: the answer is the same as for an id that names nothing.
 /// </summary>
-public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStore organisation, IGrainFactory grains) : IFeature
+public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStore organisation, IGrainFactory grains)
+    : IFeature
 {
     public async Task<Entrance?> Open(string gathering, string member, CancellationToken cancellation) =>
-        await organisation.Actor(member, cancellation) is { } actor && await gatherings.One(gathering, cancellation) is { } summary
+        await organisation.Actor(member, cancellation) is { } actor
+        && await gatherings.One(gathering, cancellation) is { } summary
             ? (await Open(actor, [summary], cancellation)).FirstOrDefault()
             : null;
 
-    /// <summary>Those whose roster covers the member and those the member may moderate; the next or the latest first.</summary>
-    public async Task<BriefView[]> OfActor(Actor actor, GatheringScope scope, int? count, CancellationToken cancellation)
+    /// <summary>
+    /// Those whose roster covers the member and those the member may moderate; the next or the latest first.
+    /// </summary>
+    public async Task<BriefView[]> OfActor(
+        Actor actor,
+        GatheringScope scope,
+        int? count,
+        CancellationToken cancellation
+    )
     {
         var found = new List<GatheringSummary>(await gatherings.OfMember(actor.Member, scope, count, cancellation));
         // Paths for which the member convenes, without those inside another.
-        var paths = actor.Offices.Select(static o => o.Path).Where(path => Rights.Convenes(actor, path)).Distinct(StringComparer.Ordinal).ToArray();
-        foreach (var path in paths.Where(path => !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))))
+        var paths = actor
+            .Offices.Select(static o => o.Path)
+            .Where(path => Rights.Convenes(actor, path))
+            .Distinct(StringComparer.Ordinal)
+            .ToArray();
+        foreach (
+            var path in paths.Where(path =>
+                !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))
+            )
+        )
         {
             found.AddRange(await gatherings.OfSubtree(path, scope, count, cancellation));
         }
 
         var each = found.DistinctBy(static g => g.Charter.Id);
-        var ordered = scope == GatheringScope.Planned ? each.OrderBy(static g => g.Charter.OpensAt) : each.OrderByDescending(static g => g.Charter.OpensAt);
+        var ordered =
+            scope == GatheringScope.Planned
+                ? each.OrderBy(static g => g.Charter.OpensAt)
+                : each.OrderByDescending(static g => g.Charter.OpensAt);
         return await Briefs(await Open(actor, [.. ordered.Take(Paging.Clamp(count))], cancellation), cancellation);
     }
 
     /// <summary>Those summoned for the node at <paramref name="path"/> or below that the member may see.</summary>
-    public async Task<BriefView[]> OfNode(Actor actor, string path, GatheringScope scope, CancellationToken cancellation) =>
-        await Briefs(await Open(actor, await gatherings.OfSubtree(path, scope, cancellation: cancellation), cancellation), cancellation);
+    public async Task<BriefView[]> OfNode(
+        Actor actor,
+        string path,
+        GatheringScope scope,
+        CancellationToken cancellation
+    ) =>
+        await Briefs(
+            await Open(actor, await gatherings.OfSubtree(path, scope, cancellation: cancellation), cancellation),
+            cancellation
+        );
 
-    /// <summary>With the figures of those that are open from the gathering itself, of all others from the database.</summary>
+    /// <summary>
+    /// With the figures of those that are open from the gathering itself, of all others from the database.
+    /// </summary>
     public async Task<BriefView[]> Briefs(IReadOnlyList<Entrance> entrances, CancellationToken cancellation)
     {
-        var eligible = await gatherings.Eligible([.. entrances.Where(static e => !IsLive(e)).Select(static e => e.Id)], cancellation);
-        return await Task.WhenAll(entrances.Select(async entrance => BriefView.Of(
-            entrance.Gathering.Charter,
-            entrance.Gathering.Terms,
-            IsLive(entrance)
-                ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
-                : entrance.Gathering.Counts(eligible.GetValueOrDefault(entrance.Id)),
-            entrance.Mine)));
+        var eligible = await gatherings.Eligible(
+            [.. entrances.Where(static e => !IsLive(e)).Select(static e => e.Id)],
+            cancellation
+        );
+        return await Task.WhenAll(
+            entrances.Select(async entrance =>
+                BriefView.Of(
+                    entrance.Gathering.Charter,
+                    entrance.Gathering.Terms,
+                    IsLive(entrance)
+                        ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
+                        : entrance.Gathering.Counts(eligible.GetValueOrDefault(entrance.Id)),
+                    entrance.Mine
+                )
+            )
+        );
     }
 
     /// <summary>The place of the person who has just called the gathering.</summary>
     public async Task<Mine> OfCaller(GatheringCharter charter, Actor caller)
     {
         var invited = charter.InvitesByList() ? await gatherings.Invited(charter.Id, [caller.Member]) : [];
-        var expected = invited.TryGetValue(caller.Member, out var counts) ? counts : RosterScope.Covers(charter, caller);
+        var expected = invited.TryGetValue(caller.Member, out var counts)
+            ? counts
+            : RosterScope.Covers(charter, caller);
         return new Mine(expected == true, expected is null ? null : Presence.Absent, Officer: true);
     }
 
     private static bool IsLive(Entrance entrance) => entrance.Gathering.Terms.State == GatheringState.Open;
 
     /// <summary>Without those that are not for this member.</summary>
-    private async Task<Entrance[]> Open(Actor actor, IReadOnlyList<GatheringSummary> summaries, CancellationToken cancellation)
+    private async Task<Entrance[]> Open(
+        Actor actor,
+        IReadOnlyList<GatheringSummary> summaries,
+        CancellationToken cancellation
+    )
     {
-        var places = (await gatherings.Places(actor.Member, [.. summaries.Select(static s => s.Charter.Id)], cancellation))
-            .ToDictionary(static row => row.Gathering, StringComparer.Ordinal);
+        var places = (
+            await gatherings.Places(actor.Member, [.. summaries.Select(static s => s.Charter.Id)], cancellation)
+        ).ToDictionary(static row => row.Gathering, StringComparer.Ordinal);
         foreach (var (charter, terms) in summaries.Select(static s => (s.Charter, s.Terms)))
         {
-            if (charter.InvitesByList() && (terms.State == GatheringState.Open || terms.OpenedAt is null)
-                && (await gatherings.Invited(charter.Id, [actor.Member], cancellation)).TryGetValue(actor.Member, out var expected))
+            if (
+                charter.InvitesByList()
+                && (terms.State == GatheringState.Open || terms.OpenedAt is null)
+                && (await gatherings.Invited(charter.Id, [actor.Member], cancellation)).TryGetValue(
+                    actor.Member,
+                    out var expected
+                )
+            )
             {
                 places[charter.Id] = places[charter.Id] with { Expected = expected };
             }
         }
 
-        return [.. summaries.Select(summary => EntranceOf(summary, actor, places.GetValueOrDefault(summary.Charter.Id))).OfType<Entrance>()];
+        return
+        [
+            .. summaries
+                .Select(summary => EntranceOf(summary, actor, places.GetValueOrDefault(summary.Charter.Id)))
+                .OfType<Entrance>(),
+        ];
     }
 
     private static Entrance? EntranceOf(GatheringSummary summary, Actor actor, RosterPlace? row)
     {
         var officer = RosterScope.IsOfficer(summary.Charter, actor);
-        var expected = row?.Expected ?? (summary.Terms.OpenedAt is null ? RosterScope.Covers(summary.Charter, actor) : null);
-        return expected is not null || actor.Member == summary.Terms.Proceedings.Recorder?.Member
+        var expected = row?.Expected
+            ?? (summary.Terms.OpenedAt is null ? RosterScope.Covers(summary.Charter, actor) : null);
+        return
+            expected is not null
+            || actor.Member == summary.Terms.Proceedings.Recorder?.Member
             || RosterScope.IsOpenTo(summary.Charter.Type, summary.Charter.NodePath, summary.Charter.Summoner, actor)
-            ? new Entrance(summary, actor, officer, expected is { } counts ? new OwnPlace(counts, row?.Presence ?? Presence.Absent, row?.Inside ?? false) : null)
+            ? new Entrance(
+                summary,
+                actor,
+                officer,
+                expected is { } counts
+                    ? new OwnPlace(counts, row?.Presence ?? Presence.Absent, row?.Inside ?? false)
+                    : null
+            )
             : null;
     }
 }

@@ -16,26 +16,39 @@ public sealed class GatheringRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         // Nobody sees another's attendance here.
-        api.MapGet("/attendance", async (HttpContext context, AttendanceQueries attendance, CancellationToken cancellation) =>
-            Answers.Ok(await attendance.Own(context.User.Member(), cancellation)));
+        api.MapGet(
+            "/attendance",
+            async (HttpContext context, AttendanceQueries attendance, CancellationToken cancellation) =>
+                Answers.Ok(await attendance.Own(context.User.Member(), cancellation))
+        );
         api.MapGet("/gatherings/{id}", Read);
         api.MapGet("/gatherings/{id}/log", Log);
         api.MapGet("/gatherings/{id}/messages/{seq:long}/versions", Versions);
         api.MapGet("/gatherings/{id}/roster", Roster);
         api.MapGet("/gatherings/{id}/timeline", Timeline);
-        api.MapGet("/gatherings/{id}/flags", Flags).Produces<FlagsView>().Produces(StatusCodes.Status204NoContent, typeof(void));
+        api.MapGet("/gatherings/{id}/flags", Flags)
+            .Produces<FlagsView>()
+            .Produces(StatusCodes.Status204NoContent, typeof(void));
         api.MapGet("/gatherings/{id}/polls", Polls);
         api.MapGet("/gatherings/{id}/polls/{poll}/ballots", Ballots);
     }
 
-    private static async Task<Answer<BriefView>> Read(Entrance? entrance, GatheringDoor door, LogQueries log, CancellationToken cancellation)
+    private static async Task<Answer<BriefView>> Read(
+        Entrance? entrance,
+        GatheringDoor door,
+        LogQueries log,
+        CancellationToken cancellation
+    )
     {
         if (entrance is null)
         {
             return Rulebook.NotFound;
         }
 
-        var brief = (await door.Briefs([entrance], cancellation))[0] with { Proceedings = entrance.Gathering.Terms.Proceedings };
+        var brief = (await door.Briefs([entrance], cancellation))[0] with
+        {
+            Proceedings = entrance.Gathering.Terms.Proceedings,
+        };
         // While it is open the live hub tells it to who comes in.
         return brief.State is GatheringState.Closed or GatheringState.Signed
             ? brief with
@@ -50,7 +63,14 @@ public sealed class GatheringRoutes : IRoutes
     }
 
     private static async Task<Answer<LogView>> Log(
-        Entrance? entrance, IGatheringStore store, LogQueries log, MeetingLogs logs, long after = 0, int count = LogPage, CancellationToken cancellation = default)
+        Entrance? entrance,
+        IGatheringStore store,
+        LogQueries log,
+        MeetingLogs logs,
+        long after = 0,
+        int count = LogPage,
+        CancellationToken cancellation = default
+    )
     {
         if (after < 0 || count is < 1 or > LogPageMost)
         {
@@ -71,13 +91,30 @@ public sealed class GatheringRoutes : IRoutes
         // Read after the page, so that what is hidden or changed meanwhile does not slip through.
         var retractions = await log.About(entrance.Id, entries, cancellation);
         return new LogView(
-            [.. entries.Select(entry => EntryView.Of(retractions.Told(entry).For(entrance.Actor.Member, entrance.Officer)))], Math.Max(entrance.Gathering.Head, entries.Count == 0 ? 0 : entries[^1].Seq));
+            [
+                .. entries.Select(entry =>
+                    EntryView.Of(retractions.Told(entry).For(entrance.Actor.Member, entrance.Officer))
+                ),
+            ],
+            Math.Max(entrance.Gathering.Head, entries.Count == 0 ? 0 : entries[^1].Seq)
+        );
     }
 
-    /// <summary>What a message said before it was changed: for its author and the officers, and for nobody once it is hidden.</summary>
-    private static async Task<Answer<VersionsView>> Versions(long seq, Entrance? entrance, LogQueries log, MeetingLogs logs, CancellationToken cancellation)
+    /// <summary>
+    /// What a message said before it was changed: for its author and the officers, and for nobody once it is hidden.
+    /// </summary>
+    private static async Task<Answer<VersionsView>> Versions(
+        long seq,
+        Entrance? entrance,
+        LogQueries log,
+        MeetingLogs logs,
+        CancellationToken cancellation
+    )
     {
-        if (entrance is null || await log.One(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message)
+        if (
+            entrance is null
+            || await log.One(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message
+        )
         {
             return Rulebook.NotFound;
         }
@@ -88,12 +125,21 @@ public sealed class GatheringRoutes : IRoutes
         }
 
         var (hidden, edits) = await log.Edits(entrance.Id, seq, cancellation);
-        return hidden || await logs.Ask(entrance.Id, entrance.Actor.Member) is not null ? Rulebook.NotFound : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
+        return hidden || await logs.Ask(entrance.Id, entrance.Actor.Member) is not null
+            ? Rulebook.NotFound
+            : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
     }
 
     /// <summary>For officers; each look is on record.</summary>
     private static async Task<Answer<RosterPageView>> Roster(
-        Entrance? entrance, GatheringRosterReader rosters, Looks looks, int? after, string? only, string? q, CancellationToken cancellation)
+        Entrance? entrance,
+        GatheringRosterReader rosters,
+        Looks looks,
+        int? after,
+        string? only,
+        string? q,
+        CancellationToken cancellation
+    )
     {
         Presence? wanted = only switch
         {
@@ -102,10 +148,16 @@ public sealed class GatheringRoutes : IRoutes
             "excused" => Presence.Excused,
             _ => null,
         };
-        var refusal = (wanted is null && !string.IsNullOrEmpty(only)) || after < 0 ? Rulebook.Invalid
+        var refusal =
+            (wanted is null && !string.IsNullOrEmpty(only)) || after < 0 ? Rulebook.Invalid
             : entrance is null ? Rulebook.NotFound
             : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor)
-                ?? await looks.NoteAsync(entrance.Actor.Member, RosterActions.Look, entrance.Id, wanted?.ToString() ?? "all");
+                ?? await looks.NoteAsync(
+                    entrance.Actor.Member,
+                    RosterActions.Look,
+                    entrance.Id,
+                    wanted?.ToString() ?? "all"
+                );
         if (refusal is not null)
         {
             return refusal;
@@ -115,36 +167,71 @@ public sealed class GatheringRoutes : IRoutes
         return new RosterPageView(Array.ConvertAll(page.Lines, RosterLineView.Of), page.Next, page.Counts);
     }
 
-    private static async Task<Answer<Timeline>> Timeline(Entrance? entrance, AttendanceQueries attendance, CancellationToken cancellation) =>
+    private static async Task<Answer<Timeline>> Timeline(
+        Entrance? entrance,
+        AttendanceQueries attendance,
+        CancellationToken cancellation
+    ) =>
         entrance is null ? Rulebook.NotFound
         : !entrance.Officer ? RightRefusals.OfficerOnly
         : await attendance.Timeline(entrance.Id, cancellation) is { } timeline ? timeline
         : Rulebook.NotFound;
 
-    private static async Task<IResult> Flags(string id, Acting by, Entrance? entrance, FlagReader flags, string? known = null, CancellationToken cancellation = default) =>
-        await flags.Read(id, by, entrance?.Officer, known, cancellation);
+    private static async Task<IResult> Flags(
+        string id,
+        Acting by,
+        Entrance? entrance,
+        FlagReader flags,
+        string? known = null,
+        CancellationToken cancellation = default
+    ) => await flags.Read(id, by, entrance?.Officer, known, cancellation);
 
-    private static async Task<Answer<PollsView>> Polls(Entrance? entrance, LogQueries log, CancellationToken cancellation) =>
-        entrance is null ? Rulebook.NotFound : new PollsView(
-            entrance.Officer ? await log.Prepared(entrance.Id, cancellation) : [],
-            [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)]);
+    private static async Task<Answer<PollsView>> Polls(
+        Entrance? entrance,
+        LogQueries log,
+        CancellationToken cancellation
+    ) =>
+        entrance is null
+            ? Rulebook.NotFound
+            : new PollsView(
+                entrance.Officer ? await log.Prepared(entrance.Id, cancellation) : [],
+                [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)]
+            );
 
     private static async Task<Answer<BallotsView>> Ballots(
-        string poll, Entrance? entrance, Looks looks, LogQueries log, MeetingLogs logs, GatheringRosterReader rosters, CancellationToken cancellation)
+        string poll,
+        Entrance? entrance,
+        Looks looks,
+        LogQueries log,
+        MeetingLogs logs,
+        GatheringRosterReader rosters,
+        CancellationToken cancellation
+    )
     {
         if (entrance is not { Officer: true })
         {
             return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
         }
 
-        if ((await log.Polls(entrance.Id, cancellation)).FirstOrDefault(p => p.Opened.Poll!.Id == poll) is not { } opened)
+        if (
+            (await log.Polls(entrance.Id, cancellation)).FirstOrDefault(p => p.Opened.Poll!.Id == poll)
+            is not { } opened
+        )
         {
             return Rulebook.NotFound;
         }
 
         // A poll's result stays with the minutes, but who chose what belongs to the log.
         var member = entrance.Actor.Member;
-        return (await logs.Ask(entrance.Id, member) ?? await looks.NoteAsync(member, PollActions.Look, entrance.Id, $"{opened.Opened.Seq}")) is { } refusal ? refusal
-            : new BallotsView(await rosters.Cover(await log.Ballots(entrance.Id, opened, cancellation), entrance, cancellation));
+        return
+            (
+                await logs.Ask(entrance.Id, member)
+                ?? await looks.NoteAsync(member, PollActions.Look, entrance.Id, $"{opened.Opened.Seq}")
+            )
+                is { } refusal
+            ? refusal
+            : new BallotsView(
+                await rosters.Cover(await log.Ballots(entrance.Id, opened, cancellation), entrance, cancellation)
+            );
     }
 }

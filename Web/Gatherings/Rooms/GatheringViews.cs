@@ -9,14 +9,40 @@ namespace Web.Gatherings;
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
 /// <param name="Trial">试开: a flash gathering that begins now and leaves nothing behind.</param>
 public sealed record SummonRequest(
-    string? Id, string? Node, bool Subtree, GatheringType? Type, string? Topic, [Optional] bool Activists, [Optional] int? Minutes, [Optional] long? OpensAt,
-    [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null,
-    AgendaItem[]? Agenda = null, string? Recorder = null, bool? Trial = null);
+    string? Id,
+    string? Node,
+    bool Subtree,
+    GatheringType? Type,
+    string? Topic,
+    [Optional] bool Activists,
+    [Optional] int? Minutes,
+    [Optional] long? OpensAt,
+    [Optional] bool Sms,
+    [Optional] bool Guests,
+    Emergency? Emergency = null,
+    string? Place = null,
+    AgendaItem[]? Agenda = null,
+    string? Recorder = null,
+    bool? Trial = null
+);
 
 /// <summary>A gathering on a list: the protocol's <c>Brief</c>, which BriefJson writes to the live hub.</summary>
 public sealed record BriefView(
-    string Id, string Node, string NodeName, bool Subtree, GatheringType Type, string Topic, GatheringState State, string Summoner,
-    DateTimeOffset OpensAt, DateTimeOffset? OpenedAt, DateTimeOffset ClosesAt, DateTimeOffset? ClosedAt, Counts Counts, Mine Mine)
+    string Id,
+    string Node,
+    string NodeName,
+    bool Subtree,
+    GatheringType Type,
+    string Topic,
+    GatheringState State,
+    string Summoner,
+    DateTimeOffset OpensAt,
+    DateTimeOffset? OpenedAt,
+    DateTimeOffset ClosesAt,
+    DateTimeOffset? ClosedAt,
+    Counts Counts,
+    Mine Mine
+)
 {
     public string? Place { get; init; }
 
@@ -31,15 +57,29 @@ public sealed record BriefView(
     /// <summary>Left out of lists.</summary>
     public Proceedings? Proceedings { get; init; }
 
-    public static BriefView Of(GatheringCharter charter, GatheringTerms terms, Counts counts, Mine mine) => new(
-        charter.Id, charter.Node, charter.NodeName, charter.Subtree, charter.Type, charter.Topic, terms.State, charter.SummonerName,
-        charter.OpensAt, terms.OpenedAt, terms.ClosesAt, terms.ClosedAt, counts, mine)
-    {
-        Place = charter.Place.Length > 0 ? charter.Place : null,
-        Guests = charter.Guests ? true : null,
-        Trial = charter.Trial ? true : null,
-        RepliesClosed = charter.RepliesClosed(terms) ? true : null,
-    };
+    public static BriefView Of(GatheringCharter charter, GatheringTerms terms, Counts counts, Mine mine) =>
+        new(
+            charter.Id,
+            charter.Node,
+            charter.NodeName,
+            charter.Subtree,
+            charter.Type,
+            charter.Topic,
+            terms.State,
+            charter.SummonerName,
+            charter.OpensAt,
+            terms.OpenedAt,
+            terms.ClosesAt,
+            terms.ClosedAt,
+            counts,
+            mine
+        )
+        {
+            Place = charter.Place.Length > 0 ? charter.Place : null,
+            Guests = charter.Guests ? true : null,
+            Trial = charter.Trial ? true : null,
+            RepliesClosed = charter.RepliesClosed(terms) ? true : null,
+        };
 }
 
 /// <summary>A page of the log and the seq of the last entry there is.</summary>
@@ -48,20 +88,61 @@ public sealed record LogView(EntryView[] Entries, long Head);
 /// <summary>An entry of the log, as the protocol's <c>Entry</c> with its one-letter names.</summary>
 /// <param name="R">Absolute reaction counters: <c>[seq, emoji, count]</c>.</param>
 public sealed record EntryView(
-    long S, EntryKind K, DateTimeOffset At, string? By, string? Name, string? Id, long? To, string? Who, string? Text, PictureView? Pic, long? V,
-    object[][]? R, PollForm? Poll, int[]? C, Quote? Q, ClipRef? Clip, DateTimeOffset? Ed, FileRef? File, bool? Good, Proceedings? Proceedings, VoteRecord? Vote)
+    long S,
+    EntryKind K,
+    DateTimeOffset At,
+    string? By,
+    string? Name,
+    string? Id,
+    long? To,
+    string? Who,
+    string? Text,
+    PictureView? Pic,
+    long? V,
+    object[][]? R,
+    PollForm? Poll,
+    int[]? C,
+    Quote? Q,
+    ClipRef? Clip,
+    DateTimeOffset? Ed,
+    FileRef? File,
+    bool? Good,
+    Proceedings? Proceedings,
+    VoteRecord? Vote
+)
 {
     /// <summary>The entry as it may be told (<see cref="Retractions.Told"/>, <see cref="Entry.For"/>).</summary>
-    public static EntryView Of(Entry entry) => new(
-        entry.Seq, entry.Kind, entry.At, entry.Author, entry.Named, entry.ClientId, entry.Target, entry.Subject, entry.Said,
-        PictureView.Of(entry.Picture), entry.Value, entry.Counters?.Select(static c => new object[] { c.Seq, c.Emoji, c.Count }).ToArray(),
-        entry.Poll, entry.Tally, entry.Quote, entry.Clip, entry.EditedAt, entry.File, entry.GoodDeed ? true : null, entry.Proceedings, entry.Vote);
+    public static EntryView Of(Entry entry) =>
+        new(
+            entry.Seq,
+            entry.Kind,
+            entry.At,
+            entry.Author,
+            entry.Named,
+            entry.ClientId,
+            entry.Target,
+            entry.Subject,
+            entry.Said,
+            PictureView.Of(entry.Picture),
+            entry.Value,
+            entry.Counters?.Select(static c => new object[] { c.Seq, c.Emoji, c.Count }).ToArray(),
+            entry.Poll,
+            entry.Tally,
+            entry.Quote,
+            entry.Clip,
+            entry.EditedAt,
+            entry.File,
+            entry.GoodDeed ? true : null,
+            entry.Proceedings,
+            entry.Vote
+        );
 }
 
 /// <summary>A picture by reference.</summary>
 public sealed record PictureView(string Media, int W, int H)
 {
-    public static PictureView? Of(PictureRef? picture) => picture is null ? null : new PictureView(picture.Media, picture.Width, picture.Height);
+    public static PictureView? Of(PictureRef? picture) =>
+        picture is null ? null : new PictureView(picture.Media, picture.Width, picture.Height);
 }
 
 /// <summary>What a message said, oldest first; the last is what it says now.</summary>
@@ -80,10 +161,26 @@ public sealed record FlagsView(FlaggedMessage[] Flags, AppealedMessage[] Appeals
 public sealed record PollsView(PollForm[] Prepared, PollView[] Polls);
 
 /// <summary>A poll that was put to the room; <paramref name="Counts"/> is absent while the ballots are sealed.</summary>
-public sealed record PollView(PollForm Poll, long S, DateTimeOffset At, long Eligible, int Ballots, int[]? Counts, bool Closed)
+public sealed record PollView(
+    PollForm Poll,
+    long S,
+    DateTimeOffset At,
+    long Eligible,
+    int Ballots,
+    int[]? Counts,
+    bool Closed
+)
 {
     public static PollView Of(PollState poll) =>
-        new(poll.Opened.Poll!, poll.Opened.Seq, poll.Opened.At, poll.Opened.Value ?? 0, poll.Ballots, poll.Counts, poll.Closed);
+        new(
+            poll.Opened.Poll!,
+            poll.Opened.Seq,
+            poll.Opened.At,
+            poll.Opened.Value ?? 0,
+            poll.Ballots,
+            poll.Counts,
+            poll.Closed
+        );
 }
 
 /// <summary>The ballots of a poll, for officers.</summary>
@@ -94,9 +191,26 @@ public sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts Co
 
 /// <summary>One line of the roster as it stands, for officers only. <paramref name="Withheld"/>: who it is is not for this officer.</summary>
 public sealed record RosterLineView(
-    string Member, string Name, string Unit, Category Category, Relation Relation, bool Expected, bool Eligible, bool? Granted, Presence Presence,
-    bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld, bool? OnSite, bool? Disputed,
-    MeetingMark? CorrectedFrom)
+    string Member,
+    string Name,
+    string Unit,
+    Category Category,
+    Relation Relation,
+    bool Expected,
+    bool Eligible,
+    bool? Granted,
+    Presence Presence,
+    bool Inside,
+    DateTimeOffset? FirstInAt,
+    int Seconds,
+    int Messages,
+    string? Reason,
+    DateTimeOffset? RemindedAt,
+    bool? Withheld,
+    bool? OnSite,
+    bool? Disputed,
+    MeetingMark? CorrectedFrom
+)
 {
     /// <summary>还没加入: absent, and had never signed in when the gathering ended. Told over HTTP alone.</summary>
     public bool? NotJoined { get; init; }
@@ -105,9 +219,26 @@ public sealed record RosterLineView(
     {
         var line = status.Line;
         return new RosterLineView(
-            line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible, line.Granted ? true : null, status.Presence,
-            status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null,
-            line.OnSite ? true : null, status.Disputed ? true : null, status.CorrectedFrom)
+            line.Member,
+            line.Name,
+            line.Unit,
+            line.Category,
+            line.Relation,
+            line.Expected,
+            line.Eligible,
+            line.Granted ? true : null,
+            status.Presence,
+            status.Inside,
+            status.FirstIn,
+            status.Seconds,
+            status.Messages,
+            status.Reason,
+            status.RemindedAt,
+            line.Name.Length == 0 ? true : null,
+            line.OnSite ? true : null,
+            status.Disputed ? true : null,
+            status.CorrectedFrom
+        )
         {
             NotJoined = status.NotJoined ? true : null,
         };

@@ -30,26 +30,45 @@ public sealed record GuestView(long Head, GuestRoom? Room);
 /// <summary>All that a guest sees. It has no ids, no roster, no polls and no files.</summary>
 /// <param name="Rules">Posting rules that the guest has yet to accept.</param>
 public sealed record GuestRoom(
-    string Topic, string Organisation, GatheringType Type, string? Item, string[] Observers, string? Speaker, bool HandUp, string? WhyMuted,
-    GuestRules? Rules, GuestLine[] Messages, GuestLine[] Questions)
+    string Topic,
+    string Organisation,
+    GatheringType Type,
+    string? Item,
+    string[] Observers,
+    string? Speaker,
+    bool HandUp,
+    string? WhyMuted,
+    GuestRules? Rules,
+    GuestLine[] Messages,
+    GuestLine[] Questions
+)
 {
-    public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) => new(
-        charter.Topic, charter.NodeName, charter.Type,
-        state.Proceedings.Agenda.ElementAtOrDefault(state.Proceedings.Current - 1)?.Title,
-        [.. state.Proceedings.Observers.Select(static it => it.Name)],
-        state.Floor.Speaker?.Name,
-        state.Floor.Queue.Any(hand => hand.Member == guest.Member),
-        seat.WhyMuted,
-        state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
-        [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
-        [.. state.Questions.Where(static it => !it.Hidden && it.MergedInto is null).Select(static it => GuestLine.Of(it.Entry, it.Answer))]);
+    public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) =>
+        new(
+            charter.Topic,
+            charter.NodeName,
+            charter.Type,
+            state.Proceedings.Agenda.ElementAtOrDefault(state.Proceedings.Current - 1)?.Title,
+            [.. state.Proceedings.Observers.Select(static it => it.Name)],
+            state.Floor.Speaker?.Name,
+            state.Floor.Queue.Any(hand => hand.Member == guest.Member),
+            seat.WhyMuted,
+            state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
+            [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
+            [
+                .. state
+                    .Questions.Where(static it => !it.Hidden && it.MergedInto is null)
+                    .Select(static it => GuestLine.Of(it.Entry, it.Answer)),
+            ]
+        );
 }
 
 public sealed record GuestRules(int Version, string Text);
 
 public sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string Text, string? Answer)
 {
-    public static GuestLine Of(Entry entry, string? answer) => new(entry.Seq, entry.At, entry.AuthorName ?? "", entry.Text ?? "", answer);
+    public static GuestLine Of(Entry entry, string? answer) =>
+        new(entry.Seq, entry.At, entry.AuthorName ?? "", entry.Text ?? "", answer);
 }
 
 /// <summary>A guest of the gathering in the route, known by a cookie. Null for anybody else.</summary>
@@ -78,21 +97,40 @@ public sealed class GuestRoutes : IRoutes
         api.MapPost("/guest/{id}/enter", Enter).AllowAnonymous();
         api.MapPost("/guest/{id}/follow", Follow).AllowAnonymous().DisableRateLimiting();
         api.MapPost("/guest/{id}/say", Say).AllowAnonymous();
-        api.MapPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) => guest is null ? Rulebook.NotFound
-            : Answers.Done((await guest.Submit(by => asked.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))).Refusal)).AllowAnonymous();
+        api.MapPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) =>
+                guest is null
+                    ? Rulebook.NotFound
+                    : Answers.Done(
+                        (
+                            await guest.Submit(by => asked.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))
+                        ).Refusal
+                    )
+            )
+            .AllowAnonymous();
     }
 
-    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest asked, Entrance? entrance, Guests guests) => entrance switch
-    {
-        null => Rulebook.NotFound,
-        { Officer: false } => RightRefusals.OfficerOnly,
-        { Gathering.Charter.Guests: false } => GatheringRefusals.NoGuests,
-        _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
-    };
+    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest asked, Entrance? entrance, Guests guests) =>
+        entrance switch
+        {
+            null => Rulebook.NotFound,
+            { Officer: false } => RightRefusals.OfficerOnly,
+            { Gathering.Charter.Guests: false } => GatheringRefusals.NoGuests,
+            _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
+        };
 
-    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, HallCodes hall, ILiveRooms rooms)
+    private static async Task<Answer> Enter(
+        string id,
+        GuestEntry asked,
+        HttpContext context,
+        Guests guests,
+        HallCodes hall,
+        ILiveRooms rooms
+    )
     {
-        if (asked.Code is not { } code || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context))))
+        if (
+            asked.Code is not { } code
+            || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context)))
+        )
         {
             return GatheringRefusals.GuestCode;
         }
@@ -115,7 +153,12 @@ public sealed class GuestRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    private static async Task<Answer<GuestView>> Follow(GuestFollow asked, GuestCaller? guest, HttpContext context, Throttle throttle)
+    private static async Task<Answer<GuestView>> Follow(
+        GuestFollow asked,
+        GuestCaller? guest,
+        HttpContext context,
+        Throttle throttle
+    )
     {
         // Counted by guest, because a whole hall may share one address.
         if (!throttle.Allows(guest?.Actor.Member ?? Throttle.AddressOf(context)))
@@ -134,7 +177,10 @@ public sealed class GuestRoutes : IRoutes
             return here.Refusal ?? GatheringRefusals.NotOpen;
         }
 
-        return new GuestView(state.Head, state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat));
+        return new GuestView(
+            state.Head,
+            state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat)
+        );
     }
 
     private static async Task<Answer> Say(GuestWords asked, GuestCaller? guest)
@@ -151,6 +197,12 @@ public sealed class GuestRoutes : IRoutes
         }
 
         var (id, text) = (asked.ClientId ?? "", asked.Text ?? "");
-        return Answers.Done((await guest.Submit(by => asked.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null))).Refusal);
+        return Answers.Done(
+            (
+                await guest.Submit(by =>
+                    asked.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null)
+                )
+            ).Refusal
+        );
     }
 }

@@ -5,9 +5,15 @@ namespace Web.Gatherings;
 /// <summary>Checks that a message's attachment is what its author uploaded.</summary>
 public sealed class PictureGate(MediaStore media, LogQueries log) : IFeature
 {
-
-    /// <summary>Null: the picture is the member's own, uploaded for this gathering, of the size it claims, and not hidden.</summary>
-    public async Task<Refusal?> AskPostAsync(string gathering, string member, PictureRef picture, CancellationToken cancellation) =>
+    /// <summary>
+    /// Null: the picture is the member's own, uploaded for this gathering, of the size it claims, and not hidden.
+    /// </summary>
+    public async Task<Refusal?> AskPostAsync(
+        string gathering,
+        string member,
+        PictureRef picture,
+        CancellationToken cancellation
+    ) =>
         await media.FindAsync(picture.Media, cancellation) is { Purpose: MediaPurpose.Original } row
         && row.Owner == member
         && row.Gathering == gathering
@@ -17,8 +23,16 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IFeature
             ? null
             : PostRefusals.Picture;
 
-    /// <summary>Null: the recording is the member's own, uploaded for this gathering, as long and large as it claims, and not hidden.</summary>
-    public async Task<Refusal?> AskClipAsync(string gathering, string member, ClipRef clip, CancellationToken cancellation) =>
+    /// <summary>
+    /// Null: the recording is the member's own, uploaded for this gathering, as long and large as it claims, and not
+    /// hidden.
+    /// </summary>
+    public async Task<Refusal?> AskClipAsync(
+        string gathering,
+        string member,
+        ClipRef clip,
+        CancellationToken cancellation
+    ) =>
         await media.FindAsync(clip.Media, cancellation) is { } row
         && row.Purpose == (clip.Kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video)
         && row.Owner == member
@@ -31,6 +45,10 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IFeature
 
     /// <summary>The file where it is the member's own, was uploaded for this chat, and is not hidden.</summary>
     public async Task<FileRef?> FileAsync(string chat, string member, string file, CancellationToken cancellation) =>
-        await media.FindAsync(file, cancellation) is { Purpose: MediaPurpose.File } row && row.Owner == member && row.Gathering == chat
-        && !await log.IsHidden(chat, member, row.Id, cancellation) ? new FileRef(row.Id, row.Name ?? "", row.Bytes) : null;
+        await media.FindAsync(file, cancellation) is { Purpose: MediaPurpose.File } row
+        && row.Owner == member
+        && row.Gathering == chat
+        && !await log.IsHidden(chat, member, row.Id, cancellation)
+            ? new FileRef(row.Id, row.Name ?? "", row.Bytes)
+            : null;
 }

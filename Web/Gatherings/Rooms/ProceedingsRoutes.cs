@@ -37,12 +37,18 @@ public sealed class ProceedingsRoutes : IRoutes
         api.MapPost("/gatherings/{id}/recorder", Recorder);
         api.MapPost("/gatherings/{id}/gists", Gist);
         api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new GoToItem(by, asked.Item)));
+            Submit(entrance, rooms, by => new GoToItem(by, asked.Item))
+        );
         api.MapPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)));
+            Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On))
+        );
     }
 
-    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, IMeetingDuties proofs)
+    private static async Task<Answer<ChairingView>> Chairing(
+        Entrance? entrance,
+        Summoning summoning,
+        IMeetingDuties proofs
+    )
     {
         if (entrance is not { Officer: true, Gathering: { Charter: var charter, Terms: var terms } })
         {
@@ -54,18 +60,33 @@ public sealed class ProceedingsRoutes : IRoutes
             terms.Proceedings.Chair ?? new NamedPerson(charter.Summoner, charter.SummonerName),
             [.. committee.Where(it => RosterScope.MayChair(charter, it)).Select(NamedPerson.Of)],
             await summoning.Gaps(charter),
-            terms.State is GatheringState.Closed or GatheringState.Signed ? await proofs.Of(entrance.Actor, charter) : null);
+            terms.State is GatheringState.Closed or GatheringState.Signed
+                ? await proofs.Of(entrance.Actor, charter)
+                : null
+        );
     }
 
-    private static async Task<Answer<IReadOnlyList<ItemGist>>> Gists(Entrance? entrance, ProceedingsQueries proceedings) =>
+    private static async Task<Answer<IReadOnlyList<ItemGist>>> Gists(
+        Entrance? entrance,
+        ProceedingsQueries proceedings
+    ) =>
         entrance is null ? Rulebook.NotFound
-        : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor) ? Answers.Ok(await proceedings.Gists(entrance.Id))
+        : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor)
+            ? Answers.Ok(await proceedings.Gists(entrance.Id))
         : AgendaRefusals.RecorderOnly;
 
-    private static async Task<Answer> Gist(GistRequest asked, Entrance? entrance, ILiveRooms rooms, IGrainFactory grains)
+    private static async Task<Answer> Gist(
+        GistRequest asked,
+        Entrance? entrance,
+        ILiveRooms rooms,
+        IGrainFactory grains
+    )
     {
         var answer = await Submit(entrance, rooms, by => new WriteGist(by, asked.Item, asked.Text ?? ""));
-        if (answer.Refused is null && entrance is { Gathering: { Charter: var charter, Terms.Proceedings: var proceedings } })
+        if (
+            answer.Refused is null
+            && entrance is { Gathering: { Charter: var charter, Terms.Proceedings: var proceedings } }
+        )
         {
             string?[] readers = [proceedings.Chair?.Member ?? charter.Summoner, proceedings.Recorder?.Member];
             foreach (var reader in readers.OfType<string>().Except([entrance.Actor.Member]))
@@ -77,7 +98,12 @@ public sealed class ProceedingsRoutes : IRoutes
         return answer;
     }
 
-    private static async Task<Answer> Agenda(AgendaRequest asked, Entrance? entrance, ProceedingsChecks checks, ILiveRooms rooms)
+    private static async Task<Answer> Agenda(
+        AgendaRequest asked,
+        Entrance? entrance,
+        ProceedingsChecks checks,
+        ILiveRooms rooms
+    )
     {
         if (entrance is not { Officer: true })
         {
@@ -85,16 +111,28 @@ public sealed class ProceedingsRoutes : IRoutes
         }
 
         return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? AgendaRefusals.Agenda
-            : await checks.MayStudy(entrance.Actor, items.Except(entrance.Gathering.Terms.Proceedings.Agenda)) ? await Submit(entrance, rooms, by => new SetAgenda(by, items))
+            : await checks.MayStudy(entrance.Actor, items.Except(entrance.Gathering.Terms.Proceedings.Agenda))
+                ? await Submit(entrance, rooms, by => new SetAgenda(by, items))
             : AgendaRefusals.Study;
     }
 
-    private static async Task<Answer> Chair(PersonRequest asked, Entrance? entrance, IOrganisationStore organisation, ILiveRooms rooms) =>
+    private static async Task<Answer> Chair(
+        PersonRequest asked,
+        Entrance? entrance,
+        IOrganisationStore organisation,
+        ILiveRooms rooms
+    ) =>
         entrance is not { Officer: true } ? NoOfficer(entrance)
-        : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair ? await Submit(entrance, rooms, by => new PassChair(by, chair))
+        : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair
+            ? await Submit(entrance, rooms, by => new PassChair(by, chair))
         : AgendaRefusals.ChairNamed;
 
-    private static async Task<Answer> Recorder(PersonRequest asked, Entrance? entrance, ProceedingsChecks checks, ILiveRooms rooms)
+    private static async Task<Answer> Recorder(
+        PersonRequest asked,
+        Entrance? entrance,
+        ProceedingsChecks checks,
+        ILiveRooms rooms
+    )
     {
         if (entrance is not { Officer: true })
         {
@@ -102,22 +140,33 @@ public sealed class ProceedingsRoutes : IRoutes
         }
 
         var recorder = await checks.Recorder(entrance.Gathering.Charter, asked.Member);
-        return recorder is null && asked.Member is not null ? AgendaRefusals.Recorder : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
+        return recorder is null && asked.Member is not null
+            ? AgendaRefusals.Recorder
+            : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
     }
 
-    private static Refusal NoOfficer(Entrance? entrance) => entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+    private static Refusal NoOfficer(Entrance? entrance) =>
+        entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
 
     private static async Task<Answer> Submit(Entrance? entrance, ILiveRooms rooms, Func<Actor, RoomCommand> command) =>
-        entrance is null ? Rulebook.NotFound : Answers.Done((await rooms.Submit(entrance.Id, command(entrance.Actor))).Refusal);
+        entrance is null
+            ? Rulebook.NotFound
+            : Answers.Done((await rooms.Submit(entrance.Id, command(entrance.Actor))).Refusal);
 }
 
-/// <summary>The checks of an agenda and a 记录人 that need the database, which a room doesn't read while it decides.</summary>
-public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers) : IFeature
+/// <summary>
+/// The checks of an agenda and a 记录人 that need the database, which a room doesn't read while it decides.
+/// </summary>
+public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers)
+    : IFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
     public async Task<NamedPerson?> Recorder(GatheringCharter charter, string? member) =>
-        member is not null && await organisation.Actor(member, default) is { } person
-        && (Rights.Belongs(person, charter.NodePath) || await summoning.Invites(charter, member)) ? NamedPerson.Of(person) : null;
+        member is not null
+        && await organisation.Actor(member, default) is { } person
+        && (Rights.Belongs(person, charter.NodePath) || await summoning.Invites(charter, member))
+            ? NamedPerson.Of(person)
+            : null;
 
     public async Task<bool> MayStudy(Actor by, IEnumerable<AgendaItem> agenda)
     {

@@ -13,7 +13,11 @@ public sealed class ReachRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/reached", Reached);
 
     private static async Task<Answer<Reached>> Reached(
-        Entrance? entrance, ReachQueries reach, bool detail = false, CancellationToken cancellation = default) =>
+        Entrance? entrance,
+        ReachQueries reach,
+        bool detail = false,
+        CancellationToken cancellation = default
+    ) =>
         entrance is null ? Rulebook.NotFound
         : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
         : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);

@@ -4,7 +4,9 @@ using Web.Core;
 namespace Web.Gatherings;
 
 /// <summary>Pictures and recordings in gatherings.</summary>
-public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps) : IFeature, IMediaOwner
+public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps)
+    : IFeature,
+        IMediaOwner
 {
     public bool TakesVideo => true;
 

@@ -19,8 +19,12 @@ public sealed partial class SummonRoutes : IRoutes
     {
         api.MapGet("/nodes/{id}/meeting-kinds", Offer);
         api.MapGet("/nodes/{id}/meeting-preview", Preview);
-        api.MapPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) => Answers.Done(await summoning.Name(by, id, asked)));
-        api.MapPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) => Answers.Done(await summoning.Name(by, id, asked)));
+        api.MapPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) =>
+            Answers.Done(await summoning.Name(by, id, asked))
+        );
+        api.MapPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) =>
+            Answers.Done(await summoning.Name(by, id, asked))
+        );
         api.MapPost("/gatherings", Summon).Creates();
     }
 
@@ -30,8 +34,16 @@ public sealed partial class SummonRoutes : IRoutes
         : Rights.AskSummon(by, node.Path)!;
 
     private static async Task<Answer<MeetingPreview>> Preview(
-        string id, string? type, Acting by, Summoning summoning, WithheldNames names, Looks looks, bool subtree = false, bool activists = false,
-        long? heldAt = null)
+        string id,
+        string? type,
+        Acting by,
+        Summoning summoning,
+        WithheldNames names,
+        Looks looks,
+        bool subtree = false,
+        bool activists = false,
+        long? heldAt = null
+    )
     {
         if (!Enum.TryParse<GatheringType>(type, ignoreCase: true, out var kind) || !Enum.IsDefined(kind))
         {
@@ -39,7 +51,15 @@ public sealed partial class SummonRoutes : IRoutes
         }
 
         var node = await summoning.Find(by, id);
-        if ((node is null ? Rulebook.NotFound : await summoning.Ask(by, node, kind) ?? await looks.NoteAsync(by.Actor.Member, RosterActions.Look, id, $"{kind}")) is { } refusal)
+        if (
+            (
+                node is null
+                    ? Rulebook.NotFound
+                    : await summoning.Ask(by, node, kind)
+                        ?? await looks.NoteAsync(by.Actor.Member, RosterActions.Look, id, $"{kind}")
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
@@ -50,11 +70,18 @@ public sealed partial class SummonRoutes : IRoutes
             return VoteRefusals.LateTime;
         }
 
-        var preview = await summoning.Preview(heldAt is null ? charter : charter with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) });
+        var preview = await summoning.Preview(
+            heldAt is null ? charter : charter with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) }
+        );
         return preview with { Names = await Shown(preview.Names, charter, by, names) };
     }
 
-    private static async Task<IReadOnlyList<ExpectedPerson>> Shown(IReadOnlyList<ExpectedPerson> people, GatheringCharter charter, Actor by, WithheldNames names)
+    private static async Task<IReadOnlyList<ExpectedPerson>> Shown(
+        IReadOnlyList<ExpectedPerson> people,
+        GatheringCharter charter,
+        Actor by,
+        WithheldNames names
+    )
     {
         if (RosterScope.AskRoster(charter, by) is not null)
         {
@@ -67,13 +94,23 @@ public sealed partial class SummonRoutes : IRoutes
             return people;
         }
 
-        var subjects = people.Select(it => new Subject(it.Member, it.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) ? it.Path : charter.NodePath));
+        var subjects = people.Select(it => new Subject(
+            it.Member,
+            it.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) ? it.Path : charter.NodePath
+        ));
         var withheld = await names.AmongAsync(by, [.. subjects], default);
         return [.. people.Where(it => !withheld.Contains(it.Member))];
     }
 
     private static async Task<Answer<BriefView>> Summon(
-        SummonRequest asked, Acting by, Summoning summoning, ProceedingsChecks checks, GatheringDoor door, IGrainFactory grains, TimeProvider clock)
+        SummonRequest asked,
+        Acting by,
+        Summoning summoning,
+        ProceedingsChecks checks,
+        GatheringDoor door,
+        IGrainFactory grains,
+        TimeProvider clock
+    )
     {
         var minutes = asked.Minutes ?? (int)RoomLimits.DefaultLength.TotalMinutes;
         if (Check(asked, minutes, clock.Now()) is { Any: true } fields)
@@ -89,7 +126,11 @@ public sealed partial class SummonRoutes : IRoutes
         }
 
         var charter = Filled(summoning.Charter(by, node!, type), asked);
-        var plan = Proceedings.None with { Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!, Recorder = await checks.Recorder(charter, asked.Recorder) };
+        var plan = Proceedings.None with
+        {
+            Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!,
+            Recorder = await checks.Recorder(charter, asked.Recorder),
+        };
         var wrong = new Fields()
             .Check("agenda", await checks.MayStudy(by, plan.Agenda), AgendaRefusals.Study)
             .Check("recorder", asked.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder);
@@ -103,9 +144,13 @@ public sealed partial class SummonRoutes : IRoutes
             return twin;
         }
 
-        var answer = await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(minutes), plan);
+        var answer = await grains
+            .GetGrain<IGatheringGrain>(charter.Id)
+            .Summon(by, charter, TimeSpan.FromMinutes(minutes), plan);
         return answer is { Refusal: null, Gathering: { } brief }
-            ? Answers.Created(BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by)))
+            ? Answers.Created(
+                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by))
+            )
             : answer.Refusal ?? Rulebook.Unavailable;
     }
 
@@ -116,33 +161,51 @@ public sealed partial class SummonRoutes : IRoutes
             ? GatheringType.OrganisationalLife
             : asked.Type!.Value;
 
-    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest asked) => blank with
-    {
-        Id = asked.Id!,
-        Topic = PlainText.Clean(asked.Topic),
-        Place = PlainText.Clean(asked.Place),
-        OpensAt = asked.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : blank.OpensAt,
-        Subtree = asked.Subtree,
-        Activists = asked.Activists,
-        Guests = asked.Guests,
-        Sms = asked.Sms,
-        Emergency = asked.Emergency,
-        Trial = asked.Trial == true,
-    };
+    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest asked) =>
+        blank with
+        {
+            Id = asked.Id!,
+            Topic = PlainText.Clean(asked.Topic),
+            Place = PlainText.Clean(asked.Place),
+            OpensAt = asked.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : blank.OpensAt,
+            Subtree = asked.Subtree,
+            Activists = asked.Activists,
+            Guests = asked.Guests,
+            Sms = asked.Sms,
+            Emergency = asked.Emergency,
+            Trial = asked.Trial == true,
+        };
 
-    private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) => new Fields()
-        .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), GatheringRefusals.Id)
-        .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
-        .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
-        .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
-        .Check("topic", PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints, GatheringRefusals.TopicMissing)
-        .Check("place", PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints, GatheringRefusals.MeetingPlace)
-        .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, AgendaRefusals.Agenda)
-        .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
-        .Check("minutes", minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
-            GatheringRefusals.LengthOutOfRange)
-        // The grain decides how far in the past it may be.
-        .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), GatheringRefusals.OpensAtPast);
+    private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) =>
+        new Fields()
+            .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), GatheringRefusals.Id)
+            .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
+            .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
+            .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
+            .Check(
+                "topic",
+                PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints,
+                GatheringRefusals.TopicMissing
+            )
+            .Check(
+                "place",
+                PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints,
+                GatheringRefusals.MeetingPlace
+            )
+            .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, AgendaRefusals.Agenda)
+            .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
+            .Check(
+                "minutes",
+                minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
+                GatheringRefusals.LengthOutOfRange
+            )
+            // The grain decides how far in the past it may be.
+            .Check(
+                "opensAt",
+                asked.OpensAt is null
+                    || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()),
+                GatheringRefusals.OpensAtPast
+            );
 
     [GeneratedRegex("^g-[A-Za-z0-9_-]{22}$", RegexOptions.CultureInvariant)]
     private static partial Regex GatheringId();

@@ -14,19 +14,36 @@ public sealed class TokenPostRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost("/chats/{id}/messages", ToChat);
-        api.MapPost("/gatherings/{id}/messages", static async Task<Answer<Posted>> (PostText asked, Entrance? entrance, IGrainFactory grains) =>
-            entrance is null ? Rulebook.NotFound : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, asked));
+        api.MapPost(
+            "/gatherings/{id}/messages",
+            static async Task<Answer<Posted>> (PostText asked, Entrance? entrance, IGrainFactory grains) =>
+                entrance is null
+                    ? Rulebook.NotFound
+                    : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, asked)
+        );
     }
 
-    private static async Task<Answer<Posted>> ToChat(string id, PostText asked, HttpContext context, ChatQueries chats, IGrainFactory grains)
+    private static async Task<Answer<Posted>> ToChat(
+        string id,
+        PostText asked,
+        HttpContext context,
+        ChatQueries chats,
+        IGrainFactory grains
+    )
     {
-        var by = context.Features.Get<ApiToken>() is { Member: null } bot ? Bots.ActorOf(bot) : await Acting.BindAsync(context);
-        return await chats.Since(id, by.Member, context.RequestAborted) is null ? Rulebook.NotFound : await Post(grains.GetGrain<IChatGrain>(id), by, asked);
+        var by = context.Features.Get<ApiToken>() is { Member: null } bot
+            ? Bots.ActorOf(bot)
+            : await Acting.BindAsync(context);
+        return await chats.Since(id, by.Member, context.RequestAborted) is null
+            ? Rulebook.NotFound
+            : await Post(grains.GetGrain<IChatGrain>(id), by, asked);
     }
 
     private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor by, PostText asked)
     {
-        var answer = (await room.Submit(node: "", [new Post(by, asked.ClientId ?? "", Shape.Short(asked.Text), null, null)]))[0];
+        var answer = (
+            await room.Submit(node: "", [new Post(by, asked.ClientId ?? "", Shape.Short(asked.Text), null, null)])
+        )[0];
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));
     }
 }

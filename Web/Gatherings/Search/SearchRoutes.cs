@@ -11,18 +11,27 @@ namespace Web.Gatherings;
 /// <param name="After">The <c>next</c> of the page before.</param>
 public sealed record SearchFor(string? Words, [Optional] string? After);
 
-/// <summary>Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.</summary>
+/// <summary>
+/// Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.
+/// </summary>
 [Tags("Search")]
 public sealed class SearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/search", Find);
 
-    private static async Task<Answer<SearchPage>> Find(SearchFor asked, Acting by, SearchQueries search, CancellationToken cancellation)
+    private static async Task<Answer<SearchPage>> Find(
+        SearchFor asked,
+        Acting by,
+        SearchQueries search,
+        CancellationToken cancellation
+    )
     {
         var before = long.MaxValue;
         return PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost ? SearchRefusals.Long
             : SearchWords.Of(asked.Words ?? "") is not { } words ? SearchRefusals.Short
-            : asked.After is { } after && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before) ? Rulebook.Invalid
+            : asked.After is { } after
+            && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
+                ? Rulebook.Invalid
             : await search.Find(by, words, before, cancellation);
     }
 }

@@ -8,30 +8,50 @@ using Web.Core;
 
 namespace Web.Gatherings;
 
-/// <summary>Running a meeting's votes. Ballots go through the socket instead, where no proxy logs who sent one and when.</summary>
+/// <summary>
+/// Running a meeting's votes. Ballots go through the socket instead, where no proxy logs who sent one and when.
+/// </summary>
 [Tags("Votes")]
 public sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/gatherings/{id}/votes", (VotingRoom room, Acting by) => room.Read(grain => grain.Votes(by)));
-        api.MapGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) => room.Read(grain => grain.ChairDesk(by)));
-        api.MapGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) => room.Read(grain => grain.VoteNames(by, vote)));
-        api.MapPost("/gatherings/{id}/votes", (VoteRequest asked, VotingRoom room, Acting by) => room.Conduct(by, new OpenVote(asked)));
+        api.MapGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) =>
+            room.Read(grain => grain.ChairDesk(by))
+        );
+        api.MapGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) =>
+            room.Read(grain => grain.VoteNames(by, vote))
+        );
+        api.MapPost("/gatherings/{id}/votes", (VoteRequest asked, VotingRoom room, Acting by) =>
+            room.Conduct(by, new OpenVote(asked))
+        );
         api.MapPost("/gatherings/{id}/votes/{vote}/close", Close);
-        api.MapPost("/gatherings/{id}/votes/{vote}/void", (string vote, VoidVoteRequest asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, new VoidVote(vote, asked.Reason)));
+        api.MapPost(
+            "/gatherings/{id}/votes/{vote}/void",
+            (string vote, VoidVoteRequest asked, VotingRoom room, Acting by) =>
+                room.Conduct(by, new VoidVote(vote, asked.Reason))
+        );
         api.MapPost("/gatherings/{id}/votes/{vote}/count", Count);
-        api.MapPost("/gatherings/{id}/votes/{vote}/confirm", (string vote, ConfirmCountRequest asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, new ConfirmCount(vote, asked.Version)));
-        api.MapPost("/gatherings/{id}/announced-votes", (AnnounceVote asked, VotingRoom room, Acting by) => room.Conduct(by, asked));
+        api.MapPost(
+            "/gatherings/{id}/votes/{vote}/confirm",
+            (string vote, ConfirmCountRequest asked, VotingRoom room, Acting by) =>
+                room.Conduct(by, new ConfirmCount(vote, asked.Version))
+        );
+        api.MapPost("/gatherings/{id}/announced-votes", (AnnounceVote asked, VotingRoom room, Acting by) =>
+            room.Conduct(by, asked)
+        );
         api.MapPost("/gatherings/{id}/opinions", (OpinionRequest asked, VotingRoom room, Acting by) =>
-            room.Conduct(by, new SendOpinion(asked.Subject, asked.Choice)));
-        api.MapPost("/nodes/{id}/late-entries", async Task<Answer<LateEntryView>> (string id, EnterLate asked, Acting by, LateEntries entries) =>
-        {
-            var (refusal, meeting) = await entries.Enter(by, id, asked);
-            return refusal is null ? new LateEntryView(meeting) : refusal;
-        });
+            room.Conduct(by, new SendOpinion(asked.Subject, asked.Choice))
+        );
+        api.MapPost(
+            "/nodes/{id}/late-entries",
+            async Task<Answer<LateEntryView>> (string id, EnterLate asked, Acting by, LateEntries entries) =>
+            {
+                var (refusal, meeting) = await entries.Enter(by, id, asked);
+                return refusal is null ? new LateEntryView(meeting) : refusal;
+            }
+        );
     }
 
     private static async Task<Answer> Close(string vote, CloseVoteRequest asked, VotingRoom room, Acting by)
@@ -46,15 +66,27 @@ public sealed class VoteRoutes : IRoutes
         var fields = new Fields();
         var count = new PaperCount(
             new PaperSums(
-                Whole(fields, "issued", asked.Issued), Whole(fields, "returned", asked.Returned),
-                Whole(fields, "valid", asked.Valid), Whole(fields, "invalid", asked.Invalid)),
+                Whole(fields, "issued", asked.Issued),
+                Whole(fields, "returned", asked.Returned),
+                Whole(fields, "valid", asked.Valid),
+                Whole(fields, "invalid", asked.Invalid)
+            ),
             [.. (asked.Lines ?? []).Select((line, i) => Whole(fields, $"lines.{i}", line))],
-            [.. (asked.WriteIns ?? []).Select((one, i) => new WriteIn(one?.Person ?? "", Whole(fields, $"writeIns.{i}.ayes", one?.Ayes)))]);
+            [
+                .. (asked.WriteIns ?? []).Select(
+                    (one, i) => new WriteIn(one?.Person ?? "", Whole(fields, $"writeIns.{i}.ayes", one?.Ayes))
+                ),
+            ]
+        );
         return fields.Any ? fields.Refuse() : await room.Conduct(by, new EnterCount(vote, count));
     }
 
-    private static Marks Whole(Fields fields, string name, TypedMarks? typed) => new(
-        Whole(fields, $"{name}.ayes", typed?.Ayes), Whole(fields, $"{name}.noes", typed?.Noes), Whole(fields, $"{name}.abstentions", typed?.Abstentions));
+    private static Marks Whole(Fields fields, string name, TypedMarks? typed) =>
+        new(
+            Whole(fields, $"{name}.ayes", typed?.Ayes),
+            Whole(fields, $"{name}.noes", typed?.Noes),
+            Whole(fields, $"{name}.abstentions", typed?.Abstentions)
+        );
 
     private static int Whole(Fields fields, string name, double? typed)
     {
@@ -63,11 +95,20 @@ public sealed class VoteRoutes : IRoutes
     }
 }
 
-/// <summary>The meeting that a route names. Its grain decides who may know of it, which spares the database when a whole hall asks at once.</summary>
+/// <summary>
+/// The meeting that a route names. Its grain decides who may know of it, which spares the database when a whole hall
+/// asks at once.
+/// </summary>
 public sealed class VotingRoom(IGatheringGrain? grain)
 {
-    public static ValueTask<VotingRoom> BindAsync(HttpContext context) => new(new VotingRoom(
-        context.Request.RouteValues["id"] is string id && Shape.Id(id) ? context.RequestServices.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id) : null));
+    public static ValueTask<VotingRoom> BindAsync(HttpContext context) =>
+        new(
+            new VotingRoom(
+                context.Request.RouteValues["id"] is string id && Shape.Id(id)
+                    ? context.RequestServices.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id)
+                    : null
+            )
+        );
 
     public async Task<Answer<T>> Read<T>(Func<IGatheringGrain, Task<T?>> read)
         where T : class => Answers.Found(grain is null ? null : await read(grain));
@@ -75,7 +116,9 @@ public sealed class VotingRoom(IGatheringGrain? grain)
     public async Task<Answer> Conduct(Actor by, VoteOrder order)
     {
         var (refusal, field) = grain is null ? Rulebook.NotFound : await grain.Conduct(by, order);
-        return refusal is not null && field is not null ? Answers.Refused(refusal, field, refusal) : Answers.Done(refusal);
+        return refusal is not null && field is not null
+            ? Answers.Refused(refusal, field, refusal)
+            : Answers.Done(refusal);
     }
 }
 
@@ -84,7 +127,14 @@ public sealed record TypedMarks(double? Ayes, double? Noes, double? Abstentions)
 
 public sealed record TypedWriteIn(string? Person, double? Ayes);
 
-public sealed record PaperCountRequest(double? Issued, double? Returned, double? Valid, double? Invalid, TypedMarks[]? Lines, TypedWriteIn[]? WriteIns = null);
+public sealed record PaperCountRequest(
+    double? Issued,
+    double? Returned,
+    double? Valid,
+    double? Invalid,
+    TypedMarks[]? Lines,
+    TypedWriteIn[]? WriteIns = null
+);
 
 public sealed record CloseVoteRequest(TypedMarks? Hands = null);
 

@@ -15,25 +15,52 @@ public sealed class VotingRulesRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/meeting-policy", Policy);
-        api.MapPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) => Answers.Done(await policies.Set(by, asked)));
+        api.MapPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) =>
+            Answers.Done(await policies.Set(by, asked))
+        );
         api.MapGet("/nodes/{id}/voting", Read);
-        api.MapPost("/nodes/{id}/phone-votes", async (string id, AllowPhones asked, Acting by, PhonePermissions phones) =>
-            Answers.Done(await phones.Set(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/phone-votes",
+            async (string id, AllowPhones asked, Acting by, PhonePermissions phones) =>
+                Answers.Done(await phones.Set(by, id, asked))
+        );
         api.MapPost("/nodes/{id}/exclusions", async (string id, AskExclusion asked, Acting by, Exclusions exclusions) =>
-            Answers.Done(await exclusions.Ask(by, id, asked)));
+            Answers.Done(await exclusions.Ask(by, id, asked))
+        );
         api.MapPost("/exclusions/{id}", async (string id, DecideExclusion asked, Acting by, Exclusions exclusions) =>
-            Answers.Done(await exclusions.Decide(by, id, asked)));
+            Answers.Done(await exclusions.Decide(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<MeetingPolicyView>> Policy(Acting by, MeetingPolicies policies, HubCalendar calendar, TimeProvider clock)
+    private static async Task<Answer<MeetingPolicyView>> Policy(
+        Acting by,
+        MeetingPolicies policies,
+        HubCalendar calendar,
+        TimeProvider clock
+    )
     {
         var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AskPolicy(by) is null);
-        return new MeetingPolicyView(today, await policies.On(today), await policies.Versions(), maySet, maySet ? await policies.Committees() : []);
+        return new MeetingPolicyView(
+            today,
+            await policies.On(today),
+            await policies.Versions(),
+            maySet,
+            maySet ? await policies.Committees() : []
+        );
     }
 
     private static async Task<Answer<NodeVotingView>> Read(
-        string id, Acting by, NodeDoor door, PhonePermissions phones, Exclusions exclusions, WithheldNames names, HubCalendar calendar, TimeProvider clock,
-        NodeQueries nodes, CancellationToken cancellation)
+        string id,
+        Acting by,
+        NodeDoor door,
+        PhonePermissions phones,
+        Exclusions exclusions,
+        WithheldNames names,
+        HubCalendar calendar,
+        TimeProvider clock,
+        NodeQueries nodes,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, by.Actor.Member, cancellation) is not { Node: var node })
         {
@@ -46,18 +73,45 @@ public sealed class VotingRulesRoutes : IRoutes
         }
 
         var asked = await exclusions.Of(id);
-        var withheld = await names.AmongAsync(by, [.. asked.Select(static one => new Subject(one.Member, one.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            by,
+            [.. asked.Select(static one => new Subject(one.Member, one.Path))],
+            cancellation
+        );
         return new NodeVotingView(
-            calendar.DateOf(clock.Now()), node.Name, PhonePermissions.AskAbove(by, node) is null, await phones.Latest(id),
+            calendar.DateOf(clock.Now()),
+            node.Name,
+            PhonePermissions.AskAbove(by, node) is null,
+            await phones.Latest(id),
             [.. asked.Select(one => withheld.Contains(one.Member) ? one with { Member = "", Name = "" } : one)],
-            [.. (await nodes.WithBelow([id], cancellation)).Select(static one => new DeskNodeView(one.Id, one.Name, one.Kind))]);
+            [
+                .. (await nodes.WithBelow([id], cancellation)).Select(static one => new DeskNodeView(
+                    one.Id,
+                    one.Name,
+                    one.Kind
+                )),
+            ]
+        );
     }
 }
 
 /// <summary>The policy that applies today, and all its versions.</summary>
-public sealed record MeetingPolicyView(DateOnly Today, MeetingPolicy Policy, MeetingPolicyVersion[] Versions, bool MaySet, IReadOnlyList<CommitteeName> Committees);
+public sealed record MeetingPolicyView(
+    DateOnly Today,
+    MeetingPolicy Policy,
+    MeetingPolicyVersion[] Versions,
+    bool MaySet,
+    IReadOnlyList<CommitteeName> Committees
+);
 
 /// <summary>What the level above has allowed an organisation.</summary>
 /// <param name="Above">The reader speaks for the level above.</param>
 /// <param name="Nodes">This organisation and those directly below it, so that a 党委 can reach the branches of a 总支.</param>
-public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhoneConsent? Phones, Exclusion[] Exclusions, DeskNodeView[] Nodes);
+public sealed record NodeVotingView(
+    DateOnly Today,
+    string Name,
+    bool Above,
+    PhoneConsent? Phones,
+    Exclusion[] Exclusions,
+    DeskNodeView[] Nodes
+);

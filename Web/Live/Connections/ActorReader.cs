@@ -14,7 +14,10 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 {
     private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
     private readonly GatheredReads<Actor> _reads = new(members => store.Actors(members, CancellationToken.None));
-    private readonly GatheredReads<Actor> _taps = new(members => store.Actors(members, CancellationToken.None)) { Patience = TimeSpan.FromMilliseconds(5) };
+    private readonly GatheredReads<Actor> _taps = new(members => store.Actors(members, CancellationToken.None))
+    {
+        Patience = TimeSpan.FromMilliseconds(5),
+    };
 
     /// <summary>The standing of the connection's member, read anew where it is too old.</summary>
     public async ValueTask<Actor> Of(LiveConnection connection)
@@ -33,8 +36,12 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     private async ValueTask<Actor?> Of(string member, GatheredReads<Actor> reads)
     {
         var now = time.Milliseconds();
-        if (_held.TryGetValue(member, out var held) && now - held.At < (long)options.ActorTrust.TotalMilliseconds
-            && await held.Actor is var known && known?.Offices.Any(o => o.Until?.ToUnixTimeMilliseconds() <= now) != true)
+        if (
+            _held.TryGetValue(member, out var held)
+            && now - held.At < (long)options.ActorTrust.TotalMilliseconds
+            && await held.Actor is var known
+            && known?.Offices.Any(o => o.Until?.ToUnixTimeMilliseconds() <= now) != true
+        )
         {
             return known;
         }
@@ -67,7 +74,9 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     /// <summary>Believes nothing more of the member: what was read may have changed a moment ago.</summary>
     public void Forget(string member) => _held.TryRemove(member, out _);
 
-    /// <summary>Forgets a member who has no connection here any more, and who does not come back within the trust.</summary>
+    /// <summary>
+    /// Forgets a member who has no connection here any more, and who does not come back within the trust.
+    /// </summary>
     public void Sweep(Func<string, bool> connected)
     {
         var now = time.Milliseconds();

@@ -5,6 +5,7 @@ public sealed class ErrorBudget(TimeProvider time)
 {
     /// <summary>Errors in a window before the connection is closed with <c>too-many-errors</c>.</summary>
     public const int ErrorsMost = 20;
+
     /// <summary>Messages of any kind in a window; more is a flood and treated like too many errors.</summary>
     public const int MessagesMost = 500;
     public const long WindowMilliseconds = 5_000;

@@ -14,14 +14,23 @@ namespace Web.Live;
 /// A connection whose member cannot be read is told to come back; one that is cut gives its seats up as lost.
 /// </summary>
 public sealed partial class HubConnections(
-    RelayDirectory relays, ActorReader actors, SessionCache sessions, LiveMeter meter, TimeProvider time, ILogger<HubConnections> logger) : HubLifetimeManager<ActivityHub>
+    RelayDirectory relays,
+    ActorReader actors,
+    SessionCache sessions,
+    LiveMeter meter,
+    TimeProvider time,
+    ILogger<HubConnections> logger
+) : HubLifetimeManager<ActivityHub>
 {
     /// <summary>Connections of one member; one more ends the oldest.</summary>
     public const int ConnectionsMost = 10;
+
     /// <summary>How long a write may be stuck.</summary>
     public const long StuckMilliseconds = 10_000;
+
     /// <summary>Time for a farewell to reach the client before its connection is cut.</summary>
     public const long FarewellMilliseconds = 500;
+
     /// <summary>Twice the age up to which a page relies on <see cref="IsCalm"/> for what it has read.</summary>
     public const long CalmMilliseconds = 10_000;
 
@@ -43,10 +52,14 @@ public sealed partial class HubConnections(
     /// <summary>Whether nobody is here nor just coming in.</summary>
     public bool IsEmpty => Volatile.Read(ref _arriving) == 0 && _all.IsEmpty;
 
-    /// <summary>No news of a gathering or a study item went out lately, so a page that has only just connected missed none.</summary>
+    /// <summary>
+    /// No news of a gathering or a study item went out lately, so a page that has only just connected missed none.
+    /// </summary>
     public bool IsCalm => time.Milliseconds() - Volatile.Read(ref _newsAt) >= CalmMilliseconds;
 
-    /// <summary>Everyone who can be told news now. Whoever connects later learns from <see cref="IsCalm"/> that there was some.</summary>
+    /// <summary>
+    /// Everyone who can be told news now. Whoever connects later learns from <see cref="IsCalm"/> that there was some.
+    /// </summary>
     public ICollection<LiveConnection> ForNews()
     {
         Volatile.Write(ref _newsAt, time.Milliseconds());
@@ -81,10 +94,15 @@ public sealed partial class HubConnections(
         try
         {
             // SignalR's handshake may come long after the socket's, and the session may have ended in between.
-            if (await sessions.FindAsync(session, CancellationToken.None) is not null && await actors.Of(member) is { } actor)
+            if (
+                await sessions.FindAsync(session, CancellationToken.None) is not null
+                && await actors.Of(member) is { } actor
+            )
             {
                 var live = new LiveConnection(outlet, session, actor, time);
-                connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent => Farewell(spent, ByeCode.TooManyErrors));
+                connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent =>
+                    Farewell(spent, ByeCode.TooManyErrors)
+                );
                 Add(live);
                 return;
             }
@@ -149,7 +167,10 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Tells everyone to come back, and whoever still comes in; each goes by itself or is cut after so many milliseconds.</summary>
+    /// <summary>
+    /// Tells everyone to come back, and whoever still comes in; each goes by itself or is cut after so many
+    /// milliseconds.
+    /// </summary>
     public void Drain(long within)
     {
         Volatile.Write(ref _drain, within);
@@ -205,7 +226,11 @@ public sealed partial class HubConnections(
         bool last;
         lock (_gate)
         {
-            last = _byMember.TryGetValue(live.Member, out var own) && own.Remove(live) && own.Count == 0 && _byMember.Remove(live.Member);
+            last =
+                _byMember.TryGetValue(live.Member, out var own)
+                && own.Remove(live)
+                && own.Count == 0
+                && _byMember.Remove(live.Member);
         }
 
         Vacate(live);
@@ -237,6 +262,10 @@ public sealed partial class HubConnections(
     [LoggerMessage(EventId = 2301, Level = LogLevel.Warning, Message = "Reading a standing at connect failed: {Fault}")]
     private partial void LogActor(string fault);
 
-    [LoggerMessage(EventId = 2302, Level = LogLevel.Information, Message = "Connection {Connection} is closed because a write was stuck")]
+    [LoggerMessage(
+        EventId = 2302,
+        Level = LogLevel.Information,
+        Message = "Connection {Connection} is closed because a write was stuck"
+    )]
     private partial void LogSlow(string connection);
 }

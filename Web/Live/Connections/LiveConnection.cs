@@ -9,6 +9,7 @@ public sealed class LiveConnection
 {
     /// <summary>Personal events that may wait; what does not fit is replayed at the next Hello.</summary>
     public const int WaitingMost = 32;
+
     /// <summary>Rooms one connection may be in at once.</summary>
     public const int RoomsMost = 8;
 
@@ -16,9 +17,11 @@ public sealed class LiveConnection
     private readonly TimeProvider _time;
     private readonly Action _written;
     private readonly Lock _gate = new();
+
     // Only while something waits: most connections never do.
     private Queue<ReadyMessage>? _waiting;
     private ValueTask _write;
+
     // One more than the moment at which the write under way began, 0 where there is none: one value, so that nobody sees a
     // write without its beginning.
     private long _busySince;
@@ -35,10 +38,12 @@ public sealed class LiveConnection
     public string Id => _outlet.Id;
     public string Member => Actor.Member;
     public string Session { get; }
+
     /// <summary>The person's standing as last read.</summary>
     public Actor Actor { get; set; }
     public ErrorBudget Errors { get; }
     public SeatMap Seats { get; } = new();
+
     /// <summary>When it is cut, in monotonic milliseconds; 0: not at all.</summary>
     public long CutAt => Volatile.Read(ref _cutAt);
     public bool Gone { get; set; }
@@ -48,7 +53,10 @@ public sealed class LiveConnection
     public bool IsOpen => _outlet.IsOpen;
     public bool IsBusy => Volatile.Read(ref _busySince) != 0;
 
-    /// <summary>Enters or leaves a room once the last such move is done. Calls run side by side, and a leave must not overtake its join.</summary>
+    /// <summary>
+    /// Enters or leaves a room once the last such move is done. Calls run side by side, and a leave must not overtake
+    /// its join.
+    /// </summary>
     public async Task<T> Move<T>(Func<Task<T>> move)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -64,9 +72,13 @@ public sealed class LiveConnection
     }
 
     /// <summary>How long the write under way has been stuck; 0 where none is.</summary>
-    public long BusyFor(long now) => Volatile.Read(ref _busySince) is not 0 and var since ? Math.Max(0, now + 1 - since) : 0;
+    public long BusyFor(long now) =>
+        Volatile.Read(ref _busySince) is not 0 and var since ? Math.Max(0, now + 1 - since) : 0;
 
-    /// <summary>Writes unless a write is under way; false: skipped. Allocates nothing of its own. <paramref name="now"/>: monotonic milliseconds, lately.</summary>
+    /// <summary>
+    /// Writes unless a write is under way; false: skipped. Allocates nothing of its own. <paramref name="now"/>:
+    /// monotonic milliseconds, lately.
+    /// </summary>
     public bool TryWrite(ReadyMessage message, long now)
     {
         if (!Begin(now))
@@ -101,7 +113,9 @@ public sealed class LiveConnection
     /// <summary>Sets when it is cut; false where that is set already.</summary>
     public bool TryCutAt(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;
 
-    /// <summary>Ends it. Never throws: it is called for one among many, and where a write ends, with nobody above to catch.</summary>
+    /// <summary>
+    /// Ends it. Never throws: it is called for one among many, and where a write ends, with nobody above to catch.
+    /// </summary>
     public void Abort()
     {
         Gone = true;

@@ -11,7 +11,8 @@ namespace Web.Live;
 /// is an error, more messages than anyone types are a flood), and when the answer to Join has gone out the seat gets
 /// its frames, so that no frame overtakes the answer. A malformed message ends this connection and no other.
 /// </summary>
-public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connection, Action<LiveConnection> spent) : IHubProtocol
+public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connection, Action<LiveConnection> spent)
+    : IHubProtocol
 {
     public string Name => inner.Name;
     public int Version => inner.Version;
@@ -30,7 +31,11 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
         }
     }
 
-    public bool TryParseMessage(ref ReadOnlySequence<byte> input, IInvocationBinder binder, [NotNullWhen(true)] out HubMessage? message)
+    public bool TryParseMessage(
+        ref ReadOnlySequence<byte> input,
+        IInvocationBinder binder,
+        [NotNullWhen(true)] out HubMessage? message
+    )
     {
         if (!inner.TryParseMessage(ref input, binder, out message))
         {

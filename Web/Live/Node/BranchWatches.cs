@@ -9,9 +9,15 @@ namespace Web.Live;
 /// next one or by the renewal; when the grain cannot be reached, the page keeps its last figure.
 /// </summary>
 public sealed partial class BranchWatches(
-    LiveOptions options, ILiveGrains grains, IOrganisationStore organisation, ILogger<BranchWatches> logger) : IBranchObserver
+    LiveOptions options,
+    ILiveGrains grains,
+    IOrganisationStore organisation,
+    ILogger<BranchWatches> logger
+) : IBranchObserver
 {
-    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, LiveConnection>> _watchers = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, LiveConnection>> _watchers = new(
+        StringComparer.Ordinal
+    );
     private IBranchObserver? _listener;
 
     private IBranchObserver Listener => _listener ??= grains.Observe<IBranchObserver>(this);
@@ -19,8 +25,10 @@ public sealed partial class BranchWatches(
     /// <summary>Watches a branch; null where it is not there or not for this member.</summary>
     public async Task<BranchLive?> Watch(LiveConnection connection, Actor actor, string node)
     {
-        if (await organisation.Node(node, CancellationToken.None) is not { } row
-            || (!Rights.Belongs(actor, row.Path) && !Rights.IsOfficerOf(actor, row.Path)))
+        if (
+            await organisation.Node(node, CancellationToken.None) is not { } row
+            || (!Rights.Belongs(actor, row.Path) && !Rights.IsOfficerOf(actor, row.Path))
+        )
         {
             return null;
         }
@@ -77,7 +85,9 @@ public sealed partial class BranchWatches(
         return Task.CompletedTask;
     }
 
-    /// <summary>Renews the leases of branches that are watched and ends those of branches that are not any more.</summary>
+    /// <summary>
+    /// Renews the leases of branches that are watched and ends those of branches that are not any more.
+    /// </summary>
     public async Task Renew()
     {
         foreach (var (node, watchers) in _watchers)

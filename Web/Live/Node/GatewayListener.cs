@@ -6,8 +6,14 @@ namespace Web.Live;
 /// What grains tell this node: points for a member, news of a gathering, sessions that ended. Each is carried to the
 /// member's own connections. What is lost here is replayed at Hello or read again.
 /// </summary>
-public sealed class GatewayListener(HubConnections connections, ActorReader actors, OnlineReports online, LiveBoard board, SessionWatch watch, OpenPages pages)
-    : IGatewayObserver
+public sealed class GatewayListener(
+    HubConnections connections,
+    ActorReader actors,
+    OnlineReports online,
+    LiveBoard board,
+    SessionWatch watch,
+    OpenPages pages
+) : IGatewayObserver
 {
     /// <inheritdoc />
     public async Task Told(string member, MemberPush push)
@@ -53,7 +59,8 @@ public sealed class GatewayListener(HubConnections connections, ActorReader acto
     }
 
     /// <inheritdoc />
-    public Task ToldEach(MemberNotice[] notices) => Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+    public Task ToldEach(MemberNotice[] notices) =>
+        Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
 
     /// <inheritdoc />
     public async Task News(GatheringNews news)
@@ -65,8 +72,10 @@ public sealed class GatewayListener(HubConnections connections, ActorReader acto
         var encoded = new Dictionary<Mine, ReadyMessage>();
         foreach (var connection in connections.ForNews())
         {
-            if (NewsScope.Of(news.Gathering.Charter, news.Gathering.Terms, connection.Actor, invited) is not { } mine
-                || (only is not null && !only.Contains(connection.Member) && !mine.Officer))
+            if (
+                NewsScope.Of(news.Gathering.Charter, news.Gathering.Terms, connection.Actor, invited) is not { } mine
+                || (only is not null && !only.Contains(connection.Member) && !mine.Officer)
+            )
             {
                 continue;
             }

@@ -10,9 +10,27 @@ namespace Web.Live;
 /// On stop everyone is told to come back at a random moment and gets a short while to go by itself.
 /// </summary>
 public sealed partial class GatewayNode(
-    LiveOptions options, ILiveGrains grains, GatewayListener listener, HubConnections connections, LiveSockets sockets, RelayDirectory relays, Visits visits,
-    OnlineReports online, BranchWatches branches, SessionWatch sessions, WebNodeFigures figures, ActorReader actors, StudyWatch study, ReflectionWatches reflections, ReadingReports readers, IHostApplicationLifetime lifetime,
-    Pace pace, LiveMeter meter, TimeProvider time, ILogger<GatewayNode> logger) : BackgroundService
+    LiveOptions options,
+    ILiveGrains grains,
+    GatewayListener listener,
+    HubConnections connections,
+    LiveSockets sockets,
+    RelayDirectory relays,
+    Visits visits,
+    OnlineReports online,
+    BranchWatches branches,
+    SessionWatch sessions,
+    WebNodeFigures figures,
+    ActorReader actors,
+    StudyWatch study,
+    ReflectionWatches reflections,
+    ReadingReports readers,
+    IHostApplicationLifetime lifetime,
+    Pace pace,
+    LiveMeter meter,
+    TimeProvider time,
+    ILogger<GatewayNode> logger
+) : BackgroundService
 {
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
     public const int TurnsASecond = 4;
@@ -36,7 +54,12 @@ public sealed partial class GatewayNode(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Turn, time);
-        var (slow, checking, reading, below) = (Task.CompletedTask, Task.CompletedTask, Task.CompletedTask, Task.CompletedTask);
+        var (slow, checking, reading, below) = (
+            Task.CompletedTask,
+            Task.CompletedTask,
+            Task.CompletedTask,
+            Task.CompletedTask
+        );
         for (var turn = 0L; ; turn++)
         {
             pace.Adjust(Environment.CpuUsage.TotalTime);
@@ -121,7 +144,8 @@ public sealed partial class GatewayNode(
 
     private void Drain()
     {
-        var within = (long)Math.Max(1, (options.DrainWait < DrainMost ? options.DrainWait : DrainMost).TotalMilliseconds);
+        var within = (long)
+            Math.Max(1, (options.DrainWait < DrainMost ? options.DrainWait : DrainMost).TotalMilliseconds);
         var until = time.Milliseconds() + within;
         connections.Drain(within);
         while (!connections.IsEmpty && time.Milliseconds() < until)

@@ -30,7 +30,10 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         var mine = new List<LiveBrief>();
         foreach (var summary in live)
         {
-            if (NewsScope.Of(summary.Charter, summary.Terms, actor, await Invited(summary.Charter, [actor.Member])) is { } standing)
+            if (
+                NewsScope.Of(summary.Charter, summary.Terms, actor, await Invited(summary.Charter, [actor.Member])) is
+                { } standing
+            )
             {
                 mine.Add(new LiveBrief(new GatheringBrief(summary.Charter, summary.Terms, Counts(summary)), standing));
             }
@@ -39,7 +42,9 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         return mine;
     }
 
-    /// <summary>Who is invited, for the kinds where only the database knows. Null for other kinds, and while it is away.</summary>
+    /// <summary>
+    /// Who is invited, for the kinds where only the database knows. Null for other kinds, and while it is away.
+    /// </summary>
     public async ValueTask<Dictionary<string, bool>?> Invited(GatheringCharter charter, IEnumerable<string> members)
     {
         try
@@ -61,8 +66,7 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         }
     }
 
-    private Counts Counts(GatheringSummary summary) =>
-        relays.Find(summary.Charter.Id)?.Room.Counts ?? summary.Counts();
+    private Counts Counts(GatheringSummary summary) => relays.Find(summary.Charter.Id)?.Room.Counts ?? summary.Counts();
 
     private async Task<IReadOnlyList<GatheringSummary>> Read()
     {

@@ -14,22 +14,35 @@ public interface ILiveGrains
     IGatewayDirectoryGrain Directory { get; }
     IOperationsGrain Operations { get; }
 
-    /// <summary>A reference that grains may call. Observers are held weakly: the caller keeps <paramref name="observer"/> alive.</summary>
-    T Observe<T>(IGrainObserver observer) where T : IGrainObserver;
+    /// <summary>
+    /// A reference that grains may call. Observers are held weakly: the caller keeps <paramref name="observer"/> alive.
+    /// </summary>
+    T Observe<T>(IGrainObserver observer)
+        where T : IGrainObserver;
 
     /// <summary>Ends what <see cref="Observe"/> began.</summary>
-    void StopObserving<T>(IGrainObserver reference) where T : IGrainObserver;
+    void StopObserving<T>(IGrainObserver reference)
+        where T : IGrainObserver;
 }
 
 /// <summary>The grains as the runtime knows them.</summary>
 public sealed class LiveGrains(IGrainFactory factory) : ILiveGrains
 {
-    public IRoomGrain Room(string id) => Chat.Is(id) ? factory.Known<IChatGrain>(id) : factory.Known<IGatheringGrain>(id);
+    public IRoomGrain Room(string id) =>
+        Chat.Is(id) ? factory.Known<IChatGrain>(id) : factory.Known<IGatheringGrain>(id);
+
     public IReflectionsGrain Reflections(string item) => factory.Known<IReflectionsGrain>(item);
+
     public IMemberGrain Member(string id) => factory.Known<IMemberGrain>(id);
+
     public IBranchGrain Branch(string node) => factory.Known<IBranchGrain>(node);
+
     public IGatewayDirectoryGrain Directory => factory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key);
     public IOperationsGrain Operations => factory.Known<IOperationsGrain>(IOperationsGrain.Key);
-    public T Observe<T>(IGrainObserver observer) where T : IGrainObserver => factory.CreateObjectReference<T>(observer);
-    public void StopObserving<T>(IGrainObserver reference) where T : IGrainObserver => factory.DeleteObjectReference<T>(reference);
+
+    public T Observe<T>(IGrainObserver observer)
+        where T : IGrainObserver => factory.CreateObjectReference<T>(observer);
+
+    public void StopObserving<T>(IGrainObserver reference)
+        where T : IGrainObserver => factory.DeleteObjectReference<T>(reference);
 }

@@ -58,7 +58,12 @@ public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grain
     }
 
     private static HashSet<string> PlacesOf(Actor actor) =>
-        [.. actor.Memberships.Select(static m => m.Path).Prepend(actor.Path).SelectMany(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries))];
+        [
+            .. actor
+                .Memberships.Select(static m => m.Path)
+                .Prepend(actor.Path)
+                .SelectMany(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)),
+        ];
 
     private void Changed(string node, string member, bool online)
     {
@@ -115,7 +120,11 @@ public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grain
         }
     }
 
-    [LoggerMessage(EventId = 2501, Level = LogLevel.Warning, Message = "Reporting who is online in {Node} failed: {Fault}")]
+    [LoggerMessage(
+        EventId = 2501,
+        Level = LogLevel.Warning,
+        Message = "Reporting who is online in {Node} failed: {Fault}"
+    )]
     private partial void LogReport(string node, string fault);
 
     private sealed class Branch

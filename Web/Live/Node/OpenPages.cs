@@ -26,8 +26,7 @@ public sealed class OpenPages(HubConnections connections) : IFeature
         {
             Push(notice);
             await Task.Delay(Pause);
-        }
-        while (IsAgain(notice));
+        } while (IsAgain(notice));
     }
 
     private void Push(Notice notice)

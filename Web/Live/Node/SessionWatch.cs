@@ -9,7 +9,13 @@ namespace Web.Live;
 /// with the database. When the database is away nobody is sent off; the next comparison makes up for it.
 /// </summary>
 public sealed partial class SessionWatch(
-    HubConnections connections, AccountService accounts, SessionCache sessions, LiveOptions options, TimeProvider time, ILogger<SessionWatch> logger)
+    HubConnections connections,
+    AccountService accounts,
+    SessionCache sessions,
+    LiveOptions options,
+    TimeProvider time,
+    ILogger<SessionWatch> logger
+)
 {
     private long _checkedAt;
 
@@ -63,6 +69,10 @@ public sealed partial class SessionWatch(
         }
     }
 
-    [LoggerMessage(EventId = 2701, Level = LogLevel.Warning, Message = "Comparing sessions with the database failed: {Fault}")]
+    [LoggerMessage(
+        EventId = 2701,
+        Level = LogLevel.Warning,
+        Message = "Comparing sessions with the database failed: {Fault}"
+    )]
     private partial void LogCheck(string fault);
 }

@@ -3,10 +3,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Web.Live;
 
-/// <summary>Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.</summary>
-public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger) : IDisposable
+/// <summary>
+/// Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.
+/// </summary>
+public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger)
+    : IDisposable
 {
-    /// <summary>The others wait here. In the silo, thousands of them would take the database from those who enter a room.</summary>
+    /// <summary>
+    /// The others wait here. In the silo, thousands of them would take the database from those who enter a room.
+    /// </summary>
     public const int AtOnce = 16;
 
     private readonly SemaphoreSlim _places = new(AtOnce);

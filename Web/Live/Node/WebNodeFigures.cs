@@ -7,7 +7,13 @@ namespace Web.Live;
 /// Tells the operators' page once a second how this node does. What cannot be told is told a second later: a page with
 /// a gap is all that comes of it.
 /// </summary>
-public sealed class WebNodeFigures(LiveOptions options, MetricBoard board, RelayDirectory relays, ILiveGrains grains, TimeProvider time)
+public sealed class WebNodeFigures(
+    LiveOptions options,
+    MetricBoard board,
+    RelayDirectory relays,
+    ILiveGrains grains,
+    TimeProvider time
+)
 {
     /// <summary>Rooms told of: the busiest of this node.</summary>
     public const int RoomsMost = 50;
@@ -24,18 +30,36 @@ public sealed class WebNodeFigures(LiveOptions options, MetricBoard board, Relay
         _readAt = time.GetTimestamp();
         double Rate(string name, double unit = 1) => Math.Round(Since(name) / unit / seconds, 1);
         var sample = new NodeSample(
-            options.Node, time.Now(),
-            (int)board.Total(LiveMeter.Connections), (int)board.Total(LiveMeter.Relays),
-            Rate(LiveMeter.Posts), Rate(LiveMeter.Refusals), Rate(LiveMeter.Frames), Rate(LiveMeter.FrameBytes, 1024),
-            Slowest(LiveMeter.PostDuration), Slowest(JournalMetrics.DurationName), Slowest(LiveMeter.Lag),
+            options.Node,
+            time.Now(),
+            (int)board.Total(LiveMeter.Connections),
+            (int)board.Total(LiveMeter.Relays),
+            Rate(LiveMeter.Posts),
+            Rate(LiveMeter.Refusals),
+            Rate(LiveMeter.Frames),
+            Rate(LiveMeter.FrameBytes, 1024),
+            Slowest(LiveMeter.PostDuration),
+            Slowest(JournalMetrics.DurationName),
+            Slowest(LiveMeter.Lag),
             (int)board.Total(JournalMetrics.QueueName),
-            Rate(LiveMeter.BehindName), Rate(LiveMeter.Resyncs), Rate(LiveMeter.SlowCloses), Rate(LiveMeter.SignIns),
+            Rate(LiveMeter.BehindName),
+            Rate(LiveMeter.Resyncs),
+            Rate(LiveMeter.SlowCloses),
+            Rate(LiveMeter.SignIns),
             Math.Round(Processor() / seconds, 3),
-            (int)(Environment.WorkingSet / Mega), (int)(GC.GetGCMemoryInfo().HeapSizeBytes / Mega));
+            (int)(Environment.WorkingSet / Mega),
+            (int)(GC.GetGCMemoryInfo().HeapSizeBytes / Mega)
+        );
         // How much is said in a chat is for nobody to know.
-        var rooms = relays.All
-            .Where(static relay => !Chat.Is(relay.Room.Gathering))
-            .Select(relay => new RoomFigures(relay.Room.Gathering, options.Node, relay.Fan.Members, relay.Room.Head, Math.Round(relay.Fan.Rate, 1)))
+        var rooms = relays
+            .All.Where(static relay => !Chat.Is(relay.Room.Gathering))
+            .Select(relay => new RoomFigures(
+                relay.Room.Gathering,
+                options.Node,
+                relay.Fan.Members,
+                relay.Room.Head,
+                Math.Round(relay.Fan.Rate, 1)
+            ))
             .OrderByDescending(static room => room.Connections)
             .Take(RoomsMost);
         return grains.Operations.Report(new NodeReport(sample, [.. rooms]));
@@ -49,7 +73,9 @@ public sealed class WebNodeFigures(LiveOptions options, MetricBoard board, Relay
         return Math.Max(0, total - before);
     }
 
-    /// <summary>Upper end of the bucket of the 99th percentile since the last report; 0 where nothing was recorded.</summary>
+    /// <summary>
+    /// Upper end of the bucket of the 99th percentile since the last report; 0 where nothing was recorded.
+    /// </summary>
     private double Slowest(string name)
     {
         var (bounds, buckets) = board.Buckets(name);

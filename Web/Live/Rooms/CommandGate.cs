@@ -10,7 +10,12 @@ namespace Web.Live;
 /// and a lone command no wait. A batch that fails is sent again, because every command is idempotent; then its callers
 /// are told that the hub is busy. When too many wait, the next is refused at once and memory stays flat.
 /// </summary>
-public sealed partial class CommandGate(string gathering, string node, Func<string, RoomCommand[], Task<RoomAnswer[]>> submit, ILogger logger)
+public sealed partial class CommandGate(
+    string gathering,
+    string node,
+    Func<string, RoomCommand[], Task<RoomAnswer[]>> submit,
+    ILogger logger
+)
 {
     /// <summary>Commands that may wait for the batch in flight.</summary>
     public const int WaitingMost = 16_384;
@@ -87,7 +92,8 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
             Interlocked.Exchange(ref _answered, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
-                batch[i].SetResult(answers is not null && i < answers.Length ? answers[i] : new RoomAnswer(Rulebook.Busy));
+                batch[i]
+                    .SetResult(answers is not null && i < answers.Length ? answers[i] : new RoomAnswer(Rulebook.Busy));
             }
         }
 
@@ -97,14 +103,19 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
 
     private async Task<RoomAnswer[]?> Send(Waiter[] batch)
     {
-        using var activity = batch[0].Trace is { } first ? LiveMeter.Source.StartActivity("batch", ActivityKind.Internal, first, links: Links(batch)) : null;
+        using var activity = batch[0].Trace is { } first
+            ? LiveMeter.Source.StartActivity("batch", ActivityKind.Internal, first, links: Links(batch))
+            : null;
         var commands = Array.ConvertAll(batch, static w => w.Command);
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             try
             {
                 var answers = await submit(node, commands).WaitAsync(AttemptMost);
-                if (answers.Length == 0 || Array.Exists(answers, static a => a.Refusal?.Rule != Rulebook.Overtaken.Rule))
+                if (
+                    answers.Length == 0
+                    || Array.Exists(answers, static a => a.Refusal?.Rule != Rulebook.Overtaken.Rule)
+                )
                 {
                     return answers;
                 }
@@ -146,10 +157,15 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
         }
     }
 
-    [LoggerMessage(EventId = 2101, Level = LogLevel.Warning, Message = "Batch of {Count} to {Gathering} failed at attempt {Attempt}: {Fault}")]
+    [LoggerMessage(
+        EventId = 2101,
+        Level = LogLevel.Warning,
+        Message = "Batch of {Count} to {Gathering} failed at attempt {Attempt}: {Fault}"
+    )]
     private partial void LogFailed(string gathering, int count, int attempt, string fault);
 
-    private sealed class Waiter(RoomCommand command) : TaskCompletionSource<RoomAnswer>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Waiter(RoomCommand command)
+        : TaskCompletionSource<RoomAnswer>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public RoomCommand Command { get; } = command;
         public ActivityContext? Trace { get; } = Activity.Current?.Context;

@@ -10,6 +10,7 @@ namespace Web.Live;
 public sealed class DisplayCap(LiveOptions options)
 {
     private const long WindowMilliseconds = 1_000;
+
     // When the last ones were shown: within any second there are no more than the cap.
     private readonly Queue<long> _shown = new();
 

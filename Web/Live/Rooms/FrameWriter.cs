@@ -5,13 +5,22 @@ using Grains.Gatherings;
 namespace Web.Live;
 
 /// <summary>A frame, the position it leads to, and its size.</summary>
-/// <param name="Own">Who gets a frame of their own, because this one lacks what they wrote or what is theirs alone to know.</param>
+/// <param name="Own">
+/// Who gets a frame of their own, because this one lacks what they wrote or what is theirs alone to know.
+/// </param>
 /// <param name="Officers">Officers get one too.</param>
 /// <param name="Repeats">The earliest entry whose words come again: who came after that gets one too.</param>
 public readonly record struct EncodedFrame(
-    ReadyMessage Message, long Last, int Bytes, HashSet<string>? Own = null, bool Officers = false, long Repeats = long.MaxValue)
+    ReadyMessage Message,
+    long Last,
+    int Bytes,
+    HashSet<string>? Own = null,
+    bool Officers = false,
+    long Repeats = long.MaxValue
+)
 {
-    public bool IsFor(Reader reader) => !(Officers && reader.Officer) && Own?.Contains(reader.Member) != true && reader.From < Repeats;
+    public bool IsFor(Reader reader) =>
+        !(Officers && reader.Officer) && Own?.Contains(reader.Member) != true && reader.From < Repeats;
 }
 
 /// <summary>
@@ -26,7 +35,15 @@ public sealed class FrameWriter(string gathering)
     /// The entries after <paramref name="after"/> up to <paramref name="last"/>; a beat where they are equal. With a
     /// <paramref name="reader"/> what that one wrote is not left out, and what that one may know is told.
     /// </summary>
-    public EncodedFrame Encode(RelayRing ring, string epoch, long after, long last, Counts? counts, DateTimeOffset at, Reader? reader = null)
+    public EncodedFrame Encode(
+        RelayRing ring,
+        string epoch,
+        long after,
+        long last,
+        Counts? counts,
+        DateTimeOffset at,
+        Reader? reader = null
+    )
     {
         HashSet<string>? own = null;
         var (leftOut, officers, repeats) = (false, false, long.MaxValue);
@@ -71,7 +88,10 @@ public sealed class FrameWriter(string gathering)
                     repeats = Math.Min(repeats, earlier);
                 }
 
-                writer.WriteRawValue(reader is { } one ? ring.Json(seq, one) : ring.Json(seq), skipInputValidation: true);
+                writer.WriteRawValue(
+                    reader is { } one ? ring.Json(seq, one) : ring.Json(seq),
+                    skipInputValidation: true
+                );
             }
 
             writer.WriteEndArray();

@@ -2,19 +2,30 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>Reads of the log: what was lost on the way, and what those who come back missed. Each is made once for all who wait.</summary>
+/// <summary>
+/// Reads of the log: what was lost on the way, and what those who come back missed. Each is made once for all who wait.
+/// </summary>
 public sealed partial class GatheringRelay
 {
     private readonly Lock _reads = new();
     private Task? _reaching;
 
-    /// <summary>Seats a connection that has entered and says what it gets first; null where the relay has ended meanwhile.</summary>
-    public async Task<Joined?> Join(LiveConnection connection, EntranceView you, string? epoch, long? lastSeq, bool watching = false)
+    /// <summary>
+    /// Seats a connection that has entered and says what it gets first; null where the relay has ended meanwhile.
+    /// </summary>
+    public async Task<Joined?> Join(
+        LiveConnection connection,
+        EntranceView you,
+        string? epoch,
+        long? lastSeq,
+        bool watching = false
+    )
     {
         var seat = new RelaySeat(connection, _gathering, you.Officer, watching, you.From);
-        var joined = lastSeq is { } last && await Knows(epoch, last) && await Reach(last)
-            ? Resume(seat, you, last) ?? Fresh(seat, you)
-            : Fresh(seat, you);
+        var joined =
+            lastSeq is { } last && await Knows(epoch, last) && await Reach(last)
+                ? Resume(seat, you, last) ?? Fresh(seat, you)
+                : Fresh(seat, you);
         if (connection.Seats.Put(seat) is { } old)
         {
             Leave(old);
@@ -36,7 +47,12 @@ public sealed partial class GatheringRelay
         // Nothing follows a position at or beyond the head.
         var at = Math.Min(after, Room.Head);
         return Room.Replay(at, count, whole: false, seat.Reader) is { } page
-            ? new Replayed { Entries = page.Entries, Head = page.Head, Epoch = Room.Epoch }
+            ? new Replayed
+            {
+                Entries = page.Entries,
+                Head = page.Head,
+                Epoch = Room.Epoch,
+            }
             : null;
     }
 
@@ -62,14 +78,29 @@ public sealed partial class GatheringRelay
         }
 
         (seat.Cursor, seat.Generation) = (page.Last, page.Generation);
-        return new Joined { Seat = seat, You = you, Recovered = true, Epoch = Room.Epoch, Head = page.Last, Entries = page.Entries };
+        return new Joined
+        {
+            Seat = seat,
+            You = you,
+            Recovered = true,
+            Epoch = Room.Epoch,
+            Head = page.Last,
+            Entries = page.Entries,
+        };
     }
 
     private Joined Fresh(RelaySeat seat, EntranceView you)
     {
         var (snapshot, generation) = Room.Snapshot(seat.Reader.From);
         (seat.Cursor, seat.Generation) = (snapshot.State.Head, generation);
-        return new Joined { Seat = seat, You = you, Epoch = Room.Epoch, Head = snapshot.State.Head, Snapshot = snapshot };
+        return new Joined
+        {
+            Seat = seat,
+            You = you,
+            Epoch = Room.Epoch,
+            Head = snapshot.State.Head,
+            Snapshot = snapshot,
+        };
     }
 
     // Who comes from another node may hold an entry whose frame is still on its way here: read before it is taken for false.

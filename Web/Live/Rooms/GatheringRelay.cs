@@ -13,8 +13,10 @@ namespace Web.Live;
 public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 {
     public static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(10);
+
     /// <summary>Without a word from the grain for so long, the lease is taken to be lost.</summary>
     public const long SilenceMilliseconds = 3_000;
+
     /// <summary>Least time between two subscriptions.</summary>
     public const long RenewLeastMilliseconds = 500;
     public const int PageEntries = 300;
@@ -40,11 +42,17 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
         Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
         _listener = services.Grains.Observe<IRelayObserver>(this);
-        _timer = services.Time.CreateTimer(static relay => ((GatheringRelay)relay!).Wake(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _timer = services.Time.CreateTimer(
+            static relay => ((GatheringRelay)relay!).Wake(),
+            this,
+            Timeout.InfiniteTimeSpan,
+            Timeout.InfiniteTimeSpan
+        );
     }
 
     public RelayRoom Room { get; }
     public RelayFan Fan { get; }
+
     /// <summary>Since when nobody sits here, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }
     public bool IsEmpty => Fan.Members == 0;
@@ -115,7 +123,9 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
     }
 
-    /// <summary>One turn: keeps the lease and lets the fan do what is due. Answers when to come again, in milliseconds.</summary>
+    /// <summary>
+    /// One turn: keeps the lease and lets the fan do what is due. Answers when to come again, in milliseconds.
+    /// </summary>
     public long Turn()
     {
         // Its grain is silent too. Whoever comes wakes the loop, which then finds the silence and subscribes again.
@@ -189,7 +199,13 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     {
         Volatile.Write(ref _renewedAt, _services.Time.Milliseconds());
         var before = Room.Incarnation;
-        if (await _services.Grains.Room(_gathering).Subscribe(_services.Node, _listener).WaitAsync(CommandGate.AttemptMost) is not { } snapshot)
+        if (
+            await _services
+                .Grains.Room(_gathering)
+                .Subscribe(_services.Node, _listener)
+                .WaitAsync(CommandGate.AttemptMost)
+            is not { } snapshot
+        )
         {
             if (before != 0)
             {
@@ -270,7 +286,11 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
     }
 
-    [LoggerMessage(EventId = 2001, Level = LogLevel.Warning, Message = "Renewing the lease on {Gathering} failed: {Fault}")]
+    [LoggerMessage(
+        EventId = 2001,
+        Level = LogLevel.Warning,
+        Message = "Renewing the lease on {Gathering} failed: {Fault}"
+    )]
     private partial void LogRenew(string gathering, string fault);
 
     [LoggerMessage(EventId = 2002, Level = LogLevel.Warning, Message = "Leaving {Gathering} was not heard: {Fault}")]
@@ -279,10 +299,22 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     [LoggerMessage(EventId = 2003, Level = LogLevel.Error, Message = "A round over {Gathering} failed: {Fault}")]
     private partial void LogRound(string gathering, string fault);
 
-    [LoggerMessage(EventId = 2004, Level = LogLevel.Warning, Message = "Reading {Gathering} after {After} failed: {Fault}")]
+    [LoggerMessage(
+        EventId = 2004,
+        Level = LogLevel.Warning,
+        Message = "Reading {Gathering} after {After} failed: {Fault}"
+    )]
     private partial void LogRead(string gathering, long after, string fault);
 }
 
 /// <summary>What every relay of a node shares.</summary>
 public sealed record RelayServices(
-    string Node, ILiveGrains Grains, IGatheringStore Store, TimeProvider Time, LiveMeter Meter, Pace Pace, LiveOptions Options, ILogger<GatheringRelay> Logger);
+    string Node,
+    ILiveGrains Grains,
+    IGatheringStore Store,
+    TimeProvider Time,
+    LiveMeter Meter,
+    Pace Pace,
+    LiveOptions Options,
+    ILogger<GatheringRelay> Logger
+);

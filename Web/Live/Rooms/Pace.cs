@@ -12,14 +12,26 @@ namespace Web.Live;
 public sealed class Pace(TimeProvider time, int cores = 1)
 {
     public const long SmallMilliseconds = 50;
-    private const int SmallRoom = 200, MiddleRoom = 2_000;
-    private const long MiddleLeastMilliseconds = 100, MiddleMostMilliseconds = 220, LargeMilliseconds = 250, HugeMilliseconds = 500;
+    private const int SmallRoom = 200,
+        MiddleRoom = 2_000;
+    private const long MiddleLeastMilliseconds = 100,
+        MiddleMostMilliseconds = 220,
+        LargeMilliseconds = 250,
+        HugeMilliseconds = 500;
+
     /// <summary>Processor time of one send to a socket, nearly all of it the kernel's.</summary>
     private const double SendSeconds = 10e-6;
-    /// <summary>Shares of a core. Sending at once may take the first; where it would take the second, frames are as few as they get.</summary>
-    private const double SendingEasy = 0.25, SendingFull = 0.75;
+
+    /// <summary>
+    /// Shares of a core. Sending at once may take the first; where it would take the second, frames are as few as they
+    /// get.
+    /// </summary>
+    private const double SendingEasy = 0.25,
+        SendingFull = 0.75;
+
     /// <summary>The same for sending and all other work together.</summary>
-    private const double NodeEasy = 0.6, NodeFull = 0.9;
+    private const double NodeEasy = 0.6,
+        NodeFull = 0.9;
 
     private readonly Lock _gate = new();
     private readonly Trend _wanted = new(time.Milliseconds());
@@ -27,7 +39,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private TimeSpan? _processor;
     private double _fill;
 
-    /// <summary>Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.</summary>
+    /// <summary>
+    /// Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.
+    /// </summary>
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
@@ -35,13 +49,25 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         return (long)Math.Round(fill * Longest(members));
     }
 
-    /// <summary>The interval on a full node. People notice a quarter of a second; only very large rooms wait longer.</summary>
-    public static long Longest(int members) => members switch
-    {
-        <= SmallRoom => SmallMilliseconds,
-        <= MiddleRoom => MiddleLeastMilliseconds + ((MiddleMostMilliseconds - MiddleLeastMilliseconds) * (members - SmallRoom) / (MiddleRoom - SmallRoom)),
-        _ => Math.Clamp((long)Math.Round(members * SendSeconds / SendingEasy * 1_000), LargeMilliseconds, HugeMilliseconds),
-    };
+    /// <summary>
+    /// The interval on a full node. People notice a quarter of a second; only very large rooms wait longer.
+    /// </summary>
+    public static long Longest(int members) =>
+        members switch
+        {
+            <= SmallRoom => SmallMilliseconds,
+            <= MiddleRoom => MiddleLeastMilliseconds
+                + (
+                    (MiddleMostMilliseconds - MiddleLeastMilliseconds)
+                    * (members - SmallRoom)
+                    / (MiddleRoom - SmallRoom)
+                ),
+            _ => Math.Clamp(
+                (long)Math.Round(members * SendSeconds / SendingEasy * 1_000),
+                LargeMilliseconds,
+                HugeMilliseconds
+            ),
+        };
 
     /// <summary>A round brought so many entries to so many connections, and took so many sends for it.</summary>
     public void Told(long entries, int members, int sends)
@@ -62,9 +88,13 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             _processor = processor;
             var now = time.Milliseconds();
             var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
-            Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), Between(wanted + other, NodeEasy, NodeFull)));
+            Volatile.Write(
+                ref _fill,
+                Math.Max(Between(wanted, SendingEasy, SendingFull), Between(wanted + other, NodeEasy, NodeFull))
+            );
         }
     }
 
-    private static double Between(double share, double easy, double full) => Math.Clamp((share - easy) / (full - easy), 0, 1);
+    private static double Between(double share, double easy, double full) =>
+        Math.Clamp((share - easy) / (full - easy), 0, 1);
 }

@@ -17,8 +17,19 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> 
     private readonly ConcurrentDictionary<string, CommandGate> _gates = new(StringComparer.Ordinal);
 
     public CommandGate Gate(string gathering) =>
-        _gates.GetOrAdd(gathering, static (id, s) => new CommandGate(
-            id, s.services.Node, ThreadDoors.IsThread(id) ? s.services.Grains.Reflections(id).Submit : s.services.Grains.Room(id).Submit, s.gateLogger), (services, gateLogger));
+        _gates.GetOrAdd(
+            gathering,
+            static (id, s) =>
+                new CommandGate(
+                    id,
+                    s.services.Node,
+                    ThreadDoors.IsThread(id)
+                        ? s.services.Grains.Reflections(id).Submit
+                        : s.services.Grains.Room(id).Submit,
+                    s.gateLogger
+                ),
+            (services, gateLogger)
+        );
 
     /// <summary>The relay; null where no such gathering is live. Throws where the grain cannot be reached.</summary>
     public async Task<GatheringRelay?> Open(string gathering)
@@ -46,7 +57,10 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> 
 
     /// <summary>The relay if it runs here already.</summary>
     public GatheringRelay? Find(string gathering) =>
-        _relays.TryGetValue(gathering, out var lazy) && lazy is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } started } ? started.Result : null;
+        _relays.TryGetValue(gathering, out var lazy)
+        && lazy is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } started }
+            ? started.Result
+            : null;
 
     /// <summary>Ends relays and gates that nobody needs any more.</summary>
     public async Task Sweep()
@@ -54,8 +68,11 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> 
         var now = services.Time.Milliseconds();
         foreach (var (gathering, lazy) in _relays)
         {
-            if (Find(gathering) is { IsEmpty: true } relay && now - relay.EmptySince >= EmptyMilliseconds
-                && _relays.TryRemove(KeyValuePair.Create(gathering, lazy)))
+            if (
+                Find(gathering) is { IsEmpty: true } relay
+                && now - relay.EmptySince >= EmptyMilliseconds
+                && _relays.TryRemove(KeyValuePair.Create(gathering, lazy))
+            )
             {
                 await relay.DisposeAsync();
                 if (_gates.TryGetValue(gathering, out var gate) && gate.IsIdle)

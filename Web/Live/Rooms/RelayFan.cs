@@ -12,10 +12,15 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 {
     /// <summary>After something was told, the head is told once more within this time.</summary>
     public const long BeatMilliseconds = 1_000;
-    /// <summary>In a silent room the head is told this often: it keeps the connection alive, and a phone asleep.</summary>
+
+    /// <summary>
+    /// In a silent room the head is told this often: it keeps the connection alive, and a phone asleep.
+    /// </summary>
     public const long SilentMilliseconds = 10_000;
+
     /// <summary>Counts and roster changes are told at most this often.</summary>
     public const long CountsMilliseconds = 1_000;
+
     /// <summary>Who is further behind than this gets counters before it gets text again.</summary>
     public const long BehindMilliseconds = 2_000;
 
@@ -111,7 +116,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         SendRoster();
-        var next = room.Head != _toldHead ? _nextAt : _late ? _lateAt : _beatAt + BeatEvery;
+        var next =
+            room.Head != _toldHead ? _nextAt
+            : _late ? _lateAt
+            : _beatAt + BeatEvery;
         if (_toldCounts != room.CountsVersion)
         {
             next = Math.Min(next, _countsAt + CountsMilliseconds);
@@ -238,7 +246,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         return sent == 0 && (_beatDue || seat.NeedsCounts) && Write(seat, entries: 1, merged: false) ? 1 : sent;
     }
 
-    /// <summary>Writes what follows the seat's position, or with no entries a beat; false where the connection turned out busy.</summary>
+    /// <summary>
+    /// Writes what follows the seat's position, or with no entries a beat; false where the connection turned out busy.
+    /// </summary>
     private bool Write(RelaySeat seat, int entries, bool merged)
     {
         var counts = _countsDue || merged || seat.NeedsCounts;
@@ -250,7 +260,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         if (!_frames.TryGetValue(key, out var frame))
         {
-            var most = entries == 0 ? 0 : merged ? RelayRoom.CatchUpEntries : RelayRoom.FrameEntries;
+            var most =
+                entries == 0 ? 0
+                : merged ? RelayRoom.CatchUpEntries
+                : RelayRoom.FrameEntries;
             var encoded = room.Frame(seat.Cursor, most, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
             if (encoded is null)
             {
@@ -262,7 +275,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             meter.Encoded();
         }
 
-        if ((seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader)) && room.Frame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } own)
+        if (
+            (seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader))
+            && room.Frame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } own
+        )
         {
             frame = own;
             meter.Encoded();

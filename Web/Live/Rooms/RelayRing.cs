@@ -36,7 +36,10 @@ public sealed class RelayRing
         (_start, _count, _bytes, Head) = (0, 0, 0, head);
     }
 
-    /// <summary>Takes the next entry; true where earlier ones are told otherwise from now on. <paramref name="leftOut"/>: it is not shown live.</summary>
+    /// <summary>
+    /// Takes the next entry; true where earlier ones are told otherwise from now on. <paramref name="leftOut"/>: it is
+    /// not shown live.
+    /// </summary>
     public bool Add(Entry entry, long now, bool leftOut = false)
     {
         MakeRoom();
@@ -52,7 +55,9 @@ public sealed class RelayRing
         return otherwise.Count > 0;
     }
 
-    /// <summary>Puts entries that were read from the database before the oldest; they must end right before it.</summary>
+    /// <summary>
+    /// Puts entries that were read from the database before the oldest; they must end right before it.
+    /// </summary>
     public void AddBefore(IReadOnlyList<Entry> entries, long now)
     {
         // Whatever hides or changes one of these came after it, so it is in the page itself or was seen already.
@@ -76,8 +81,12 @@ public sealed class RelayRing
     public byte[] Json(long seq, Reader reader)
     {
         ref var slot = ref At((int)(seq - First));
-        return slot.Entry.IsDiscreet || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
-            ? EntryJson.Encode(_retractions.Told(slot.Entry).For(reader.Member, reader.Officer, reader.From), hidden: false)
+        return
+            slot.Entry.IsDiscreet || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
+            ? EntryJson.Encode(
+                _retractions.Told(slot.Entry).For(reader.Member, reader.Officer, reader.From),
+                hidden: false
+            )
             : slot.Json;
     }
 
@@ -100,7 +109,9 @@ public sealed class RelayRing
 
     public long AddedAt(long seq) => At((int)(seq - First)).AddedAt;
 
-    /// <summary>Drops what is beyond the limits; <paramref name="oldest"/> is the time before which entries go.</summary>
+    /// <summary>
+    /// Drops what is beyond the limits; <paramref name="oldest"/> is the time before which entries go.
+    /// </summary>
     public void Trim(long oldest)
     {
         while (_count > 0 && (_count > EntriesMost || _bytes > BytesMost || _slots[_start].AddedAt < oldest))
@@ -112,7 +123,10 @@ public sealed class RelayRing
         }
     }
 
-    /// <summary>The last seq of a run that starts after <paramref name="after"/> and keeps within both limits; at least one entry where there is one.</summary>
+    /// <summary>
+    /// The last seq of a run that starts after <paramref name="after"/> and keeps within both limits; at least one
+    /// entry where there is one.
+    /// </summary>
     public long Run(long after, int entries, int bytes)
     {
         var last = after;

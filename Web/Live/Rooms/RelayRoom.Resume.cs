@@ -3,13 +3,17 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>How a connection comes in: from its position where that can be honoured whole, else from a snapshot.</summary>
+/// <summary>
+/// How a connection comes in: from its position where that can be honoured whole, else from a snapshot.
+/// </summary>
 public sealed partial class RelayRoom
 {
     /// <summary>Entries that one answer replays; who is further behind gets a snapshot.</summary>
     public const int ResumeMost = 500;
+
     /// <summary>How far back the ring is made to reach by reading.</summary>
     public const int ReachMost = RelayRing.EntriesMost - ResumeMost;
+
     /// <summary>One snapshot serves everyone who comes within this time.</summary>
     public const long SnapshotMilliseconds = 100;
 
@@ -17,7 +21,9 @@ public sealed partial class RelayRoom
     private long _snapshotAt;
     private Counts? _snapshotCounts;
 
-    /// <summary>How many entries would have to be read before <paramref name="after"/> is within the ring; 0: none.</summary>
+    /// <summary>
+    /// How many entries would have to be read before <paramref name="after"/> is within the ring; 0: none.
+    /// </summary>
     public long Missing(long after)
     {
         lock (_gate)
@@ -35,7 +41,9 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>Whether the position is a little beyond what has come here: another node may have told it first.</summary>
+    /// <summary>
+    /// Whether the position is a little beyond what has come here: another node may have told it first.
+    /// </summary>
     public bool IsBehind(string? epoch, long seq)
     {
         lock (_gate)
@@ -48,7 +56,12 @@ public sealed partial class RelayRoom
     /// Entries after a position as a ready JSON array for one reader, at most <paramref name="most"/>; null where the ring does not
     /// reach back, or where <paramref name="whole"/> is asked and would not fit.
     /// </summary>
-    public (byte[] Entries, long Last, long Head, int Generation)? Replay(long after, int most, bool whole, Reader reader)
+    public (byte[] Entries, long Last, long Head, int Generation)? Replay(
+        long after,
+        int most,
+        bool whole,
+        Reader reader
+    )
     {
         lock (_gate)
         {
@@ -87,7 +100,10 @@ public sealed partial class RelayRoom
         {
             var now = time.Milliseconds();
             var changed = _snapshot is null || _snapshot.State.Head != _ring.Head || _snapshotCounts != Counts;
-            var stale = _snapshot is null || now - _snapshotAt >= SnapshotMilliseconds || _snapshot.State.Head < _ring.First - 1;
+            var stale =
+                _snapshot is null
+                || now - _snapshotAt >= SnapshotMilliseconds
+                || _snapshot.State.Head < _ring.First - 1;
             if (changed && stale)
             {
                 var state = _fold!.ToState();
@@ -96,8 +112,14 @@ public sealed partial class RelayRoom
                 SnapshotsEncoded++;
             }
 
-            var shared = from == 0 || (from < _snapshot!.State.Head
-                && !Array.Exists(_snapshot.State.Messages, m => m.Entry.Seq <= from || (m.Entry.Repeats > 0 && m.Entry.Repeats <= from)));
+            var shared =
+                from == 0
+                || (
+                    from < _snapshot!.State.Head
+                    && !Array.Exists(_snapshot.State.Messages, m =>
+                        m.Entry.Seq <= from || (m.Entry.Repeats > 0 && m.Entry.Repeats <= from)
+                    )
+                );
             return (shared ? _snapshot! : Own(_fold!.ToState(), from), Generation);
         }
     }
@@ -106,7 +128,12 @@ public sealed partial class RelayRoom
     {
         var later = state with
         {
-            Messages = [.. state.Messages.Where(m => m.Entry.Seq > from).Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) })],
+            Messages =
+            [
+                .. state
+                    .Messages.Where(m => m.Entry.Seq > from)
+                    .Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) }),
+            ],
         };
         return SharedSnapshot.Of(_charter!, Terms(later), later, Counts);
     }
@@ -128,7 +155,9 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>The range to read so that the ring reaches back to <paramref name="after"/>: one page right before it.</summary>
+    /// <summary>
+    /// The range to read so that the ring reaches back to <paramref name="after"/>: one page right before it.
+    /// </summary>
     public (long After, int Count) PageBefore(long after)
     {
         lock (_gate)
@@ -138,5 +167,6 @@ public sealed partial class RelayRoom
         }
     }
 
-    private GatheringTerms Terms(RoomState state) => new(state.State, _openedAt, state.ClosesAt, _closedAt, state.SlowSeconds);
+    private GatheringTerms Terms(RoomState state) =>
+        new(state.State, _openedAt, state.ClosesAt, _closedAt, state.SlowSeconds);
 }

@@ -6,8 +6,10 @@ namespace Web.Live;
 public enum FrameOutcome
 {
     Applied,
+
     /// <summary>Entries are missing before it: they have to be read.</summary>
     Gap,
+
     /// <summary>It belongs to another history or another activation: the room has to subscribe again.</summary>
     OtherHistory,
 }
@@ -21,9 +23,11 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>A frame to those who are up to date.</summary>
     public const int FrameEntries = 64;
     public const int FrameBytes = 32 * 1024;
+
     /// <summary>The merged frame to one who fell behind.</summary>
     public const int CatchUpEntries = 300;
     public const int CatchUpBytes = 256 * 1024;
+
     /// <summary>Frames that came too early and are held until the gap before them is closed.</summary>
     public const int EarlyMost = 32;
 
@@ -42,20 +46,29 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public GatheringCharter? Charter => _charter;
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
+
     /// <summary>Rises whenever what connections hold is void.</summary>
     public int Generation { get; private set; }
     public Counts Counts { get; private set; } = new(0, 0, 0, 0, 0, 0);
-    /// <summary>Rises with each change of <see cref="Counts"/>, also one that undoes the last: a newcomer may have seen the state between.</summary>
+
+    /// <summary>
+    /// Rises with each change of <see cref="Counts"/>, also one that undoes the last: a newcomer may have seen the
+    /// state between.
+    /// </summary>
     public long CountsVersion { get; private set; }
     public long Head => _ring.Head;
+
     /// <summary>The highest head heard of; above <see cref="Head"/> entries are missing.</summary>
     public long Target { get; private set; }
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
     public int RosterWatchers { get; set; }
+
     /// <summary>Messages that were not shown live (<see cref="DisplayCap"/>).</summary>
     public long LeftOut { get; private set; }
 
-    /// <summary>Takes the grain's word on a subscription. The first one, and one of another history, start the room anew.</summary>
+    /// <summary>
+    /// Takes the grain's word on a subscription. The first one, and one of another history, start the room anew.
+    /// </summary>
     public void Start(RoomSnapshot snapshot)
     {
         lock (_gate)
@@ -143,7 +156,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>The database holds no more than this: what was heard of beyond it is believed again when it is heard again.</summary>
+    /// <summary>
+    /// The database holds no more than this: what was heard of beyond it is believed again when it is heard again.
+    /// </summary>
     public void Settle()
     {
         lock (_gate)
@@ -181,7 +196,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>Monotonic milliseconds since the entry after <paramref name="cursor"/> came in; 0 where there is none.</summary>
+    /// <summary>
+    /// Monotonic milliseconds since the entry after <paramref name="cursor"/> came in; 0 where there is none.
+    /// </summary>
     public long Age(long cursor, long now)
     {
         lock (_gate)
@@ -248,7 +265,11 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     // Frames that overtook others wait here; those of another history are forgotten.
     private void TakeEarly()
     {
-        while (_fold is not null && _early.Count > 0 && (_early.Keys[0] <= _ring.Head + 1 || _early.Values[0].Epoch != Epoch))
+        while (
+            _fold is not null
+            && _early.Count > 0
+            && (_early.Keys[0] <= _ring.Head + 1 || _early.Values[0].Epoch != Epoch)
+        )
         {
             var frame = _early.Values[0];
             _early.RemoveAt(0);
@@ -289,7 +310,8 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>False while the room is not known.</summary>
     public bool ReadsReasons(Actor actor) => _charter is { } charter && RosterScope.ReadsReasons(charter, actor);
 
-    public Refusal? AskRoster(Actor actor) => _charter is { } charter ? RosterScope.AskRoster(charter, actor) : RightRefusals.OfficerOnly;
+    public Refusal? AskRoster(Actor actor) =>
+        _charter is { } charter ? RosterScope.AskRoster(charter, actor) : RightRefusals.OfficerOnly;
 
     private void TakeRoster(RosterStatus[] lines)
     {

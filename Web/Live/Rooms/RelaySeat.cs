@@ -2,14 +2,22 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>Who reads: some entries are told to some alone, and of a chat nothing up to <paramref name="From"/>.</summary>
+/// <summary>
+/// Who reads: some entries are told to some alone, and of a chat nothing up to <paramref name="From"/>.
+/// </summary>
 public readonly record struct Reader(string Member, bool Officer, long From = 0);
 
 /// <summary>
 /// A connection's place in a room: a position in the ring, no queue. Written by the room's fan alone, except for what
 /// is marked volatile.
 /// </summary>
-public sealed class RelaySeat(LiveConnection connection, string gathering, bool officer, bool watching = false, long from = 0)
+public sealed class RelaySeat(
+    LiveConnection connection,
+    string gathering,
+    bool officer,
+    bool watching = false,
+    long from = 0
+)
 {
     private volatile bool _ready;
     private volatile bool _left;
@@ -17,22 +25,44 @@ public sealed class RelaySeat(LiveConnection connection, string gathering, bool 
 
     public LiveConnection Connection { get; } = connection;
     public string Gathering { get; } = gathering;
+
     /// <summary>Follows from the console (<see cref="Enter.Watching"/>).</summary>
     public bool Watching { get; } = watching;
     public Reader Reader { get; } = new(connection.Member, officer, from);
+
     /// <summary>Seq of the last entry handed to the connection.</summary>
     public long Cursor { get; set; }
+
     /// <summary>Which of the room's histories the cursor belongs to.</summary>
     public int Generation { get; set; }
-    /// <summary>It was skipped when the counts went out, or has only those of a snapshot, which is shared for a while and may be older.</summary>
+
+    /// <summary>
+    /// It was skipped when the counts went out, or has only those of a snapshot, which is shared for a while and may be
+    /// older.
+    /// </summary>
     public bool NeedsCounts { get; set; } = true;
+
     /// <summary>It was more than <see cref="RelayFan.BehindMilliseconds"/> behind and got counters only.</summary>
     public bool Probed { get; set; }
     public long RosterCursor { get; set; }
+
     /// <summary>The answer to Join is written: frames may follow.</summary>
-    public bool Ready { get => _ready; set => _ready = value; }
-    public bool Left { get => _left; set => _left = value; }
+    public bool Ready
+    {
+        get => _ready;
+        set => _ready = value;
+    }
+    public bool Left
+    {
+        get => _left;
+        set => _left = value;
+    }
+
     /// <summary>Gets changes of the roster with names and reasons. Everybody else gets counts.</summary>
     public bool SeesLines { get; set; }
-    public bool WatchesRoster { get => _watchesRoster; set => _watchesRoster = value; }
+    public bool WatchesRoster
+    {
+        get => _watchesRoster;
+        set => _watchesRoster = value;
+    }
 }

@@ -11,7 +11,9 @@ public sealed class RosterChanges
     /// <summary>Lines in one event.</summary>
     public const int LinesMost = 200;
 
-    private readonly Dictionary<string, LinkedListNode<(long Version, RosterStatus Line)>> _byMember = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, LinkedListNode<(long Version, RosterStatus Line)>> _byMember = new(
+        StringComparer.Ordinal
+    );
     private readonly LinkedList<(long Version, RosterStatus Line)> _ordered = new();
 
     public long Version { get; private set; }

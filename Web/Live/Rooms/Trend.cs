@@ -1,10 +1,14 @@
 namespace Web.Live;
 
-/// <summary>How much of something there is a second, as a moving average over the last seconds. Not thread-safe.</summary>
+/// <summary>
+/// How much of something there is a second, as a moving average over the last seconds. Not thread-safe.
+/// </summary>
 /// <param name="since">When it starts, in monotonic milliseconds.</param>
 public sealed class Trend(long since)
 {
-    /// <summary>Long enough that a few messages in a row don't count as a rush, short enough to follow a real one.</summary>
+    /// <summary>
+    /// Long enough that a few messages in a row don't count as a rush, short enough to follow a real one.
+    /// </summary>
     private const double MemorySeconds = 2;
 
     private long _at = since;

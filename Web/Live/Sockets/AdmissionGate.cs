@@ -6,7 +6,10 @@ using Web.Core;
 
 namespace Web.Live;
 
-/// <summary>Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at first by the address, then by the session.</summary>
+/// <summary>
+/// Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at
+/// first by the address, then by the session.
+/// </summary>
 public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admission, LiveMeter meter)
 {
     public async Task InvokeAsync(HttpContext context)
@@ -55,13 +58,16 @@ public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admissio
             return;
         }
 
-        context.Features.GetRequiredFeature<IConnectionCompleteFeature>().OnCompleted(
-            held =>
-            {
-                admission.Leave((string)held);
-                return Task.CompletedTask;
-            },
-            address);
+        context
+            .Features.GetRequiredFeature<IConnectionCompleteFeature>()
+            .OnCompleted(
+                held =>
+                {
+                    admission.Leave((string)held);
+                    return Task.CompletedTask;
+                },
+                address
+            );
     }
 
     private Task TurnAway(HttpContext context, string reason)

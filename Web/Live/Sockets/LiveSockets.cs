@@ -19,6 +19,7 @@ public sealed class LiveSockets(IServiceProvider services)
 {
     /// <summary>How long a client may take to answer the close.</summary>
     private static readonly TimeSpan CloseMost = TimeSpan.FromSeconds(1);
+
     // Pinging is this node's matter, compression is agreed on with nobody.
     private static readonly WebSocketAcceptContext Plain = new() { KeepAliveInterval = TimeSpan.Zero };
     private const int IdBytes = 16;
@@ -30,10 +31,15 @@ public sealed class LiveSockets(IServiceProvider services)
 
     public int Count => _all.Count;
 
-    /// <summary>Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).</summary>
+    /// <summary>
+    /// Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).
+    /// </summary>
     public async Task AcceptAsync(HttpContext context)
     {
-        if (!context.WebSockets.IsWebSocketRequest || context.Features.Get<IHttpUpgradeFeature>() is not { IsUpgradableRequest: true })
+        if (
+            !context.WebSockets.IsWebSocketRequest
+            || context.Features.Get<IHttpUpgradeFeature>() is not { IsUpgradableRequest: true }
+        )
         {
             context.Response.StatusCode = StatusCodes.Status400BadRequest;
             return;
@@ -83,8 +89,21 @@ public sealed class LiveSockets(IServiceProvider services)
     private async Task ServeAsync(ConnectionContext transport, (string Member, string Session) caller)
     {
         var stream = SocketStream.Over(transport);
-        using var socket = WebSocket.CreateFromStream(stream, isServer: true, subProtocol: null, keepAliveInterval: TimeSpan.Zero);
-        var connection = new SocketConnection(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)), transport, socket, stream) { Caller = caller };
+        using var socket = WebSocket.CreateFromStream(
+            stream,
+            isServer: true,
+            subProtocol: null,
+            keepAliveInterval: TimeSpan.Zero
+        );
+        var connection = new SocketConnection(
+            Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)),
+            transport,
+            socket,
+            stream
+        )
+        {
+            Caller = caller,
+        };
         _all[connection.ConnectionId] = connection;
         var reading = connection.ReadAsync();
         try

@@ -20,6 +20,7 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
     private byte[]? _message;
     private int _length;
     private Action? _flushed;
+
     // What the last of the frames that wait is about: complete, or null, while the client keeps up.
     private Task? _tail;
     private bool _closed;
@@ -61,7 +62,9 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
 
     public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
 
-    /// <summary>Has something done once what is being written is handed over: from then on nothing overtakes it.</summary>
+    /// <summary>
+    /// Has something done once what is being written is handed over: from then on nothing overtakes it.
+    /// </summary>
     public void AfterFlush(Action act) => _flushed = act;
 
     /// <summary>Sends what was written as one frame. Incomplete while the client's buffer is full.</summary>
@@ -80,7 +83,9 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
         var flushed = _flushed;
         _flushed = null;
         flushed?.Invoke();
-        return sending.IsCompletedSuccessfully ? new ValueTask<FlushResult>(new FlushResult(false, _closed)) : Wait(sending);
+        return sending.IsCompletedSuccessfully
+            ? new ValueTask<FlushResult>(new FlushResult(false, _closed))
+            : Wait(sending);
         static async ValueTask<FlushResult> Wait(ValueTask sending)
         {
             try
@@ -105,7 +110,14 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
         if (Volatile.Read(ref _tail) is null or { IsCompleted: true })
         {
             // Who does not get it is gone, and the end of the connection tells.
-            _ = SendAsync(Pings.Frame).AsTask().ContinueWith(static t => t.Exception, CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
+            _ = SendAsync(Pings.Frame)
+                .AsTask()
+                .ContinueWith(
+                    static t => t.Exception,
+                    CancellationToken.None,
+                    TaskContinuationOptions.OnlyOnFaulted,
+                    TaskScheduler.Default
+                );
         }
     }
 
@@ -115,9 +127,7 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
     }
 
     /// <summary>The connection ends it, not its writer.</summary>
-    public override void Complete(Exception? exception = null)
-    {
-    }
+    public override void Complete(Exception? exception = null) { }
 
     // Takes a pooled buffer over: it goes back when its bytes are with the kernel.
     private ValueTask Send(ReadOnlyMemory<byte> frame, byte[]? pooled)

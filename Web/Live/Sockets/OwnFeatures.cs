@@ -3,20 +3,30 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Live;
 
-/// <summary>The features of a connection that implements them all itself, without a dictionary for each of thousands.</summary>
+/// <summary>
+/// The features of a connection that implements them all itself, without a dictionary for each of thousands.
+/// </summary>
 internal sealed class OwnFeatures(object connection) : IFeatureCollection
 {
     public bool IsReadOnly => true;
     public int Revision => 0;
 
-    public object? this[Type key] { get => key.IsInstanceOfType(connection) ? connection : null; set => throw new NotSupportedException(); }
+    public object? this[Type key]
+    {
+        get => key.IsInstanceOfType(connection) ? connection : null;
+        set => throw new NotSupportedException();
+    }
 
     public TFeature? Get<TFeature>() => connection is TFeature feature ? feature : default;
 
     public void Set<TFeature>(TFeature? instance) => throw new NotSupportedException();
 
     public IEnumerator<KeyValuePair<Type, object>> GetEnumerator() =>
-        connection.GetType().GetInterfaces().Select(feature => KeyValuePair.Create(feature, connection)).GetEnumerator();
+        connection
+            .GetType()
+            .GetInterfaces()
+            .Select(feature => KeyValuePair.Create(feature, connection))
+            .GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

@@ -8,8 +8,10 @@ namespace Web.Live;
 /// </summary>
 public sealed class ReadyMessage
 {
-    private const byte Text = 0x81, Close = 0x88;
+    private const byte Text = 0x81,
+        Close = 0x88;
     private const int ShortMost = 125;
+
     /// <summary>The longest header of a frame that the hub sends.</summary>
     public const int HeaderMost = 10;
 
@@ -31,12 +33,20 @@ public sealed class ReadyMessage
     /// <summary>What the frame carries.</summary>
     public ReadOnlyMemory<byte> Payload => _bytes.AsMemory(_header);
 
-    public static int HeaderSize(int length) => length switch { <= ShortMost => 2, <= ushort.MaxValue => 4, _ => HeaderMost };
+    public static int HeaderSize(int length) =>
+        length switch
+        {
+            <= ShortMost => 2,
+            <= ushort.MaxValue => 4,
+            _ => HeaderMost,
+        };
 
     /// <summary>Whether a frame is the last of its connection.</summary>
     public static bool IsClose(ReadOnlySpan<byte> frame) => frame[0] == Close;
 
-    /// <summary>Writes the header of an unmasked frame of text (RFC 6455 §5.2) to the beginning of <paramref name="to"/>.</summary>
+    /// <summary>
+    /// Writes the header of an unmasked frame of text (RFC 6455 §5.2) to the beginning of <paramref name="to"/>.
+    /// </summary>
     public static void WriteHeader(Span<byte> to, int length)
     {
         to[0] = Text;

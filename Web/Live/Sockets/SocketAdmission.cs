@@ -13,7 +13,8 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     /// <summary>Handshakes of one address in a second whose session is not known, or not yet.</summary>
     public const int StrangersMost = 200;
     private const long SecondMilliseconds = 1_000;
-    private const int RetryLeastSeconds = 1, RetryMostSeconds = 10;
+    private const int RetryLeastSeconds = 1,
+        RetryMostSeconds = 10;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, int> _addresses = new(StringComparer.Ordinal);
@@ -22,7 +23,10 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     private double _spent;
     private long _filledAt = time.Milliseconds();
 
-    /// <summary>Whether it is worth finding out who knocks; false: the node has no handshake left, or the address is a flood of strangers.</summary>
+    /// <summary>
+    /// Whether it is worth finding out who knocks; false: the node has no handshake left, or the address is a flood of
+    /// strangers.
+    /// </summary>
     public bool TryKnock(string address)
     {
         lock (_gate)
@@ -45,7 +49,9 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
         }
     }
 
-    /// <summary>Takes a handshake of this second for a member, who is no stranger any more; false: there is none left.</summary>
+    /// <summary>
+    /// Takes a handshake of this second for a member, who is no stranger any more; false: there is none left.
+    /// </summary>
     public bool TryTake(string address)
     {
         lock (_gate)
@@ -61,7 +67,9 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
         }
     }
 
-    /// <summary>Takes one of an address's connections; false: it has as many as it may. Give it back with <see cref="Leave"/>.</summary>
+    /// <summary>
+    /// Takes one of an address's connections; false: it has as many as it may. Give it back with <see cref="Leave"/>.
+    /// </summary>
     public bool TryEnter(string address)
     {
         lock (_gate)
@@ -88,8 +96,11 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
         }
     }
 
-    /// <summary>When to try again: a whole second at random, so that those turned away do not return together.</summary>
-    public static TimeSpan RetryAfter() => TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(RetryLeastSeconds, RetryMostSeconds + 1));
+    /// <summary>
+    /// When to try again: a whole second at random, so that those turned away do not return together.
+    /// </summary>
+    public static TimeSpan RetryAfter() =>
+        TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(RetryLeastSeconds, RetryMostSeconds + 1));
 
     // What was spent comes back with time.
     private bool IsSpent(long now)

@@ -12,12 +12,20 @@ namespace Web.Live;
 /// thousands of them cost. What goes wrong with it stays with it: whoever beats, writes to or ends many of them is never
 /// thrown at.
 /// </summary>
-public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnectionHeartbeatFeature,
-    ITransferFormatFeature, IConnectionInherentKeepAliveFeature
+public sealed class SocketConnection
+    : ConnectionContext,
+        IDuplexPipe,
+        IConnectionHeartbeatFeature,
+        ITransferFormatFeature,
+        IConnectionInherentKeepAliveFeature
 {
     private static readonly PipeOptions Inward = new(
-        readerScheduler: PipeScheduler.Inline, writerScheduler: PipeScheduler.Inline,
-        pauseWriterThreshold: LiveServices.InboundFrameMost * 2, resumeWriterThreshold: LiveServices.InboundFrameMost, useSynchronizationContext: false);
+        readerScheduler: PipeScheduler.Inline,
+        writerScheduler: PipeScheduler.Inline,
+        pauseWriterThreshold: LiveServices.InboundFrameMost * 2,
+        resumeWriterThreshold: LiveServices.InboundFrameMost,
+        useSynchronizationContext: false
+    );
 
     private readonly ConnectionContext _transport;
     private readonly WebSocket _socket;
@@ -40,13 +48,18 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
 
     public override string ConnectionId { get; set; }
     public override IFeatureCollection Features { get; }
-    public override IDictionary<object, object?> Items { get => _items ??= new ConnectionItems(); set => _items = value; }
+    public override IDictionary<object, object?> Items
+    {
+        get => _items ??= new ConnectionItems();
+        set => _items = value;
+    }
     public override IDuplexPipe Transport { get; set; }
     public override CancellationToken ConnectionClosed { get; set; }
 
     /// <summary>Who was signed in at the handshake, and with which session.</summary>
     public required (string Member, string Session) Caller { get; init; }
     public OutboundFrames Frames => _stream.Frames;
+
     /// <summary>When the client last sent anything, as <see cref="Environment.TickCount64"/>.</summary>
     public long HeardAt => Volatile.Read(ref _heardAt);
 
@@ -54,6 +67,7 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     PipeWriter IDuplexPipe.Output => Frames;
     TransferFormat ITransferFormatFeature.SupportedFormats => TransferFormat.Text;
     TransferFormat ITransferFormatFeature.ActiveFormat { get; set; } = TransferFormat.Text;
+
     // SignalR would ping who gets nothing from itself, and it knows nothing of the live path: Beat() pings.
     bool IConnectionInherentKeepAliveFeature.HasInherentKeepAlive => true;
 
@@ -65,7 +79,9 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
         }
     }
 
-    /// <summary>A second went by: who got nothing for long is pinged, and SignalR gives up who does not answer.</summary>
+    /// <summary>
+    /// A second went by: who got nothing for long is pinged, and SignalR gives up who does not answer.
+    /// </summary>
     public void Beat()
     {
         _stream.Beat();
@@ -105,8 +121,12 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
         try
         {
             // Waits without a buffer. The WebSocket is asked, not what it stands on: it may hold the next frame already.
-            while ((await _socket.ReceiveAsync(Memory<byte>.Empty, CancellationToken.None)).MessageType != WebSocketMessageType.Close
-                && await _socket.ReceiveAsync(_in.Writer.GetMemory(), CancellationToken.None) is { MessageType: not WebSocketMessageType.Close } part)
+            while (
+                (await _socket.ReceiveAsync(Memory<byte>.Empty, CancellationToken.None)).MessageType
+                    != WebSocketMessageType.Close
+                && await _socket.ReceiveAsync(_in.Writer.GetMemory(), CancellationToken.None)
+                    is { MessageType: not WebSocketMessageType.Close } part
+            )
             {
                 _stream.Carried(part.Count);
                 Volatile.Write(ref _heardAt, Environment.TickCount64);
@@ -148,5 +168,6 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     }
 
     // A client that reads nothing does not get it.
-    private async Task SayGoodbyeAsync() => await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
+    private async Task SayGoodbyeAsync() =>
+        await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
 }

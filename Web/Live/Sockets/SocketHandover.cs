@@ -15,7 +15,8 @@ public sealed class SocketHandover : IConnectionHeartbeatFeature
     private ConnectionDelegate? _heir;
 
     /// <summary>Every address that serves the live hub needs this, after its TLS if it has any.</summary>
-    public static void Offer(IConnectionBuilder listen) => listen.Use(static http => connection => new SocketHandover().RunAsync(connection, http));
+    public static void Offer(IConnectionBuilder listen) =>
+        listen.Use(static http => connection => new SocketHandover().RunAsync(connection, http));
 
     /// <summary>Names who serves the connection once HTTP is done with it.</summary>
     public void To(ConnectionDelegate heir) => _heir = heir;
@@ -26,7 +27,9 @@ public sealed class SocketHandover : IConnectionHeartbeatFeature
     private async Task RunAsync(ConnectionContext connection, ConnectionDelegate http)
     {
         var features = connection.Features;
-        features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(static handover => ((SocketHandover)handover)._beat?.Invoke(), this);
+        features
+            .GetRequiredFeature<IConnectionHeartbeatFeature>()
+            .OnHeartbeat(static handover => ((SocketHandover)handover)._beat?.Invoke(), this);
         features.Set<IConnectionHeartbeatFeature>(this);
         features.Set(this);
         await http(connection);

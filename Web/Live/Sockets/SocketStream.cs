@@ -13,8 +13,12 @@ namespace Web.Live;
 /// <param name="wire">Where the bytes for the client go.</param>
 public sealed class SocketStream(Stream server, Stream wire) : Stream
 {
-    /// <summary>Bytes that may have come in and carried nothing: so many at once, and so many more each second.</summary>
-    public const int EmptyMost = 16 * 1024, EmptyASecond = 2 * 1024;
+    /// <summary>
+    /// Bytes that may have come in and carried nothing: so many at once, and so many more each second.
+    /// </summary>
+    public const int EmptyMost = 16 * 1024,
+        EmptyASecond = 2 * 1024;
+
     /// <summary>Answering a ping costs about as much as reading so many bytes of them, and counts so.</summary>
     private const int PongBytes = 256;
 
@@ -26,11 +30,19 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     public OutboundFrames Frames { get; } = new(wire);
 
     public static SocketStream Over(ConnectionContext connection) =>
-        new(connection.Transport.Input.AsStream(leaveOpen: true), DirectWire(connection.Features) ?? connection.Transport.Output.AsStream(leaveOpen: true));
+        new(
+            connection.Transport.Input.AsStream(leaveOpen: true),
+            DirectWire(connection.Features) ?? connection.Transport.Output.AsStream(leaveOpen: true)
+        );
 
-    /// <summary>Past the server, which goes on reading and closes the socket. Null where it encrypts: then it has to write too.</summary>
+    /// <summary>
+    /// Past the server, which goes on reading and closes the socket. Null where it encrypts: then it has to write too.
+    /// </summary>
     public static SocketWire? DirectWire(IFeatureCollection connection) =>
-        connection.Get<ITlsConnectionFeature>() is null && connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket ? new SocketWire(socket) : null;
+        connection.Get<ITlsConnectionFeature>() is null
+        && connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket
+            ? new SocketWire(socket)
+            : null;
 
     /// <summary>So many of the bytes that came in were a message's.</summary>
     public void Carried(int bytes) => _carried += bytes;
@@ -40,7 +52,9 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
 
     /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-        buffer.IsEmpty ? server.ReadAsync(buffer, cancellationToken) : CountAsync(server.ReadAsync(buffer, cancellationToken));
+        buffer.IsEmpty
+            ? server.ReadAsync(buffer, cancellationToken)
+            : CountAsync(server.ReadAsync(buffer, cancellationToken));
 
     /// <summary>The WebSocket writes while it reads, and only to answer.</summary>
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
@@ -55,11 +69,20 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     public override bool CanWrite => true;
     public override bool CanSeek => false;
     public override long Length => throw new NotSupportedException();
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
+    public override long Position
+    {
+        get => throw new NotSupportedException();
+        set => throw new NotSupportedException();
+    }
+
     public override void Flush() => throw new NotSupportedException();
+
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
     public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
+
     public override void SetLength(long value) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
@@ -76,6 +99,8 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     {
         var got = await reading;
         _read += got;
-        return _read - _carried - _forgiven <= EmptyMost ? got : throw new IOException("The client sends frames without end that carry nothing.");
+        return _read - _carried - _forgiven <= EmptyMost
+            ? got
+            : throw new IOException("The client sends frames without end that carry nothing.");
     }
 }

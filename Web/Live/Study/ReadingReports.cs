@@ -2,15 +2,21 @@ using Grains.Study;
 
 namespace Web.Live;
 
-/// <summary>Hears the beats of the pages that are open here, and hands on once a minute what came together for each reader.</summary>
-public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock) : IFeature
+/// <summary>
+/// Hears the beats of the pages that are open here, and hands on once a minute what came together for each reader.
+/// </summary>
+public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock)
+    : IFeature
 {
     private readonly ReadingBeats _beats = new();
 
     public async ValueTask Beat(LiveConnection page, string item, bool heard)
     {
         var isLesson = LessonRules.IsId(item) && await lessons.Beat(page.Actor, item, heard);
-        if (!_beats.Beat(page.Member, page.Session, item, heard, clock.Now()) && (isLesson || await readers.IsCounted(page.Actor, item)))
+        if (
+            !_beats.Beat(page.Member, page.Session, item, heard, clock.Now())
+            && (isLesson || await readers.IsCounted(page.Actor, item))
+        )
         {
             _beats.Open(page.Member, page.Session, item, clock.Now());
         }
@@ -20,6 +26,10 @@ public sealed class ReadingReports(Readership readers, LessonPlayback lessons, I
     public Task Report(bool all = false)
     {
         lessons.Sweep();
-        return Task.WhenAll(_beats.Take(clock.Now(), all).Select(reader => grains.Known<IReadingGrain>(reader.Member).Add(reader.Stretches)));
+        return Task.WhenAll(
+            _beats
+                .Take(clock.Now(), all)
+                .Select(reader => grains.Known<IReadingGrain>(reader.Member).Add(reader.Stretches))
+        );
     }
 }

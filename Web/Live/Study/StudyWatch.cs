@@ -4,7 +4,8 @@ using Storage;
 namespace Web.Live;
 
 /// <summary>Twice a second, tells those who are connected here what has appeared, changed or gone for them.</summary>
-public sealed class StudyWatch(HubDatabase database, Readership readers, HubConnections connections, TimeProvider clock) : IFeature
+public sealed class StudyWatch(HubDatabase database, Readership readers, HubConnections connections, TimeProvider clock)
+    : IFeature
 {
     private readonly StudyFeed _feed = new(database);
 
@@ -18,8 +19,11 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
             foreach (var connection in connections.ForNews())
             {
                 // Anyone may have an open item on their screen, and an officer any item from below.
-                if ((news.IsGone && (news.Item.Open || StudyRules.AskOversee(connection.Actor, news.Item.Path) is null))
-                    || await Concerns(connection.Actor) || await readers.Follows(connection.Actor, news))
+                if (
+                    (news.IsGone && (news.Item.Open || StudyRules.AskOversee(connection.Actor, news.Item.Path) is null))
+                    || await Concerns(connection.Actor)
+                    || await readers.Follows(connection.Actor, news)
+                )
                 {
                     connection.Push(message);
                 }
@@ -32,7 +36,9 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
                     return await readers.Concerns(actor, news);
                 }
 
-                return known.TryGetValue(actor.Node, out var concerns) ? concerns : known[actor.Node] = await readers.Concerns(actor, news);
+                return known.TryGetValue(actor.Node, out var concerns)
+                    ? concerns
+                    : known[actor.Node] = await readers.Concerns(actor, news);
             }
         }
     }

@@ -49,9 +49,16 @@ public sealed class HubAnswerConverter : JsonConverter<IHubAnswer>
 
 /// <summary>The answer to a command: committed, or refused.</summary>
 /// <param name="Worth">Of a reflection: whether it earns a point, or why not.</param>
-public sealed record Ack(Refusal? Refusal, long Seq = 0, DateTimeOffset At = default, string? ClientId = null, Worth? Worth = null) : IHubAnswer
+public sealed record Ack(
+    Refusal? Refusal,
+    long Seq = 0,
+    DateTimeOffset At = default,
+    string? ClientId = null,
+    Worth? Worth = null
+) : IHubAnswer
 {
-    public static Ack Of(RoomAnswer answer, string? clientId) => new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth);
+    public static Ack Of(RoomAnswer answer, string? clientId) =>
+        new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth);
 
     public void WriteTo(Utf8JsonWriter writer)
     {
@@ -178,7 +185,8 @@ public sealed record Replayed : IHubAnswer
 }
 
 /// <summary>The answer to Hello: what the connection missed and what runs.</summary>
-public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[] Points, IReadOnlyList<LiveBrief> Live) : IHubAnswer
+public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[] Points, IReadOnlyList<LiveBrief> Live)
+    : IHubAnswer
 {
     public Refusal? Refusal { get; init; }
 
@@ -239,7 +247,5 @@ public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
 /// <summary>Done, with nothing to tell; or refused.</summary>
 public sealed record Done(Refusal? Refusal = null) : IHubAnswer
 {
-    public void WriteTo(Utf8JsonWriter writer)
-    {
-    }
+    public void WriteTo(Utf8JsonWriter writer) { }
 }

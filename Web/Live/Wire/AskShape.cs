@@ -13,18 +13,33 @@ public static class AskShape
 
     public static bool Clip(ClipAsk? clip) =>
         // As long as was taken in with the upload.
-        clip is null || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
+        clip is null
+        || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
 
     /// <summary>What only messages of chats have.</summary>
     public static bool Extras(string? room, PostAsk message) =>
         message is { File: null, Until: null, Good: false }
-        || (room is not null && Chat.Is(room) && message.File is null or { Length: <= Shape.IdMost } && message.Until is null or (>= 0 and <= VirtualQueries.MomentMost));
+        || (
+            room is not null
+            && Chat.Is(room)
+            && message.File is null or { Length: <= Shape.IdMost }
+            && message.Until is null or (>= 0 and <= VirtualQueries.MomentMost)
+        );
 
     /// <summary>A poll's form as the grain gets it; null where it can mean none.</summary>
     public static PollForm? Poll(PollAsk? poll) =>
-        poll is { Options: { Length: <= 64 } options } && Shape.ClientId(poll.Id)
-            && Enum.TryParse<Electorate>(poll.Electorate, ignoreCase: true, out var electorate) && !char.IsAsciiDigit(poll.Electorate![0])
-            ? new PollForm(poll.Id, Shape.Short(poll.Title), Array.ConvertAll(options, Shape.Short), poll.Most, poll.Anonymous, electorate)
+        poll is { Options: { Length: <= 64 } options }
+        && Shape.ClientId(poll.Id)
+        && Enum.TryParse<Electorate>(poll.Electorate, ignoreCase: true, out var electorate)
+        && !char.IsAsciiDigit(poll.Electorate![0])
+            ? new PollForm(
+                poll.Id,
+                Shape.Short(poll.Title),
+                Array.ConvertAll(options, Shape.Short),
+                poll.Most,
+                poll.Anonymous,
+                electorate
+            )
             : null;
 
     /// <summary>Whether it is a text, true, false or null.</summary>

@@ -1,13 +1,25 @@
 namespace Web.Live;
 
-/// <summary>What Hello is told. <paramref name="Locale"/> is kept for later: every event carries both languages.</summary>
+/// <summary>
+/// What Hello is told. <paramref name="Locale"/> is kept for later: every event carries both languages.
+/// </summary>
 public sealed record HelloAsk(long? PointsSeq, string? Locale);
 
-/// <summary>What Post is told: text, a picture, a recording or a file. What follows <paramref name="Clip"/> is for chats alone.</summary>
+/// <summary>
+/// What Post is told: text, a picture, a recording or a file. What follows <paramref name="Clip"/> is for chats alone.
+/// </summary>
 /// <param name="Until">Unix milliseconds until which it stays on top.</param>
 /// <param name="Good">It tells of a good deed.</param>
 public sealed record PostAsk(
-    string? ClientId, string? Text, long? ReplyTo, PictureAsk? Picture, ClipAsk? Clip = null, string? File = null, long? Until = null, bool Good = false);
+    string? ClientId,
+    string? Text,
+    long? ReplyTo,
+    PictureAsk? Picture,
+    ClipAsk? Clip = null,
+    string? File = null,
+    long? Until = null,
+    bool Good = false
+);
 
 /// <summary>A picture that was uploaded before.</summary>
 public sealed record PictureAsk(string? Media, int Width, int Height);
@@ -16,4 +28,11 @@ public sealed record PictureAsk(string? Media, int Width, int Height);
 public sealed record ClipAsk(string? Media, string? Kind, int Seconds, long Bytes);
 
 /// <summary>What PreparePoll is told; the same shape in which a poll is shown.</summary>
-public sealed record PollAsk(string? Id, string? Title, string?[]? Options, int Most, bool Anonymous, string? Electorate);
+public sealed record PollAsk(
+    string? Id,
+    string? Title,
+    string?[]? Options,
+    int Most,
+    bool Anonymous,
+    string? Electorate
+);

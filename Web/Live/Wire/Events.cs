@@ -14,10 +14,28 @@ namespace Web.Live;
 public static class Events
 {
     /// <summary>Names of all events; a test holds the protocol to them.</summary>
-    public static readonly IReadOnlyList<string> Names = ["frame", "resync", "roster", "branch", "news", "points", "consultation", "notice", "study", "reflections", "bye"];
+    public static readonly IReadOnlyList<string> Names =
+    [
+        "frame",
+        "resync",
+        "roster",
+        "branch",
+        "news",
+        "points",
+        "consultation",
+        "notice",
+        "study",
+        "reflections",
+        "bye",
+    ];
 
-    public static ReadyMessage Resync(string gathering, string epoch, SharedSnapshot snapshot, string member, bool officer) =>
-        HubJson.Event("resync", (gathering, epoch, snapshot, member, officer), static (writer, of) =>
+    public static ReadyMessage Resync(
+        string gathering,
+        string epoch,
+        SharedSnapshot snapshot,
+        string member,
+        bool officer
+    ) => HubJson.Event("resync", (gathering, epoch, snapshot, member, officer), static (writer, of) =>
         {
             writer.WriteStartObject();
             writer.WriteString("g"u8, of.gathering);
@@ -43,8 +61,7 @@ public static class Events
             writer.WriteEndObject();
         });
 
-    public static ReadyMessage Branch(BranchLive live) =>
-        HubJson.Event("branch", live, static (writer, of) =>
+    public static ReadyMessage Branch(BranchLive live) => HubJson.Event("branch", live, static (writer, of) =>
         {
             writer.WriteStartObject();
             writer.WriteString("node"u8, of.Node);
@@ -68,13 +85,18 @@ public static class Events
 
     /// <summary>What happened in a consultation, as this party sees it; the same shapes as over HTTP.</summary>
     public static ReadyMessage Consultation(ConsultationPush push, string member) =>
-        HubJson.Event("consultation", (push, member), static (writer, of) => JsonSerializer.Serialize(
-            writer,
-            new ConsultationPushView(of.push.Consultation.For(of.member), ConsultationEntryView.Of(of.push.Entries)),
-            ApiJson.Options));
+        HubJson.Event("consultation", (push, member), static (writer, of) =>
+            JsonSerializer.Serialize(
+                writer,
+                new ConsultationPushView(
+                    of.push.Consultation.For(of.member),
+                    ConsultationEntryView.Of(of.push.Entries)
+                ),
+                ApiJson.Options
+            )
+        );
 
-    public static ReadyMessage Notice(Notice notice) =>
-        HubJson.Event("notice", notice, static (writer, of) =>
+    public static ReadyMessage Notice(Notice notice) => HubJson.Event("notice", notice, static (writer, of) =>
         {
             writer.WriteStartObject();
             writer.WriteString("kind"u8, of.Kind);
@@ -83,11 +105,16 @@ public static class Events
         });
 
     /// <summary>What is gone is named and no more.</summary>
-    public static ReadyMessage Study(StudyNews news) =>
-        HubJson.Event("study", news, static (writer, of) =>
+    public static ReadyMessage Study(StudyNews news) => HubJson.Event("study", news, static (writer, of) =>
         {
             writer.WriteStartObject();
-            writer.WriteString("kind"u8, of.IsGone ? "gone"u8 : of.IsUrgent ? "urgent"u8 : of.Item.Version > 1 ? "changed"u8 : "new"u8);
+            writer.WriteString(
+                "kind"u8,
+                of.IsGone ? "gone"u8
+                    : of.IsUrgent ? "urgent"u8
+                    : of.Item.Version > 1 ? "changed"u8
+                    : "new"u8
+            );
             writer.WriteString("id"u8, of.Item.Id);
             if (!of.IsGone)
             {

@@ -13,8 +13,14 @@ public static class HubJson
     /// <summary>Ends a message of SignalR's JSON protocol.</summary>
     private const byte RecordSeparator = 0x1E;
 
-    /// <summary>Chinese text travels as UTF-8, not as escapes. Safe because no answer of the hub is ever read as HTML.</summary>
-    public static readonly JsonWriterOptions Writer = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, SkipValidation = true };
+    /// <summary>
+    /// Chinese text travels as UTF-8, not as escapes. Safe because no answer of the hub is ever read as HTML.
+    /// </summary>
+    public static readonly JsonWriterOptions Writer = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        SkipValidation = true,
+    };
 
     /// <summary>Encodes a complete invocation: <paramref name="body"/> writes the one argument.</summary>
     public static ReadyMessage Event<T>(string target, T state, Action<Utf8JsonWriter, T> body)

@@ -90,7 +90,9 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
     /// <summary>Writes the snapshot as <paramref name="member"/> may see it.</summary>
     public void WriteTo(Utf8JsonWriter writer, string member, bool officer)
     {
-        var mine = Array.Exists(State.Muted, m => m.Member == member) ? ",\"meMuted\":true}"u8 : ",\"meMuted\":false}"u8;
+        var mine = Array.Exists(State.Muted, m => m.Member == member)
+            ? ",\"meMuted\":true}"u8
+            : ",\"meMuted\":false}"u8;
         var length = Open.Length + (officer ? Muted.Length : 0) + mine.Length;
         var bytes = ArrayPool<byte>.Shared.Rent(length);
         Open.CopyTo(bytes, 0);

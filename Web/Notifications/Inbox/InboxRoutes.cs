@@ -13,31 +13,64 @@ public sealed class InboxRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/me/inbox/read", async Task<Answer> (InboxReadRequest asked, HttpContext context, InboxService inbox) =>
-            Shape.Id(asked.Place) && (asked.Until is not { } until || Moments.Is(until))
-                ? Answers.Done(await inbox.Read(context.User.Member(), asked.Place, asked.Until is { } shown ? DateTimeOffset.FromUnixTimeMilliseconds(shown) : null))
-                : Rulebook.Invalid);
-        api.MapGet("/me/phone", async (HttpContext context, InboxService inbox, IGrainFactory grains, CancellationToken cancellation) =>
-            Answers.Ok(await inbox.Phone(context.User.Member(), (await grains.GetGrain<IOwnStateGrain>(context.User.Member()).Read()).Muted, cancellation)));
+        api.MapPost(
+            "/me/inbox/read",
+            async Task<Answer> (InboxReadRequest asked, HttpContext context, InboxService inbox) =>
+                Shape.Id(asked.Place) && (asked.Until is not { } until || Moments.Is(until))
+                    ? Answers.Done(
+                        await inbox.Read(
+                            context.User.Member(),
+                            asked.Place,
+                            asked.Until is { } shown ? DateTimeOffset.FromUnixTimeMilliseconds(shown) : null
+                        )
+                    )
+                    : Rulebook.Invalid
+        );
+        api.MapGet(
+            "/me/phone",
+            async (HttpContext context, InboxService inbox, IGrainFactory grains, CancellationToken cancellation) =>
+                Answers.Ok(
+                    await inbox.Phone(
+                        context.User.Member(),
+                        (await grains.GetGrain<IOwnStateGrain>(context.User.Member()).Read()).Muted,
+                        cancellation
+                    )
+                )
+        );
         api.MapPost("/me/phone/quiet", async (QuietRequest asked, HttpContext context, InboxService inbox) =>
-            Answers.Done(await inbox.Silence(context.User.Member(), asked.Starts, asked.Ends)));
+            Answers.Done(await inbox.Silence(context.User.Member(), asked.Starts, asked.Ends))
+        );
         // Which channels have been set up: there is no button for others.
         api.MapGet("/channels", static (IEnumerable<IChannel> channels, Sms sms) =>
-            Answers.Ok((Way[])[.. channels.Where(static channel => channel.IsOn).Select(static channel => channel.Way).Order(), .. sms.IsOn ? [Way.Sms] : (Way[])[]]));
-        api.MapPost("/me/phone/code", async Task<Answer> (CodeRequest asked, HttpContext context, Addresses addresses) =>
-        {
-            var (refusal, wait) = await addresses.Ask(context.User.Member(), asked.Channel, asked.Address);
-            return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
-        });
+            Answers.Ok(
+                (Way[])
+                    [
+                        .. channels.Where(static channel => channel.IsOn).Select(static channel => channel.Way).Order(),
+                        .. sms.IsOn ? [Way.Sms] : (Way[])[],
+                    ]
+            )
+        );
+        api.MapPost(
+            "/me/phone/code",
+            async Task<Answer> (CodeRequest asked, HttpContext context, Addresses addresses) =>
+            {
+                var (refusal, wait) = await addresses.Ask(context.User.Member(), asked.Channel, asked.Address);
+                return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
+            }
+        );
         api.MapPost("/me/phone/confirm", async (ConfirmRequest asked, HttpContext context, Addresses addresses) =>
-            Answers.Done(await addresses.Confirm(context.User.Member(), asked.Channel, asked.Code)));
+            Answers.Done(await addresses.Confirm(context.User.Member(), asked.Channel, asked.Code))
+        );
         api.MapPost("/me/phone/choose", async (ChooseRequest asked, HttpContext context, InboxService inbox) =>
-            Answers.Done(await inbox.Choose(context.User.Member(), asked.Channel)));
+            Answers.Done(await inbox.Choose(context.User.Member(), asked.Channel))
+        );
         api.MapPost("/me/phone/forget", async (ForgetRequest asked, HttpContext context, Addresses addresses) =>
-            Answers.Done(await addresses.Forget(context.User.Member(), asked.Channel)));
+            Answers.Done(await addresses.Forget(context.User.Member(), asked.Channel))
+        );
         api.MapGet("/me/phone/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
         api.MapPost("/me/phone/push", async (PushBrowser browser, HttpContext context, WebPush push) =>
-            Answers.Done(await push.Add(context.User.Member(), browser)));
+            Answers.Done(await push.Add(context.User.Member(), browser))
+        );
     }
 }
 

@@ -6,10 +6,14 @@ using Web.Core;
 
 namespace Web.Notifications;
 
-/// <summary>What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.</summary>
+/// <summary>
+/// What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.
+/// </summary>
 [Tags("Offices")]
 public sealed class NoticeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) => Answers.Ok(await own.Read(by, cancellation)));
+        api.MapGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) =>
+            Answers.Ok(await own.Read(by, cancellation))
+        );
 }

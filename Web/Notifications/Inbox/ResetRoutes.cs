@@ -8,7 +8,9 @@ using Web.Organisation;
 
 namespace Web.Notifications;
 
-/// <summary>A forgotten password, replaced with a code sent by SMS. The answers and their delays are the same for any phone.</summary>
+/// <summary>
+/// A forgotten password, replaced with a code sent by SMS. The answers and their delays are the same for any phone.
+/// </summary>
 [Tags("SignIn")]
 public sealed class ResetRoutes : IRoutes
 {
@@ -37,8 +39,16 @@ public sealed class ResetRoutes : IRoutes
     }
 
     private static async Task<Answer> Reset(
-        ResetRequest asked, HttpContext context, PhoneResets resets, MemberQueries members, Passwords passwords, PasswordPolicy policy,
-        SignInThrottle throttle, SessionEnds ends, CancellationToken cancellation)
+        ResetRequest asked,
+        HttpContext context,
+        PhoneResets resets,
+        MemberQueries members,
+        Passwords passwords,
+        PasswordPolicy policy,
+        SignInThrottle throttle,
+        SessionEnds ends,
+        CancellationToken cancellation
+    )
     {
         if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
         {

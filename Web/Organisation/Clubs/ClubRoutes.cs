@@ -6,29 +6,52 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Clubs that branches have taken on. <c>{id}</c> of the reading is a branch or a club, of the commands a branch.</summary>
+/// <summary>
+/// Clubs that branches have taken on. <c>{id}</c> of the reading is a branch or a club, of the commands a branch.
+/// </summary>
 [Tags("Clubs")]
 public sealed class ClubRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/clubs", Read);
-        api.MapPost("/nodes/{id}/clubs", async (string id, LinkClub asked, Acting by, ClubService clubs) => Answers.Done(await clubs.Link(by, id, asked)));
-        api.MapPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub asked, Acting by, ClubService clubs) => Answers.Done(await clubs.Unlink(by, id, asked)));
+        api.MapPost("/nodes/{id}/clubs", async (string id, LinkClub asked, Acting by, ClubService clubs) =>
+            Answers.Done(await clubs.Link(by, id, asked))
+        );
+        api.MapPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub asked, Acting by, ClubService clubs) =>
+            Answers.Done(await clubs.Unlink(by, id, asked))
+        );
     }
 
     private static async Task<Answer<ClubLinksView>> Read(
-        string id, HttpContext context, Acting by, NodeDoor nodes, ClubService clubs, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        Acting by,
+        NodeDoor nodes,
+        ClubService clubs,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         // What a club is called and which branches it counts for may be known to any member, as its page may.
         if (await clubs.IsClub(id, cancellation))
         {
             var branches = await clubs.Branches(id, cancellation);
-            return Answers.Ok(new ClubLinksView(
-                [],
-                [.. branches.Select(b => new ClubBranchView(b.Id, b.Name, b.Since, ClubService.Leads(by, id) || TreeRules.AskBelow(by, b.Path) is null))],
-                false,
-                null));
+            return Answers.Ok(
+                new ClubLinksView(
+                    [],
+                    [
+                        .. branches.Select(b => new ClubBranchView(
+                            b.Id,
+                            b.Name,
+                            b.Since,
+                            ClubService.Leads(by, id) || TreeRules.AskBelow(by, b.Path) is null
+                        )),
+                    ],
+                    false,
+                    null
+                )
+            );
         }
 
         if (await nodes.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
@@ -40,8 +63,14 @@ public sealed class ClubRoutes : IRoutes
         var year = calendar.DateOf(clock.GetUtcNow()).Year;
         var since = new DateTimeOffset(year, 1, 1, 0, 0, 0, calendar.Offset);
         var (own, byClubs) = await clubs.Activity(id, place.Node.Path, since, cancellation);
-        return Answers.Ok(new ClubLinksView(
-            await clubs.Clubs(id, since, cancellation), [], TreeRules.AskBelow(place.Actor, place.Node.Path) is null, new ActivityView(year, own, byClubs)));
+        return Answers.Ok(
+            new ClubLinksView(
+                await clubs.Clubs(id, since, cancellation),
+                [],
+                TreeRules.AskBelow(place.Actor, place.Node.Path) is null,
+                new ActivityView(year, own, byClubs)
+            )
+        );
     }
 }
 
@@ -50,7 +79,12 @@ public sealed class ClubRoutes : IRoutes
 /// <param name="Branches">Of a club; empty for a branch.</param>
 /// <param name="MayLink">The caller may take clubs on for this branch.</param>
 /// <param name="Activity">Of a branch: what counts as its activity this year.</param>
-public sealed record ClubLinksView(IReadOnlyList<LinkedClub> Clubs, ClubBranchView[] Branches, bool MayLink, ActivityView? Activity);
+public sealed record ClubLinksView(
+    IReadOnlyList<LinkedClub> Clubs,
+    ClubBranchView[] Branches,
+    bool MayLink,
+    ActivityView? Activity
+);
 
 /// <summary><paramref name="MayEnd"/>: the caller may end the link.</summary>
 public sealed record ClubBranchView(string Id, string Name, long Since, bool MayEnd);

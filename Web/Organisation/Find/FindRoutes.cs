@@ -25,7 +25,17 @@ public sealed record FoundStepView(string Id, string Name, string Sort);
 /// <param name="Below">What stands right below, at most 200.</param>
 /// <param name="MayMove">The reader may ask for their relation to be moved here; <paramref name="MayVisit"/>: for an activity card.</param>
 public sealed record FoundCardView(
-    string Id, string Name, string Sort, string? Industry, string? Region, FoundStepView[] Line, FoundStepView[] Below, bool Opens, bool MayMove, bool MayVisit);
+    string Id,
+    string Name,
+    string Sort,
+    string? Industry,
+    string? Region,
+    FoundStepView[] Line,
+    FoundStepView[] Below,
+    bool Opens,
+    bool MayMove,
+    bool MayVisit
+);
 
 /// <summary>Finding an organisation by name, place, industry or topic, and what it is.</summary>
 [Tags("Find")]
@@ -42,15 +52,30 @@ public sealed class FindRoutes : IRoutes
     }
 
     private static async Task<Answer<FoundPageView>> Find(
-        Acting by, FindQueries find, IInterests readers, string? kind, string? q, string? region, string? after, CancellationToken cancellation)
+        Acting by,
+        FindQueries find,
+        IInterests readers,
+        string? kind,
+        string? q,
+        string? region,
+        string? after,
+        CancellationToken cancellation
+    )
     {
         var (place, last) = (region ?? "", LastOf(after));
-        if (place.Length > RegionMost || !place.All(char.IsAsciiDigit) || (last is null && !string.IsNullOrEmpty(after)))
+        if (
+            place.Length > RegionMost
+            || !place.All(char.IsAsciiDigit)
+            || (last is null && !string.IsNullOrEmpty(after))
+        )
         {
             return Rulebook.Invalid;
         }
 
-        var search = new FindSearch(Shape.Short(q).Trim(), place, by.Actor.Path, last, Page) { Topics = await readers.Interests(by, cancellation) };
+        var search = new FindSearch(Shape.Short(q).Trim(), place, by.Actor.Path, last, Page)
+        {
+            Topics = await readers.Interests(by, cancellation),
+        };
         var hits = (kind ?? "organisation") switch
         {
             "organisation" => await find.Organisations(search, cancellation),
@@ -59,28 +84,57 @@ public sealed class FindRoutes : IRoutes
             "enterprise" => await find.Enterprises(search, cancellation),
             _ => null,
         };
-        return hits is null ? Rulebook.Invalid : new FoundPageView(
-            [.. hits.Select(hit => new FoundView(hit.Id, hit.Name, hit.Kind is { } sort ? Word(sort) : Enterprise, hit.Line, hit.Region, Opens(by, hit)))],
-            // The page after a full one begins behind its last hit, which is told by its place in the order.
-            hits.Count == Page ? $"{hits[^1].Fit}{hits[^1].Far}{hits[^1].Id}" : null);
+        return hits is null
+            ? Rulebook.Invalid
+            : new FoundPageView(
+                [
+                    .. hits.Select(hit => new FoundView(
+                        hit.Id,
+                        hit.Name,
+                        hit.Kind is { } sort ? Word(sort) : Enterprise,
+                        hit.Line,
+                        hit.Region,
+                        Opens(by, hit)
+                    )),
+                ],
+                // The page after a full one begins behind its last hit, which is told by its place in the order.
+                hits.Count == Page
+                    ? $"{hits[^1].Fit}{hits[^1].Far}{hits[^1].Id}"
+                    : null
+            );
     }
 
     // The one page of what members founded shows a stranger what it is and how to join.
-    private static bool Opens(Actor by, Hit hit) => hit.Kind switch
-    {
-        null => Rights.IsOfficerOf(by, hit.Path),
-        NodeKind.Virtual or NodeKind.LifeGroup => true,
-        _ => NodeDoor.Opens(by, hit.Path),
-    };
+    private static bool Opens(Actor by, Hit hit) =>
+        hit.Kind switch
+        {
+            null => Rights.IsOfficerOf(by, hit.Path),
+            NodeKind.Virtual or NodeKind.LifeGroup => true,
+            _ => NodeDoor.Opens(by, hit.Path),
+        };
 
     private static async Task<Answer<FoundCardView>> Card(
-        string id, Acting by, TreeQueries tree, EnterpriseRegistry enterprises, CancellationToken cancellation)
+        string id,
+        Acting by,
+        TreeQueries tree,
+        EnterpriseRegistry enterprises,
+        CancellationToken cancellation
+    )
     {
         if (await enterprises.One(id, cancellation) is { State: EnterpriseState.Active } enterprise)
         {
             return new FoundCardView(
-                enterprise.Id, enterprise.Name, Enterprise, enterprise.Industry, enterprise.Region, [.. await LineAsync(enterprise.NodePath)], [],
-                Rights.IsOfficerOf(by, enterprise.NodePath), false, false);
+                enterprise.Id,
+                enterprise.Name,
+                Enterprise,
+                enterprise.Industry,
+                enterprise.Region,
+                [.. await LineAsync(enterprise.NodePath)],
+                [],
+                Rights.IsOfficerOf(by, enterprise.NodePath),
+                false,
+                false
+            );
         }
 
         if (await tree.One(id, cancellation) is not { } node || node.Id == OutsideFounded.Node)
@@ -90,15 +144,30 @@ public sealed class FindRoutes : IRoutes
 
         var actor = by.Actor;
         var below = await tree.Children(id, sector: false, null, null, Paging.Most, cancellation);
-        var (joins, here) = (Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind), actor.Node == id);
+        var (joins, here) = (
+            Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind),
+            actor.Node == id
+        );
         var registered = actor.Relation == Relation.Registered;
         return new FoundCardView(
-            node.Id, node.Name, Word(node.Kind), null, node.Region, [.. (await LineAsync(node.Path)).SkipLast(1)],
+            node.Id,
+            node.Name,
+            Word(node.Kind),
+            null,
+            node.Region,
+            [.. (await LineAsync(node.Path)).SkipLast(1)],
             [.. below.Select(static item => new FoundStepView(item.Id, item.Name, Word(item.Kind)))],
-            NodeDoor.Opens(actor, node.Path), joins && !(here && registered), joins && !here && registered);
+            NodeDoor.Opens(actor, node.Path),
+            joins && !(here && registered),
+            joins && !here && registered
+        );
 
         async Task<IEnumerable<FoundStepView>> LineAsync(string path) =>
-            (await tree.Line(path, cancellation)).Select(static step => new FoundStepView(step.Id, step.Name, Word(step.Kind)));
+            (await tree.Line(path, cancellation)).Select(static step => new FoundStepView(
+                step.Id,
+                step.Name,
+                Word(step.Kind)
+            ));
     }
 
     private static string Word(NodeKind kind) => JsonNamingPolicy.CamelCase.ConvertName(kind.ToString());

@@ -6,7 +6,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>For those who keep an organisation's files: who has joined, slips, the group's code, and the claims that wait.</summary>
+/// <summary>
+/// For those who keep an organisation's files: who has joined, slips, the group's code, and the claims that wait.
+/// </summary>
 [Tags("Invites")]
 public sealed class InvitationRoutes : IRoutes
 {
@@ -20,18 +22,39 @@ public sealed class InvitationRoutes : IRoutes
     }
 
     private static async Task<Answer<JoiningView>> Joining(
-        string id, Acting by, HttpRequest request, NodeDoor door, InvitationQueries queries, ClaimDesk claims, IPhoneReach reach, OwnAddress address,
-        TimeProvider clock, CancellationToken cancellation)
+        string id,
+        Acting by,
+        HttpRequest request,
+        NodeDoor door,
+        InvitationQueries queries,
+        ClaimDesk claims,
+        IPhoneReach reach,
+        OwnAddress address,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        return node is null ? refusal! : new JoiningView(
-            await queries.Of(node, cancellation), await claims.Waiting(by, node.Path, clock.Now()),
-            await queries.HasGathered(node, cancellation), reach.ReachesClosedPhones, address.For(request));
+        return node is null
+            ? refusal!
+            : new JoiningView(
+                await queries.Of(node, cancellation),
+                await claims.Waiting(by, node.Path, clock.Now()),
+                await queries.HasGathered(node, cancellation),
+                reach.ReachesClosedPhones,
+                address.For(request)
+            );
     }
 
     private static async Task<Answer<InviteesView>> Invitees(
-        string id, Acting by, NodeDoor door, InvitationQueries queries, IOrganisationStore organisation, Looks looks,
-        CancellationToken cancellation)
+        string id,
+        Acting by,
+        NodeDoor door,
+        InvitationQueries queries,
+        IOrganisationStore organisation,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
         if ((refusal ?? await looks.NoteAsync(by.Actor.Member, MemberActions.Look, id, "names")) is { } refused)
@@ -40,42 +63,81 @@ public sealed class InvitationRoutes : IRoutes
         }
 
         var people = await queries.Invitees(node!, Slips.AtOnce + 1, cancellation);
-        var officers = await organisation.Actors([.. people.Where(static it => it.HasPost).Select(static it => it.Member)], cancellation);
-        var own = people.Take(Slips.AtOnce)
-            .ToLookup(it => !officers.TryGetValue(it.Member, out var officer) || AccountRules.AskCode(by, officer) is null);
-        return new InviteesView([.. own[true]], [.. own[false]], people.Count > Slips.AtOnce, await queries.Below(node!, cancellation));
+        var officers = await organisation.Actors(
+            [.. people.Where(static it => it.HasPost).Select(static it => it.Member)],
+            cancellation
+        );
+        var own = people
+            .Take(Slips.AtOnce)
+            .ToLookup(it =>
+                !officers.TryGetValue(it.Member, out var officer) || AccountRules.AskCode(by, officer) is null
+            );
+        return new InviteesView(
+            [.. own[true]],
+            [.. own[false]],
+            people.Count > Slips.AtOnce,
+            await queries.Below(node!, cancellation)
+        );
     }
 
     private static async Task<Answer<SlipsView>> Issue(
-        string id, SlipsRequest asked, Acting by, NodeDoor door, Slips slips, CancellationToken cancellation)
+        string id,
+        SlipsRequest asked,
+        Acting by,
+        NodeDoor door,
+        Slips slips,
+        CancellationToken cancellation
+    )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        if (node is null || asked.Members is not { Length: > 0 and <= Slips.AtOnce } members || members.Any(string.IsNullOrEmpty))
+        if (
+            node is null
+            || asked.Members is not { Length: > 0 and <= Slips.AtOnce } members
+            || members.Any(string.IsNullOrEmpty)
+        )
         {
             return refusal ?? Rulebook.Invalid;
         }
 
         var codes = members.Distinct().ToDictionary(static it => it, static _ => InitialCode.Create());
         var (refused, until) = await slips.Issue(by, node, codes);
-        return refused is not null ? refused : new SlipsView([.. codes.Select(static it => new SlipView(it.Key, it.Value))], until);
+        return refused is not null
+            ? refused
+            : new SlipsView([.. codes.Select(static it => new SlipView(it.Key, it.Value))], until);
     }
 
     private static async Task<Answer<GroupCode>> Code(
-        string id, GroupCodeRequest asked, Acting by, NodeDoor door, GroupCodes codes, CancellationToken cancellation)
+        string id,
+        GroupCodeRequest asked,
+        Acting by,
+        NodeDoor door,
+        GroupCodes codes,
+        CancellationToken cancellation
+    )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
         return node is null ? refusal! : Answers.Either(await codes.Show(by, node.Id, asked.Renew));
     }
 
     private static async Task<Answer> Decide(
-        string id, DecideClaims asked, Acting by, NodeDoor door, ClaimDesk claims, CancellationToken cancellation)
+        string id,
+        DecideClaims asked,
+        Acting by,
+        NodeDoor door,
+        ClaimDesk claims,
+        CancellationToken cancellation
+    )
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
         return Answers.Done(node is null ? refusal : await claims.Decide(by, node, asked));
     }
 
     private static async Task<(Refusal? Refusal, NodeRow? Node)> OpenAsync(
-        NodeDoor door, string id, Actor by, CancellationToken cancellation) =>
+        NodeDoor door,
+        string id,
+        Actor by,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, by, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
         : Rights.AskPersonnel(by, node.Path) is { } refusal ? (refusal, null)
         : (null, node);

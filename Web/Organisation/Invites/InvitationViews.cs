@@ -6,7 +6,13 @@ namespace Web.Organisation;
 /// <summary>How far an organisation has got with its first days.</summary>
 /// <param name="HasGathered">It has been summoned before.</param>
 /// <param name="ReachesClosedPhones">A messenger, mail or SMS is set up.</param>
-public sealed record JoiningView(Turnout Turnout, ClaimLine[] Claims, bool HasGathered, bool ReachesClosedPhones, PublicAddress Address);
+public sealed record JoiningView(
+    Turnout Turnout,
+    ClaimLine[] Claims,
+    bool HasGathered,
+    bool ReachesClosedPhones,
+    PublicAddress Address
+);
 
 /// <summary>Who has yet to join.</summary>
 /// <param name="People">The caller may give them a slip.</param>

@@ -10,7 +10,8 @@ namespace Web.Organisation;
 [Tags("Invites")]
 public sealed class JoinRoutes : IRoutes
 {
-    private const int TicketLeast = 22, TicketMost = 64;
+    private const int TicketLeast = 22,
+        TicketMost = 64;
     private const int NameMost = 60;
 
     public void Map(IEndpointRouteBuilder api)
@@ -23,14 +24,25 @@ public sealed class JoinRoutes : IRoutes
         api.MapPost("/join/claim/enter", Enter).AllowAnonymous();
     }
 
-    private static async Task<Answer<InvitedView>> Slip(InvitationRequest asked, Slips slips, InvitationQueries queries) =>
+    private static async Task<Answer<InvitedView>> Slip(
+        InvitationRequest asked,
+        Slips slips,
+        InvitationQueries queries
+    ) =>
         await slips.Find(asked.Code ?? "") is { } holder
             ? new InvitedView(holder.Member.Name, holder.Branch, await queries.HasOwnPhone(holder.Member.Member))
             : InvitationRefusals.Slip;
 
     private static async Task<Answer<MeView>> Accept(
-        AcceptSlipRequest asked, HttpContext context, Slips slips, MemberQueries members, FirstPasswords passwords, SignInDesk desk,
-        MeReader me, CancellationToken cancellation)
+        AcceptSlipRequest asked,
+        HttpContext context,
+        Slips slips,
+        MemberQueries members,
+        FirstPasswords passwords,
+        SignInDesk desk,
+        MeReader me,
+        CancellationToken cancellation
+    )
     {
         if (await slips.Find(asked.Code ?? "") is not { Member.Member: var member } holder)
         {
@@ -38,7 +50,9 @@ public sealed class JoinRoutes : IRoutes
         }
 
         var profile = await members.Profile(member, cancellation);
-        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) => policy.Advise(password, profile));
+        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+            policy.Advise(password, profile)
+        );
         return refused is not null ? refused
             : await slips.Accept(holder, hash) is { } refusal ? refusal
             : await me.AnswerAsync(await desk.AdmitAsync(context, member, hash, asked.Device), cancellation);
@@ -48,7 +62,12 @@ public sealed class JoinRoutes : IRoutes
         await codes.Find(asked.Code) is { } node ? new InvitingView(node.Name) : InvitationRefusals.Group;
 
     private static async Task<Answer<OwnClaim>> Claim(
-        ClaimRequest asked, HttpContext context, GroupCodes codes, Claims claims, FirstPasswords passwords)
+        ClaimRequest asked,
+        HttpContext context,
+        GroupCodes codes,
+        Claims claims,
+        FirstPasswords passwords
+    )
     {
         if (await codes.Find(asked.Code) is not { } node)
         {
@@ -71,8 +90,9 @@ public sealed class JoinRoutes : IRoutes
         }
 
         // Judged by what was typed: advice that came from the roster would tell who is on it.
-        var (refused, hash) =
-            await passwords.HashAsync(context, asked.Password, (policy, password) => policy.AdviseStranger(password, name, phone));
+        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+            policy.AdviseStranger(password, name, phone)
+        );
         return refused is not null ? refused
             : await claims.Make(node, ticket, name, phone, hash) is { } refusal ? refusal
             : Answers.Found(await claims.Find(ticket));
@@ -82,8 +102,17 @@ public sealed class JoinRoutes : IRoutes
         Answers.Found(await claims.Find(asked.Ticket ?? ""));
 
     private static async Task<Answer<MeView>> Enter(
-        TicketRequest asked, HttpContext context, Claims claims, SignInDesk desk, MeReader me, CancellationToken cancellation) =>
+        TicketRequest asked,
+        HttpContext context,
+        Claims claims,
+        SignInDesk desk,
+        MeReader me,
+        CancellationToken cancellation
+    ) =>
         await claims.Spend(asked.Ticket ?? "") is { } opened
-            ? await me.AnswerAsync(await desk.AdmitAsync(context, opened.Member, opened.Hash, asked.Device), cancellation)
+            ? await me.AnswerAsync(
+                await desk.AdmitAsync(context, opened.Member, opened.Hash, asked.Device),
+                cancellation
+            )
             : Rulebook.NotFound;
 }

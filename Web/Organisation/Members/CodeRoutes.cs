@@ -6,14 +6,22 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.</summary>
+/// <summary>
+/// A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.
+/// </summary>
 [Tags("Members")]
 public sealed class CodeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);
 
     private static async Task<Answer<CodeView>> Give(
-        string id, Acting by, IOrganisationStore organisation, INewcomers newcomers, SessionEnds ends, CancellationToken cancellation)
+        string id,
+        Acting by,
+        IOrganisationStore organisation,
+        INewcomers newcomers,
+        SessionEnds ends,
+        CancellationToken cancellation
+    )
     {
         if (await organisation.Actor(id, cancellation) is not { } member)
         {

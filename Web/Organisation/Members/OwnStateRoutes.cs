@@ -15,19 +15,42 @@ public sealed class OwnStateRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) => Answers.Ok(OwnStateView.Of(await Of(context, grains).Read())));
-        api.MapPost("/me/own/drafts", async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
-            Shape.Id(asked.Place) ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text))) : Rulebook.Invalid);
-        api.MapPost("/me/own/muted", async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
-            Shape.Id(asked.Place) && asked.Muted is { } muted ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted)) : Rulebook.Invalid);
-        api.MapPost("/me/own/read", async Task<Answer> (OwnReadRequest asked, HttpContext context, IGrainFactory grains) =>
-            Shape.Id(asked.Place) && asked.Seq >= 0 ? Answers.Done(await Of(context, grains).Mark(asked.Place, asked.Seq)) : Rulebook.Invalid);
+        api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
+            Answers.Ok(OwnStateView.Of(await Of(context, grains).Read()))
+        );
+        api.MapPost(
+            "/me/own/drafts",
+            async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(asked.Place)
+                    ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text)))
+                    : Rulebook.Invalid
+        );
+        api.MapPost(
+            "/me/own/muted",
+            async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(asked.Place) && asked.Muted is { } muted
+                    ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted))
+                    : Rulebook.Invalid
+        );
+        api.MapPost(
+            "/me/own/read",
+            async Task<Answer> (OwnReadRequest asked, HttpContext context, IGrainFactory grains) =>
+                Shape.Id(asked.Place) && asked.Seq >= 0
+                    ? Answers.Done(await Of(context, grains).Mark(asked.Place, asked.Seq))
+                    : Rulebook.Invalid
+        );
         // What is seen only grows, so a position that can never be reached would stay for good.
-        api.MapPost("/me/own/seen", async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
-            asked.Points is >= 0 and <= PointsMost ? Answers.Done(await Of(context, grains).See(asked.Points)) : Rulebook.Invalid);
+        api.MapPost(
+            "/me/own/seen",
+            async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
+                asked.Points is >= 0 and <= PointsMost
+                    ? Answers.Done(await Of(context, grains).See(asked.Points))
+                    : Rulebook.Invalid
+        );
     }
 
-    private static IOwnStateGrain Of(HttpContext context, IGrainFactory grains) => grains.Known<IOwnStateGrain>(context.User.Member());
+    private static IOwnStateGrain Of(HttpContext context, IGrainFactory grains) =>
+        grains.Known<IOwnStateGrain>(context.User.Member());
 }
 
 /// <param name="Points">The last entry of the ledger that was shown.</param>
@@ -35,7 +58,11 @@ public sealed record OwnStateView(OwnDraftView[] Drafts, string[] Muted, long Po
 {
     internal static OwnStateView Of(OwnState it) =>
         // Older hubs took any position; one beyond all would keep the member's devices out.
-        new([.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text))], it.Muted, Math.Min(it.Points, OwnStateRoutes.PointsMost));
+        new(
+            [.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text))],
+            it.Muted,
+            Math.Min(it.Points, OwnStateRoutes.PointsMost)
+        );
 }
 
 public sealed record OwnDraftView(string Place, string Text);

@@ -15,11 +15,16 @@ public sealed class PrivacyRoutes : IRoutes
     {
         api.MapGet("/me/privacy", Read);
         api.MapPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
-            Answers.Done(await privacy.Set(context.User.Member(), asked)));
+            Answers.Done(await privacy.Set(context.User.Member(), asked))
+        );
         api.MapGet("/nodes/{id}/members", Members);
     }
 
-    private static async Task<Answer<PrivacyView>> Read(HttpContext context, PrivacyService privacy, CancellationToken cancellation)
+    private static async Task<Answer<PrivacyView>> Read(
+        HttpContext context,
+        PrivacyService privacy,
+        CancellationToken cancellation
+    )
     {
         var settings = await privacy.OfAsync(context.User.Member(), cancellation);
         return Answers.Ok(new PrivacyView(settings.Audience, settings.Conflicts));
@@ -30,8 +35,18 @@ public sealed class PrivacyRoutes : IRoutes
     /// whole subtree, on record.
     /// </summary>
     private static async Task<Answer<MemberPageView>> Members(
-        string id, HttpContext context, NodeDoor door, MemberQueries members, WithheldNames names, Looks looks, string? q, string? after,
-        bool? sharedPhone, bool? notJoined, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        MemberQueries members,
+        WithheldNames names,
+        Looks looks,
+        string? q,
+        string? after,
+        bool? sharedPhone,
+        bool? notJoined,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
@@ -44,15 +59,32 @@ public sealed class PrivacyRoutes : IRoutes
             return refusal;
         }
 
-        var rows = !files ? await members.OfNode(id, Shape.Short(q), after, Paging.Default, cancellation)
+        var rows =
+            !files ? await members.OfNode(id, Shape.Short(q), after, Paging.Default, cancellation)
             : notJoined == true
-                ? await members.NotJoined(place.Node.Path, sharedPhone == true, Shape.Short(q), after, Paging.Default, cancellation)
-            : sharedPhone == true ? await members.SharingPhones(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation)
+                ? await members.NotJoined(
+                    place.Node.Path,
+                    sharedPhone == true,
+                    Shape.Short(q),
+                    after,
+                    Paging.Default,
+                    cancellation
+                )
+            : sharedPhone == true
+                ? await members.SharingPhones(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation)
             : await members.OfSubtree(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation);
-        var withheld = await names.AmongAsync(place.Actor, [.. rows.Select(static row => new Subject(row.Member, row.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            place.Actor,
+            [.. rows.Select(static row => new Subject(row.Member, row.Path))],
+            cancellation
+        );
         return new MemberPageView(
-            [.. rows.Where(row => !withheld.Contains(row.Member)).Select(row => files ? row : row with { Category = null, Relation = null })],
-            rows.Count == Paging.Default ? rows[^1].Member : null);
+            [
+                .. rows.Where(row => !withheld.Contains(row.Member))
+                    .Select(row => files ? row : row with { Category = null, Relation = null }),
+            ],
+            rows.Count == Paging.Default ? rows[^1].Member : null
+        );
     }
 }
 

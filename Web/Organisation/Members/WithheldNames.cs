@@ -9,10 +9,16 @@ namespace Web.Organisation;
 public sealed class WithheldNames(PrivacyService privacy) : IFeature
 {
     /// <summary>Ids of those whom <paramref name="viewer"/> may not see by name.</summary>
-    public async Task<IReadOnlySet<string>> AmongAsync(Actor viewer, IReadOnlyCollection<Subject> people, CancellationToken cancellation)
+    public async Task<IReadOnlySet<string>> AmongAsync(
+        Actor viewer,
+        IReadOnlyCollection<Subject> people,
+        CancellationToken cancellation
+    )
     {
         var chosen = await privacy.OfAsync([.. people.Select(static one => one.Member).Distinct()], cancellation);
-        return people.Where(one => !Privacy.Shows(viewer, one, chosen.GetValueOrDefault(one.Member, PrivacySettings.Default)))
-            .Select(static one => one.Member).ToHashSet(StringComparer.Ordinal);
+        return people
+            .Where(one => !Privacy.Shows(viewer, one, chosen.GetValueOrDefault(one.Member, PrivacySettings.Default)))
+            .Select(static one => one.Member)
+            .ToHashSet(StringComparer.Ordinal);
     }
 }

@@ -14,15 +14,23 @@ public sealed class OfficeRoutes : IRoutes
     {
         api.MapGet("/nodes/{id}/offices", Read);
         api.MapPost("/nodes/{id}/offices", async (string id, Appoint asked, Acting by, OfficeService offices) =>
-            Answers.Done(await offices.Appoint(by, id, asked)));
+            Answers.Done(await offices.Appoint(by, id, asked))
+        );
         api.MapPost("/nodes/{id}/offices/end", async (string id, EndOffice asked, Acting by, OfficeService offices) =>
-            Answers.Done(await offices.End(by, id, asked)));
+            Answers.Done(await offices.End(by, id, asked))
+        );
         api.MapGet("/offices/due", Due);
         api.MapGet("/desk/nodes", Nodes);
     }
 
     private static async Task<Answer<OfficesView>> Read(
-        string id, HttpContext context, NodeDoor door, OfficeService offices, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        OfficeService offices,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
@@ -30,16 +38,40 @@ public sealed class OfficeRoutes : IRoutes
         }
 
         var now = clock.Now();
-        Role[] may = [.. Enum.GetValues<Role>().Where(role => OfficeRules.Has(place.Node.Kind, role) && Rights.AskAppoint(place.Actor, role, place.Node.Kind, place.Node.Path) is null)];
+        Role[] may =
+        [
+            .. Enum.GetValues<Role>()
+                .Where(role =>
+                    OfficeRules.Has(place.Node.Kind, role)
+                    && Rights.AskAppoint(place.Actor, role, place.Node.Kind, place.Node.Path) is null
+                ),
+        ];
         var files = Rights.AskPersonnel(place.Actor, place.Node.Path) is null;
         var reach = OfficeRules.Reach(place.Actor, place.Node.Path);
-        return Answers.Ok(new OfficesView(
-            id, place.Node.Name, place.Node.Kind, may, Array.FindAll(may, role => Rights.IsElected(role, place.Node.Kind)),
-            [.. (await offices.Running(id, now, cancellation)).Select(line => files ? line : line with { Reason = null })],
-            files ? await offices.Past(id, now, cancellation) : [], reach == place.Node.Path ? null : reach.Split('/')[^2]));
+        return Answers.Ok(
+            new OfficesView(
+                id,
+                place.Node.Name,
+                place.Node.Kind,
+                may,
+                Array.FindAll(may, role => Rights.IsElected(role, place.Node.Kind)),
+                [
+                    .. (await offices.Running(id, now, cancellation)).Select(line =>
+                        files ? line : line with { Reason = null }
+                    ),
+                ],
+                files ? await offices.Past(id, now, cancellation) : [],
+                reach == place.Node.Path ? null : reach.Split('/')[^2]
+            )
+        );
     }
 
-    private static async Task<Answer<DueOfficesView>> Due(Acting by, OfficeService offices, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Answer<DueOfficesView>> Due(
+        Acting by,
+        OfficeService offices,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
         {
@@ -51,9 +83,19 @@ public sealed class OfficeRoutes : IRoutes
     }
 
     /// <summary>The nodes whose files the officer keeps: those of the offices, and those directly below.</summary>
-    private static async Task<Answer<DeskNodeView[]>> Nodes(Acting by, NodeQueries pages, CancellationToken cancellation) =>
+    private static async Task<Answer<DeskNodeView[]>> Nodes(
+        Acting by,
+        NodeQueries pages,
+        CancellationToken cancellation
+    ) =>
         DeskScope.NodesOf(by) is { Length: > 0 } nodes
-            ? Answers.Ok<DeskNodeView[]>([.. (await pages.WithBelow(nodes, cancellation)).Select(static n => new DeskNodeView(n.Id, n.Name, n.Kind))])
+            ? Answers.Ok<DeskNodeView[]>([
+                .. (await pages.WithBelow(nodes, cancellation)).Select(static n => new DeskNodeView(
+                    n.Id,
+                    n.Name,
+                    n.Kind
+                )),
+            ])
             : Answers.Refused(RightRefusals.PersonnelOnly);
 }
 
@@ -62,8 +104,15 @@ public sealed class OfficeRoutes : IRoutes
 /// <param name="Past">The last posts that are over; only for who keeps the node's files.</param>
 /// <param name="SendsFrom">The node above from whose whole subtree the caller may send somebody in.</param>
 public sealed record OfficesView(
-    string Node, string Name, NodeKind Kind, Role[] May, Role[] NeedReason, IReadOnlyList<OfficeLine> Running,
-    IReadOnlyList<OfficeLine> Past, string? SendsFrom);
+    string Node,
+    string Name,
+    NodeKind Kind,
+    Role[] May,
+    Role[] NeedReason,
+    IReadOnlyList<OfficeLine> Running,
+    IReadOnlyList<OfficeLine> Past,
+    string? SendsFrom
+);
 
 /// <summary>Terms that end within 90 days, the first first.</summary>
 public sealed record DueOfficesView(OfficeLine[] Lines);

@@ -6,19 +6,31 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Votes for those whose formal relation is elsewhere (S0-35): off by default, shown to every member of the node where it is on.</summary>
+/// <summary>
+/// Votes for those whose formal relation is elsewhere (S0-35): off by default, shown to every member of the node where
+/// it is on.
+/// </summary>
 [Tags("Offices")]
 public sealed class VotePolicyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/vote-policy", Read);
-        api.MapPost("/nodes/{id}/vote-policy", async (string id, SetVotePolicy asked, Acting by, VotePolicyService policies) =>
-            Answers.Done(await policies.Set(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/vote-policy",
+            async (string id, SetVotePolicy asked, Acting by, VotePolicyService policies) =>
+                Answers.Done(await policies.Set(by, id, asked))
+        );
     }
 
     private static async Task<Answer<VotePolicyView>> Read(
-        string id, HttpContext context, NodeDoor door, VotePolicyService policies, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        VotePolicyService policies,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
@@ -26,16 +38,27 @@ public sealed class VotePolicyRoutes : IRoutes
         }
 
         var policy = await policies.Latest(id, cancellation);
-        return Answers.Ok(new VotePolicyView(
-            policy?.Version ?? 0,
-            policy?.HoldsAt(clock.Now()) == true,
-            policy is { Allowed: not 0 },
-            policy?.Reason ?? "",
-            policy?.Since.ToUnixTimeMilliseconds(),
-            policy?.Until.ToUnixTimeMilliseconds(),
-            DataRights.AskVotes(place.Actor, place.Node.Kind, place.Node.Path) is null));
+        return Answers.Ok(
+            new VotePolicyView(
+                policy?.Version ?? 0,
+                policy?.HoldsAt(clock.Now()) == true,
+                policy is { Allowed: not 0 },
+                policy?.Reason ?? "",
+                policy?.Since.ToUnixTimeMilliseconds(),
+                policy?.Until.ToUnixTimeMilliseconds(),
+                DataRights.AskVotes(place.Actor, place.Node.Kind, place.Node.Path) is null
+            )
+        );
     }
 }
 
 /// <summary>The policy as it stands; <paramref name="Version"/> 0: there never was one. <paramref name="MaySet"/>: the caller decides about it.</summary>
-public sealed record VotePolicyView(long Version, bool Holds, bool Allowed, string Reason, long? Since, long? Until, bool MaySet);
+public sealed record VotePolicyView(
+    long Version,
+    bool Holds,
+    bool Allowed,
+    string Reason,
+    long? Since,
+    long? Until,
+    bool MaySet
+);

@@ -15,10 +15,25 @@ public sealed class PointRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/points", Read);
 
     private static async Task<Answer<PointsPageView>> Read(
-        HttpContext context, PointQueries points, HubCalendar calendar, TimeProvider clock, long? before, string? rule, string? date,
-        CancellationToken cancellation)
+        HttpContext context,
+        PointQueries points,
+        HubCalendar calendar,
+        TimeProvider clock,
+        long? before,
+        string? rule,
+        string? date,
+        CancellationToken cancellation
+    )
     {
-        DateOnly? day = DateOnly.TryParseExact(date, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var parsed) ? parsed : null;
+        DateOnly? day = DateOnly.TryParseExact(
+            date,
+            "yyyy-MM-dd",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var parsed
+        )
+            ? parsed
+            : null;
         if (before is < 1 || (date is { Length: > 0 } && day is null))
         {
             return Rulebook.Invalid;
@@ -28,11 +43,22 @@ public sealed class PointRoutes : IRoutes
         var totals = await points.Totals(member, today, cancellation);
         var entries = await points.Page(member, rule, day, before, cancellation);
         return new PointsPageView(
-            totals.Today, totals.Month, totals.Total, await points.Rules(member, today, cancellation), entries,
-            entries.Count == Paging.Default ? entries[^1].Seq : null);
+            totals.Today,
+            totals.Month,
+            totals.Total,
+            await points.Rules(member, today, cancellation),
+            entries,
+            entries.Count == Paging.Default ? entries[^1].Seq : null
+        );
     }
 }
 
 /// <summary>The member's own points: totals, what each rule can still give, and a page of the ledger.</summary>
 public sealed record PointsPageView(
-    int Today, int Month, int Total, IReadOnlyList<PointsByRule> Rules, IReadOnlyList<EarnedPoints> Entries, long? Next);
+    int Today,
+    int Month,
+    int Total,
+    IReadOnlyList<PointsByRule> Rules,
+    IReadOnlyList<EarnedPoints> Entries,
+    long? Next
+);

@@ -6,29 +6,60 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Writes tree, enterprises and rolls of a subtree into a file, for who keeps them; each export is on record before a row is read.</summary>
-public sealed class ExportRolls(IOrganisationStore organisation, RollQueries people, WithheldNames names, Looks looks, Spool spools) : IFeature
+/// <summary>
+/// Writes tree, enterprises and rolls of a subtree into a file, for who keeps them; each export is on record before a
+/// row is read.
+/// </summary>
+public sealed class ExportRolls(
+    IOrganisationStore organisation,
+    RollQueries people,
+    WithheldNames names,
+    Looks looks,
+    Spool spools
+) : IFeature
 {
     /// <summary>People whose choices are read together.</summary>
     private const int Together = 1_000;
 
-    public async Task<IResult> AnswerAsync(string id, HttpContext context, RollForm form, bool numbers, CancellationToken cancellation)
+    public async Task<IResult> AnswerAsync(
+        string id,
+        HttpContext context,
+        RollForm form,
+        bool numbers,
+        CancellationToken cancellation
+    )
     {
-        if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor
+        if (
+            await organisation.Actor(context.User.Member(), cancellation) is not { } actor
             || await organisation.Node(id, cancellation) is not { } node
-            || !(Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path)))
+            || !(Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path))
+        )
         {
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        if ((DataRights.AskRolls(actor, node.Path) ?? (numbers ? DataRights.AskNumbers(actor, node.Path) : null)) is { } refusal)
+        if (
+            (DataRights.AskRolls(actor, node.Path) ?? (numbers ? DataRights.AskNumbers(actor, node.Path) : null)) is
+            { } refusal
+        )
         {
             return Answers.Refused(refusal);
         }
 
-        if (await looks.NoteAsync(
-            actor.Member, form switch { RollForm.NodesCsv => TreeActions.Export, RollForm.EnterprisesCsv => EnterpriseActions.Export, _ => PeopleActions.Export }, id,
-            $"{form}{(numbers ? " numbers" : "")}") is { } unrecorded)
+        if (
+            await looks.NoteAsync(
+                actor.Member,
+                form switch
+                {
+                    RollForm.NodesCsv => TreeActions.Export,
+                    RollForm.EnterprisesCsv => EnterpriseActions.Export,
+                    _ => PeopleActions.Export,
+                },
+                id,
+                $"{form}{(numbers ? " numbers" : "")}"
+            ) is
+            { } unrecorded
+        )
         {
             return Answers.Refused(unrecorded);
         }
@@ -40,14 +71,29 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
             await WriteAsync(spool, actor, node.Path, form, numbers, cancellation);
             spool.Position = 0;
             context.Response.Headers.CacheControl = "private, no-store";
-            var file = form == RollForm.Workbook ? ExportFile.Xlsx("people") : ExportFile.Csv(form switch
+            var file =
+                form == RollForm.Workbook
+                    ? ExportFile.Xlsx("people")
+                    : ExportFile.Csv(
+                        form switch
+                        {
+                            RollForm.NodesCsv => "organisations",
+                            RollForm.EnterprisesCsv => "enterprises",
+                            _ => "people",
+                        }
+                    );
+            var holds = form switch
             {
-                RollForm.NodesCsv => "organisations",
-                RollForm.EnterprisesCsv => "enterprises",
-                _ => "people",
-            });
-            var holds = form switch { RollForm.NodesCsv => "组织名单", RollForm.EnterprisesCsv => "企业名单", _ => "党员名册" };
-            return new Download(Results.Stream(spool, file.ContentType), $"{file.Name}-{id}.{file.Ending}", node.Name, holds);
+                RollForm.NodesCsv => "组织名单",
+                RollForm.EnterprisesCsv => "企业名单",
+                _ => "党员名册",
+            };
+            return new Download(
+                Results.Stream(spool, file.ContentType),
+                $"{file.Name}-{id}.{file.Ending}",
+                node.Name,
+                holds
+            );
         }
         catch
         {
@@ -56,17 +102,42 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
         }
     }
 
-    private async Task WriteAsync(Stream stream, Actor actor, string path, RollForm form, bool numbers, CancellationToken cancellation)
+    private async Task WriteAsync(
+        Stream stream,
+        Actor actor,
+        string path,
+        RollForm form,
+        bool numbers,
+        CancellationToken cancellation
+    )
     {
         var nodes = await people.NodesAsync(path, cancellation);
         (string Sheet, string[] Header, IAsyncEnumerable<object[]> Rows)[] tables =
         [
-            (RollTable.NodeSheet, RollTable.NodeHeader, nodes.Values.Where(node => node.Path.StartsWith(path, StringComparison.Ordinal))
-                .OrderBy(static node => node.Path, StringComparer.Ordinal).Select(node => RollTable.Cells(node, nodes)).ToAsyncEnumerable()),
-            (RollTable.EnterpriseSheet, RollTable.EnterpriseHeader,
-                people.EnterprisesAsync(path, cancellation).Select(one => RollTable.Cells(one.Enterprise, one.Declared, nodes))),
-            (RollTable.PeopleSheet, RollTable.PeopleHeader(numbers),
-                PeopleAsync(actor, path, cancellation).Select(one => RollTable.Cells(one.Person, one.Offices, nodes, numbers, guarded: form != RollForm.Workbook))),
+            (
+                RollTable.NodeSheet,
+                RollTable.NodeHeader,
+                nodes
+                    .Values.Where(node => node.Path.StartsWith(path, StringComparison.Ordinal))
+                    .OrderBy(static node => node.Path, StringComparer.Ordinal)
+                    .Select(node => RollTable.Cells(node, nodes))
+                    .ToAsyncEnumerable()
+            ),
+            (
+                RollTable.EnterpriseSheet,
+                RollTable.EnterpriseHeader,
+                people
+                    .EnterprisesAsync(path, cancellation)
+                    .Select(one => RollTable.Cells(one.Enterprise, one.Declared, nodes))
+            ),
+            (
+                RollTable.PeopleSheet,
+                RollTable.PeopleHeader(numbers),
+                PeopleAsync(actor, path, cancellation)
+                    .Select(one =>
+                        RollTable.Cells(one.Person, one.Offices, nodes, numbers, guarded: form != RollForm.Workbook)
+                    )
+            ),
         ];
         if (form == RollForm.Workbook)
         {
@@ -88,7 +159,14 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
             return;
         }
 
-        var table = tables[form switch { RollForm.NodesCsv => 0, RollForm.EnterprisesCsv => 1, _ => 2 }];
+        var table = tables[
+            form switch
+            {
+                RollForm.NodesCsv => 0,
+                RollForm.EnterprisesCsv => 1,
+                _ => 2,
+            }
+        ];
         await using var csv = new CsvWriter(stream);
         await csv.RowAsync(table.Header, cancellation);
         await foreach (var row in table.Rows)
@@ -99,15 +177,35 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
 
     // Whom the officer may not see by name stands there by category and relation alone, so that the lines still add up.
     private async IAsyncEnumerable<(ExportPerson Person, IReadOnlyList<ExportOffice> Offices)> PeopleAsync(
-        Actor actor, string path, [EnumeratorCancellation] CancellationToken cancellation)
+        Actor actor,
+        string path,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
-        await foreach (var some in people.PeopleAsync(path, cancellation).Chunk(Together).WithCancellation(cancellation))
+        await foreach (
+            var some in people.PeopleAsync(path, cancellation).Chunk(Together).WithCancellation(cancellation)
+        )
         {
-            var withheld = await names.AmongAsync(actor, [.. some.Select(static one => new Subject(one.Person.Id, one.Person.Path))], cancellation);
+            var withheld = await names.AmongAsync(
+                actor,
+                [.. some.Select(static one => new Subject(one.Person.Id, one.Person.Path))],
+                cancellation
+            );
             foreach (var one in some)
             {
                 yield return withheld.Contains(one.Person.Id)
-                    ? (one.Person with { Name = RollTable.Withheld, Number = "", Phone = null, JoinedOn = null, StaffNumber = null, Department = null }, [])
+                    ? (
+                        one.Person with
+                        {
+                            Name = RollTable.Withheld,
+                            Number = "",
+                            Phone = null,
+                            JoinedOn = null,
+                            StaffNumber = null,
+                            Department = null,
+                        },
+                        []
+                    )
                     : one;
             }
         }

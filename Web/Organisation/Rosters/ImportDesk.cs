@@ -10,7 +10,12 @@ namespace Web.Organisation;
 /// roll in memory. Whoever hangs up before the commit has imported nothing.
 /// </summary>
 public sealed class ImportDesk(
-    RosterBookReader books, RosterWriter writer, CommandStore commands, IGrainFactory grains, TimeProvider clock) : IDisposable, IFeature
+    RosterBookReader books,
+    RosterWriter writer,
+    CommandStore commands,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IDisposable, IFeature
 {
     /// <summary>More problems are counted, not sent.</summary>
     private const int ProblemsMost = 2_000;
@@ -23,14 +28,34 @@ public sealed class ImportDesk(
     public void Dispose() => _one.Dispose();
 
     /// <summary>Reads and judges the file; writes nothing.</summary>
-    public Task CheckAsync(ImportOrder order, ImportLines lines, CancellationToken cancellation) => AloneAsync(order, null, lines, async file =>
-        await lines.WriteAsync(new ImportLine("report") { Report = Report(order, file, await JudgeAsync(order, file, lines, cancellation)) }), cancellation);
+    public Task CheckAsync(ImportOrder order, ImportLines lines, CancellationToken cancellation) =>
+        AloneAsync(
+            order,
+            null,
+            lines,
+            async file =>
+                await lines.WriteAsync(
+                    new ImportLine("report")
+                    {
+                        Report = Report(order, file, await JudgeAsync(order, file, lines, cancellation)),
+                    }
+                ),
+            cancellation
+        );
 
     /// <summary>Imports the file that was checked; sent again under its id it is done once.</summary>
     /// <param name="hash">SHA-256 of the checked file, lower hex.</param>
-    /// <param name="tree">What of the tree the checked plan touches: another one by now is refused, for the officer confirmed the first.</param>
+    /// <param name="tree">
+    /// What of the tree the checked plan touches: another one by now is refused, for the officer confirmed the first.
+    /// </param>
     public async Task ImportAsync(
-        ImportOrder order, string requestId, string hash, string tree, ImportLines lines, CancellationToken cancellation)
+        ImportOrder order,
+        string requestId,
+        string hash,
+        string tree,
+        ImportLines lines,
+        CancellationToken cancellation
+    )
     {
         if (await FateAsync(order.Who, requestId, cancellation) is { } before)
         {
@@ -38,26 +63,38 @@ public sealed class ImportDesk(
             return;
         }
 
-        await AloneAsync(order, hash, lines, async file =>
-        {
-            var verdict = await JudgeAsync(order, file, lines, cancellation);
-            if (verdict.Plan is null)
+        await AloneAsync(
+            order,
+            hash,
+            lines,
+            async file =>
             {
-                await lines.WriteAsync(new ImportLine("report") { Report = Report(order, file, verdict) });
-            }
-            else if (verdict.Plan.Footprint() != tree)
-            {
-                await lines.RefuseAsync(ImportRefusals.Tree);
-            }
-            else
-            {
-                await WriteAsync(order, requestId, verdict.Plan, Counts(verdict), lines, cancellation);
-            }
-        }, cancellation);
+                var verdict = await JudgeAsync(order, file, lines, cancellation);
+                if (verdict.Plan is null)
+                {
+                    await lines.WriteAsync(new ImportLine("report") { Report = Report(order, file, verdict) });
+                }
+                else if (verdict.Plan.Footprint() != tree)
+                {
+                    await lines.RefuseAsync(ImportRefusals.Tree);
+                }
+                else
+                {
+                    await WriteAsync(order, requestId, verdict.Plan, Counts(verdict), lines, cancellation);
+                }
+            },
+            cancellation
+        );
     }
 
     private async Task WriteAsync(
-        ImportOrder order, string requestId, RosterPlan checkedPlan, ImportCounts counts, ImportLines lines, CancellationToken cancellation)
+        ImportOrder order,
+        string requestId,
+        RosterPlan checkedPlan,
+        ImportCounts counts,
+        ImportLines lines,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -74,14 +111,22 @@ public sealed class ImportDesk(
         catch (RosterConflictException conflict)
         {
             var done = await FateAsync(order.Who, requestId, CancellationToken.None);
-            await (done is not null
-                ? lines.WriteAsync(new ImportLine("done") { Counts = done })
-                : lines.RefuseAsync(conflict.IsTree ? ImportRefusals.Tree : ImportRefusals.Collides));
+            await (
+                done is not null
+                    ? lines.WriteAsync(new ImportLine("done") { Counts = done })
+                    : lines.RefuseAsync(conflict.IsTree ? ImportRefusals.Tree : ImportRefusals.Collides)
+            );
         }
     }
 
     /// <param name="hash">Of the file that was checked before; null where none was.</param>
-    private async Task AloneAsync(ImportOrder order, string? hash, ImportLines lines, Func<TableFile, Task> work, CancellationToken cancellation)
+    private async Task AloneAsync(
+        ImportOrder order,
+        string? hash,
+        ImportLines lines,
+        Func<TableFile, Task> work,
+        CancellationToken cancellation
+    )
     {
         if (!await _one.WaitAsync(0, cancellation))
         {
@@ -114,10 +159,18 @@ public sealed class ImportDesk(
     public async Task<ImportCounts?> FateAsync(string member, string requestId, CancellationToken cancellation)
     {
         var command = await commands.Find(member, requestId, cancellation);
-        return command?.Subject == "import" && command.Result.Split(' ') is [var members, var nodes, var offices, var minted, .. var later]
+        return
+            command?.Subject == "import"
+            && command.Result.Split(' ') is [var members, var nodes, var offices, var minted, .. var later]
             ? new ImportCounts(
-                Number(members), Number(nodes), Number(offices), Number(minted), Number(later.ElementAtOrDefault(0)),
-                Number(later.ElementAtOrDefault(1)), Number(later.ElementAtOrDefault(2)))
+                Number(members),
+                Number(nodes),
+                Number(offices),
+                Number(minted),
+                Number(later.ElementAtOrDefault(0)),
+                Number(later.ElementAtOrDefault(1)),
+                Number(later.ElementAtOrDefault(2))
+            )
             : null;
     }
 
@@ -130,7 +183,12 @@ public sealed class ImportDesk(
         }
     }
 
-    private async Task<RosterVerdict> JudgeAsync(ImportOrder order, TableFile file, ImportLines lines, CancellationToken cancellation)
+    private async Task<RosterVerdict> JudgeAsync(
+        ImportOrder order,
+        TableFile file,
+        ImportLines lines,
+        CancellationToken cancellation
+    )
     {
         if (RosterCheck.TooLong(file, order.Choices) is { } refused)
         {
@@ -146,19 +204,41 @@ public sealed class ImportDesk(
         });
     }
 
-    private static ImportReport Report(ImportOrder order, TableFile file, RosterVerdict verdict) => new(
-        Hash(order.File), file.Form, verdict.Plan is null ? null : Counts(verdict), verdict.Problems.Count,
-        [.. verdict.Problems.Take(ProblemsMost)], verdict.Preview)
-    {
-        Tree = verdict.Plan?.Footprint(),
-    };
+    private static ImportReport Report(ImportOrder order, TableFile file, RosterVerdict verdict) =>
+        new(
+            Hash(order.File),
+            file.Form,
+            verdict.Plan is null ? null : Counts(verdict),
+            verdict.Problems.Count,
+            [.. verdict.Problems.Take(ProblemsMost)],
+            verdict.Preview
+        )
+        {
+            Tree = verdict.Plan?.Footprint(),
+        };
 
     private static ImportCounts Counts(RosterVerdict verdict) =>
-        new(verdict.Plan!.Members.Count, verdict.Plan.Nodes.Count, verdict.Plan.Offices.Count, verdict.Minted, verdict.Plan.Enterprises.Count,
-            verdict.Plan.StaffNumbers, verdict.Plan.Updates.Count);
+        new(
+            verdict.Plan!.Members.Count,
+            verdict.Plan.Nodes.Count,
+            verdict.Plan.Offices.Count,
+            verdict.Minted,
+            verdict.Plan.Enterprises.Count,
+            verdict.Plan.StaffNumbers,
+            verdict.Plan.Updates.Count
+        );
 
     private static string Result(ImportCounts counts) =>
-        string.Join(' ', counts.Members, counts.Nodes, counts.Offices, counts.Minted, counts.Enterprises, counts.StaffNumbers, counts.Updated);
+        string.Join(
+            ' ',
+            counts.Members,
+            counts.Nodes,
+            counts.Offices,
+            counts.Minted,
+            counts.Enterprises,
+            counts.StaffNumbers,
+            counts.Updated
+        );
 
     private static int Number(string? text) => int.Parse(text ?? "0", CultureInfo.InvariantCulture);
 
@@ -170,7 +250,8 @@ public sealed class ImportDesk(
 
     private sealed class Progress(ImportLines lines) : IProgress<RosterProgress>
     {
-        public void Report(RosterProgress value) => lines.Tell("write", value.Total == 0 ? 1 : (double)value.Rows / value.Total);
+        public void Report(RosterProgress value) =>
+            lines.Tell("write", value.Total == 0 ? 1 : (double)value.Rows / value.Total);
     }
 }
 

@@ -19,7 +19,10 @@ public sealed class ImportLines : IAsyncDisposable
 
     private static readonly byte[] End = "\n"u8.ToArray();
 
-    private readonly Channel<(ImportLine? Line, TaskCompletionSource? Sent)> _lines = Channel.CreateUnbounded<(ImportLine?, TaskCompletionSource?)>();
+    private readonly Channel<(ImportLine? Line, TaskCompletionSource? Sent)> _lines = Channel.CreateUnbounded<(
+        ImportLine?,
+        TaskCompletionSource?
+    )>();
     private readonly Task _writing;
     private string _stage = "";
     private double _told;
@@ -37,7 +40,9 @@ public sealed class ImportLines : IAsyncDisposable
         if (stage != _stage || share - _told >= Step || share >= 1)
         {
             (_stage, _told) = (stage, share);
-            _lines.Writer.TryWrite((new ImportLine("progress") { Stage = stage, Share = Math.Round(Math.Min(1, share), 3) }, null));
+            _lines.Writer.TryWrite(
+                (new ImportLine("progress") { Stage = stage, Share = Math.Round(Math.Min(1, share), 3) }, null)
+            );
         }
     }
 
@@ -49,7 +54,8 @@ public sealed class ImportLines : IAsyncDisposable
     /// <summary>Returns once everything so far has gone out.</summary>
     public Task FlushAsync() => SendAsync(null);
 
-    public Task RefuseAsync(Refusal refusal) => SendAsync(new ImportLine("refused") { Refusal = RefusalView.Of(refusal) });
+    public Task RefuseAsync(Refusal refusal) =>
+        SendAsync(new ImportLine("refused") { Refusal = RefusalView.Of(refusal) });
 
     public async ValueTask DisposeAsync()
     {
@@ -71,7 +77,12 @@ public sealed class ImportLines : IAsyncDisposable
             {
                 if (line is not null)
                 {
-                    await JsonSerializer.SerializeAsync(response.Body, line, ApiJson.Options, response.HttpContext.RequestAborted);
+                    await JsonSerializer.SerializeAsync(
+                        response.Body,
+                        line,
+                        ApiJson.Options,
+                        response.HttpContext.RequestAborted
+                    );
                     await response.Body.WriteAsync(End, response.HttpContext.RequestAborted);
                 }
 

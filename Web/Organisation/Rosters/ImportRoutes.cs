@@ -22,31 +22,65 @@ public sealed class ImportRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/imports/check", (HttpContext context, Acting by, int? region = null) => CheckAsync(context, new Importer(by), region))
-            .TakesTable().Produces<ImportLine>(contentType: Lines);
-        api.MapPost("/imports", (HttpContext context, Acting by, string? requestId = null, string? hash = null, string? tree = null, int? region = null) =>
-            ImportAsync(context, new Importer(by), requestId, hash, tree, region)).TakesTable().Produces<ImportLine>(contentType: Lines);
+        api.MapPost("/imports/check", (HttpContext context, Acting by, int? region = null) =>
+                CheckAsync(context, new Importer(by), region)
+            )
+            .TakesTable()
+            .Produces<ImportLine>(contentType: Lines);
+        api.MapPost(
+                "/imports",
+                (
+                    HttpContext context,
+                    Acting by,
+                    string? requestId = null,
+                    string? hash = null,
+                    string? tree = null,
+                    int? region = null
+                ) => ImportAsync(context, new Importer(by), requestId, hash, tree, region)
+            )
+            .TakesTable()
+            .Produces<ImportLine>(contentType: Lines);
         api.MapGet("/imports/{id}", Fate);
     }
 
     internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
         TakeAsync(context, by, region, (desk, order, lines) => desk.CheckAsync(order, lines, context.RequestAborted));
 
-    internal static Task<IResult> ImportAsync(HttpContext context, Importer by, string? requestId, string? hash, string? tree, int? region = null) =>
+    internal static Task<IResult> ImportAsync(
+        HttpContext context,
+        Importer by,
+        string? requestId,
+        string? hash,
+        string? tree,
+        int? region = null
+    ) =>
         requestId is not { Length: > 0 and <= IdMost } || hash is not { Length: 64 } || tree is not { Length: 64 }
             ? TakeAsync(context, by, region, null)
-            : TakeAsync(context, by, region, (desk, order, lines) => desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted));
+            : TakeAsync(context, by, region, (desk, order, lines) =>
+                desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
+            );
 
-    private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportDesk desk, CancellationToken cancellation)
+    private static async Task<Answer<ImportFateView>> Fate(
+        string id,
+        HttpContext context,
+        ImportDesk desk,
+        CancellationToken cancellation
+    )
     {
         var counts = await desk.FateAsync(context.User.Member(), id, cancellation);
         return Answers.Ok(new ImportFateView(counts is not null, counts));
     }
 
-    private static async Task<IResult> TakeAsync(HttpContext context, Importer by, int? region, Func<ImportDesk, ImportOrder, ImportLines, Task>? work)
+    private static async Task<IResult> TakeAsync(
+        HttpContext context,
+        Importer by,
+        int? region,
+        Func<ImportDesk, ImportOrder, ImportLines, Task>? work
+    )
     {
         // Asked before a byte of the body is read.
-        var refusal = by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
+        var refusal =
+            by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
             : region is < 100_000 or > 999_999 ? ImportRefusals.Region
             : work is null ? Rulebook.Invalid
             : null;
@@ -65,7 +99,15 @@ public sealed class ImportRoutes : IRoutes
         await using var lines = new ImportLines(context.Response);
         try
         {
-            var order = new ImportOrder(by.Officer, spool, region ?? DefaultRegion, choices with { Under = by.Under ?? choices.Under });
+            var order = new ImportOrder(
+                by.Officer,
+                spool,
+                region ?? DefaultRegion,
+                choices with
+                {
+                    Under = by.Under ?? choices.Under,
+                }
+            );
             await work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines);
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)

@@ -29,7 +29,14 @@ public sealed record ImportLine(string Kind)
 /// <param name="Hash">SHA-256 of the file: the import is of this very file.</param>
 /// <param name="Form"><c>XLSX</c>, <c>XLS</c>, <c>HTML</c>, <c>XML</c> or the text's encoding.</param>
 /// <param name="Problems">The first of <paramref name="Found"/>.</param>
-public sealed record ImportReport(string Hash, string Form, ImportCounts? Counts, int Found, TableProblem[] Problems, TablePreview Preview)
+public sealed record ImportReport(
+    string Hash,
+    string Form,
+    ImportCounts? Counts,
+    int Found,
+    TableProblem[] Problems,
+    TablePreview Preview
+)
 {
     /// <summary>What of the tree the plan touches: goes back with the import. Null where there are problems.</summary>
     public string? Tree { get; init; }
@@ -38,7 +45,15 @@ public sealed record ImportReport(string Hash, string Form, ImportCounts? Counts
 /// <summary>What an import adds and changes.</summary>
 /// <param name="StaffNumbers">People on the roster who get a new 工号.</param>
 /// <param name="Updated">People on the roster of whom anything changes.</param>
-public sealed record ImportCounts(int Members, int Nodes, int Offices, int Minted, int Enterprises, int StaffNumbers, int Updated);
+public sealed record ImportCounts(
+    int Members,
+    int Nodes,
+    int Offices,
+    int Minted,
+    int Enterprises,
+    int StaffNumbers,
+    int Updated
+);
 
 /// <summary>What became of an import.</summary>
 public sealed record ImportFateView(bool Done, ImportCounts? Counts);

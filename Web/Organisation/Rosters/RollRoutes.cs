@@ -12,14 +12,36 @@ public sealed class RollRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/people.xlsx", (string id, HttpContext context, ExportRolls rolls, bool numbers = false, CancellationToken cancellation = default) =>
-            rolls.AnswerAsync(id, context, RollForm.Workbook, numbers, cancellation));
-        api.MapGet("/nodes/{id}/people.csv", (string id, HttpContext context, ExportRolls rolls, bool numbers = false, CancellationToken cancellation = default) =>
-            rolls.AnswerAsync(id, context, RollForm.PeopleCsv, numbers, cancellation));
-        api.MapGet("/nodes/{id}/organisations.csv", (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
-            rolls.AnswerAsync(id, context, RollForm.NodesCsv, numbers: false, cancellation));
-        api.MapGet("/nodes/{id}/enterprises.csv", (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
-            rolls.AnswerAsync(id, context, RollForm.EnterprisesCsv, numbers: false, cancellation));
+        api.MapGet(
+            "/nodes/{id}/people.xlsx",
+            (
+                string id,
+                HttpContext context,
+                ExportRolls rolls,
+                bool numbers = false,
+                CancellationToken cancellation = default
+            ) => rolls.AnswerAsync(id, context, RollForm.Workbook, numbers, cancellation)
+        );
+        api.MapGet(
+            "/nodes/{id}/people.csv",
+            (
+                string id,
+                HttpContext context,
+                ExportRolls rolls,
+                bool numbers = false,
+                CancellationToken cancellation = default
+            ) => rolls.AnswerAsync(id, context, RollForm.PeopleCsv, numbers, cancellation)
+        );
+        api.MapGet(
+            "/nodes/{id}/organisations.csv",
+            (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
+                rolls.AnswerAsync(id, context, RollForm.NodesCsv, numbers: false, cancellation)
+        );
+        api.MapGet(
+            "/nodes/{id}/enterprises.csv",
+            (string id, HttpContext context, ExportRolls rolls, CancellationToken cancellation) =>
+                rolls.AnswerAsync(id, context, RollForm.EnterprisesCsv, numbers: false, cancellation)
+        );
         api.MapGet("/imports/template.xlsx", Template);
         api.MapGet("/rolls", Mine);
     }
@@ -27,16 +49,29 @@ public sealed class RollRoutes : IRoutes
     private static Download Template(HttpContext context)
     {
         context.Response.Headers.CacheControl = "private, no-store";
-        return new Download(Results.Stream(ExportRolls.Template(), ExportFile.Xlsx("template").ContentType), "template.xlsx", "党员名册模板");
+        return new Download(
+            Results.Stream(ExportRolls.Template(), ExportFile.Xlsx("template").ContentType),
+            "template.xlsx",
+            "党员名册模板"
+        );
     }
 
-    /// <summary>The organisations whose rolls the officer keeps: where an import may write and what may be exported.</summary>
-    private static async Task<Answer<RollsView>> Mine(Acting by, IOrganisationStore organisation, CancellationToken cancellation)
+    /// <summary>
+    /// The organisations whose rolls the officer keeps: where an import may write and what may be exported.
+    /// </summary>
+    private static async Task<Answer<RollsView>> Mine(
+        Acting by,
+        IOrganisationStore organisation,
+        CancellationToken cancellation
+    )
     {
         var nodes = new List<RollNodeView>();
         foreach (var path in DataRights.Rolls(by))
         {
-            if (await organisation.Node(path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], cancellation) is { } node)
+            if (
+                await organisation.Node(path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], cancellation) is
+                { } node
+            )
             {
                 nodes.Add(new RollNodeView(node.Id, node.Name, DataRights.AskNumbers(by, node.Path) is null));
             }

@@ -17,19 +17,23 @@ public sealed class SetupRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/setup", async (SetupLinks links) => Answers.Ok(new SetupNeededView(await links.IsOpen()))).AllowAnonymous();
+        api.MapGet("/setup", async (SetupLinks links) => Answers.Ok(new SetupNeededView(await links.IsOpen())))
+            .AllowAnonymous();
         var linked = api.MapGroup("/setup").AllowAnonymous().AddEndpointFilter(Guard);
         linked.MapGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
         linked.MapPost("/organisation", Name);
         linked.MapPost("/roster/check", Check).TakesTable().Produces<ImportLine>(contentType: ImportRoutes.Lines);
         linked.MapPost("/roster", Import).TakesTable().Produces<ImportLine>(contentType: ImportRoutes.Lines);
         linked.MapGet("/candidates", async (string? q, SetupService setup) =>
-            Answers.Ok(new FirstCandidatesView(await setup.Candidates(Shape.Short(q)))));
+            Answers.Ok(new FirstCandidatesView(await setup.Candidates(Shape.Short(q))))
+        );
         linked.MapPost("/secretary", Finish);
     }
 
     private static async ValueTask<object?> Guard(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
-        await call.HttpContext.RequestServices.GetRequiredService<SetupLinks>().Admits(call.HttpContext.Request.Headers[Header])
+        await call
+            .HttpContext.RequestServices.GetRequiredService<SetupLinks>()
+            .Admits(call.HttpContext.Request.Headers[Header])
             ? await next(call)
             : Answers.Refused(SetupRefusals.Link);
 
@@ -40,29 +44,46 @@ public sealed class SetupRoutes : IRoutes
         IntoRootAsync(setup, by => ImportRoutes.CheckAsync(context, by));
 
     private static Task<IResult> Import(
-        HttpContext context, SetupService setup, string? requestId = null, string? hash = null, string? tree = null) =>
-        IntoRootAsync(setup, by => ImportRoutes.ImportAsync(context, by, requestId, hash, tree));
+        HttpContext context,
+        SetupService setup,
+        string? requestId = null,
+        string? hash = null,
+        string? tree = null
+    ) => IntoRootAsync(setup, by => ImportRoutes.ImportAsync(context, by, requestId, hash, tree));
 
     private static async Task<IResult> IntoRootAsync(SetupService setup, Func<Importer, Task<IResult>> work) =>
-        await setup.Root() is { } root ? await work(new Importer(Officer: null, root.Id)) : Answers.Refused(Rulebook.Invalid);
+        await setup.Root() is { } root
+            ? await work(new Importer(Officer: null, root.Id))
+            : Answers.Refused(Rulebook.Invalid);
 
     private static async Task<Answer> Finish(
-        FirstSecretaryRequest asked, HttpContext context, SetupService setup, MemberQueries members, FirstPasswords passwords,
-        SignInDesk desk, CancellationToken cancellation)
+        FirstSecretaryRequest asked,
+        HttpContext context,
+        SetupService setup,
+        MemberQueries members,
+        FirstPasswords passwords,
+        SignInDesk desk,
+        CancellationToken cancellation
+    )
     {
         if (await members.Profile(asked.Member ?? "", cancellation) is not { } profile)
         {
             return Rulebook.NotFound;
         }
 
-        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) => policy.Advise(password, profile));
+        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) =>
+            policy.Advise(password, profile)
+        );
         return refused is not null ? refused
             : await setup.Finish(profile.Id, hash) is { } refusal ? refusal
             : Answers.Done((await desk.AdmitAsync(context, profile.Id, hash, asked.Device)).Refusal);
     }
 
     private static async Task<SetupView> ProgressAsync(SetupService setup) =>
-        new(await setup.Root() is { } root ? new SetupOrganisation(root.Id, root.Name, root.Kind) : null, await setup.People());
+        new(
+            await setup.Root() is { } root ? new SetupOrganisation(root.Id, root.Name, root.Kind) : null,
+            await setup.People()
+        );
 }
 
 /// <param name="Needed">Nobody can sign in yet: the hub has printed a link.</param>

@@ -6,7 +6,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>The ways into an account, as its owner sees them and as the officer who keeps the member's file does.</summary>
+/// <summary>
+/// The ways into an account, as its owner sees them and as the officer who keeps the member's file does.
+/// </summary>
 [Tags("SignIn")]
 public sealed class AccountRoutes : IRoutes
 {
@@ -15,41 +17,78 @@ public sealed class AccountRoutes : IRoutes
         api.MapGet("/me/identities", Own);
         api.MapPost("/me/identities/unlink", Unlink);
         api.MapGet("/members/{id}/account", OfMember);
-        api.MapPost("/members/{id}/staff-number", async (string id, SetStaffNumber asked, Acting by, Identities identities) =>
-            Answers.Done(await identities.Set(by, id, asked)));
+        api.MapPost(
+            "/members/{id}/staff-number",
+            async (string id, SetStaffNumber asked, Acting by, Identities identities) =>
+                Answers.Done(await identities.Set(by, id, asked))
+        );
     }
 
     private static async Task<Answer<IdentitiesView>> Own(
-        HttpContext context, Identities identities, AccountService accounts, IEnumerable<IProvider> providers, CancellationToken cancellation)
+        HttpContext context,
+        Identities identities,
+        AccountService accounts,
+        IEnumerable<IProvider> providers,
+        CancellationToken cancellation
+    )
     {
-        var (member, titles) = (context.User.Member(), providers.ToDictionary(static it => it.Provider, static it => it.Title));
+        var (member, titles) = (
+            context.User.Member(),
+            providers.ToDictionary(static it => it.Provider, static it => it.Title)
+        );
         var maySet = await accounts.MaySetFirstPassword(context.User.Session(), cancellation);
         return new IdentitiesView(
             (await identities.StaffNumberOf(member, cancellation)).Text,
-            [.. (await identities.Of(member, cancellation)).Select(it => new IdentityView(it.Provider, titles[it.Provider], it.Vouches))],
-            maySet, !maySet && await accounts.Load(member, cancellation) is { Hash: "" } or { MustChange: true })
+            [
+                .. (await identities.Of(member, cancellation)).Select(it => new IdentityView(
+                    it.Provider,
+                    titles[it.Provider],
+                    it.Vouches
+                )),
+            ],
+            maySet,
+            !maySet && await accounts.Load(member, cancellation) is { Hash: "" } or { MustChange: true }
+        )
         {
             Department = await identities.DepartmentOf(member, cancellation),
         };
     }
 
-    private static async Task<Answer> Unlink(UnlinkRequest asked, HttpContext context, Identities identities, AccountService accounts, SessionCache sessions)
+    private static async Task<Answer> Unlink(
+        UnlinkRequest asked,
+        HttpContext context,
+        Identities identities,
+        AccountService accounts,
+        SessionCache sessions
+    )
     {
         if (await accounts.MaySetFirstPassword(context.User.Session(), context.RequestAborted))
         {
             return AccountRefusals.OnlyWay;
         }
 
-        var refusal = asked.Provider is { } provider && Enum.IsDefined(provider)
-            ? await identities.Unlink(context.User.Member(), provider, context.User.Session()) : Rulebook.Invalid;
+        var refusal =
+            asked.Provider is { } provider && Enum.IsDefined(provider)
+                ? await identities.Unlink(context.User.Member(), provider, context.User.Session())
+                : Rulebook.Invalid;
         sessions.ForgetMember(context.User.Member());
         return Answers.Done(refusal);
     }
 
     private static async Task<Answer<MemberAccountView>> OfMember(
-        string id, Acting by, IOrganisationStore organisation, Identities identities, SecondFactors factors, CancellationToken cancellation) =>
+        string id,
+        Acting by,
+        IOrganisationStore organisation,
+        Identities identities,
+        SecondFactors factors,
+        CancellationToken cancellation
+    ) =>
         await organisation.Actor(id, cancellation) is { } member && Rights.AskPersonnel(by, member.Path) is null
-            ? new MemberAccountView(await identities.StaffNumberOf(id, cancellation), await factors.IsOn(id), AccountRules.AskCode(by, member) is null)
+            ? new MemberAccountView(
+                await identities.StaffNumberOf(id, cancellation),
+                await factors.IsOn(id),
+                AccountRules.AskCode(by, member) is null
+            )
             {
                 Department = await identities.DepartmentOf(id, cancellation),
             }

@@ -14,28 +14,45 @@ public sealed class FactorRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         // Open to officers whose time is up, since this is what they have to do.
-        var own = api.MapGroup("").RequireAuthorization(Caller.EvenMustChange).AddEndpointFilter(static (call, next) =>
-            call.HttpContext.User is var user && user.MustChange() && !user.MustEnrol() ? new(Answers.Refused(AccountRefusals.PasswordMustChange)) : next(call));
+        var own = api.MapGroup("")
+            .RequireAuthorization(Caller.EvenMustChange)
+            .AddEndpointFilter(
+                static (call, next) =>
+                    call.HttpContext.User is var user && user.MustChange() && !user.MustEnrol()
+                        ? new(Answers.Refused(AccountRefusals.PasswordMustChange))
+                        : next(call)
+            );
         own.MapGet("/me/factors", async (HttpContext context, SecondFactors factors) =>
         {
             var passkeys = new Passkeys(context.Request, context.User.Member());
-            return Answers.Ok(new FactorsView(await factors.Of(context.User.Member()), passkeys.Host, passkeys.ArePossible));
+            return Answers.Ok(
+                new FactorsView(await factors.Of(context.User.Member()), passkeys.Host, passkeys.ArePossible)
+            );
         });
         own.MapPost("/me/factors/confirm", Confirm);
         var fresh = own.MapGroup("").AddEndpointFilter(OnlyFresh);
         fresh.MapPost("/me/factors/app/offer", async (Acting by, HttpContext context, SecondFactors factors) =>
-            Answers.Ok(Authenticator.KeyOf(await factors.Offer(by.Actor.Member), context.Request.Host.Host, by.Actor.Name)));
+            Answers.Ok(
+                Authenticator.KeyOf(await factors.Offer(by.Actor.Member), context.Request.Host.Host, by.Actor.Name)
+            )
+        );
         fresh.MapPost("/me/factors/passkey/offer", OfferPasskey);
         fresh.MapPost("/me/factors/recovery", Renew);
-        fresh.MapPost("/me/factors/drop", async (DropFactor asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
-        {
-            await factors.Drop(context.User.Member(), asked.Passkey);
-            ends.Changed(context.User.Member(), []);
-            return Answers.Done(null);
-        });
+        fresh.MapPost(
+            "/me/factors/drop",
+            async (DropFactor asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
+            {
+                await factors.Drop(context.User.Member(), asked.Passkey);
+                ends.Changed(context.User.Member(), []);
+                return Answers.Done(null);
+            }
+        );
         // These answer an offer, which only a fresh session gets.
         own.MapPost("/me/factors/app", (AddApp asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
-            Add(context, ends, AccountRefusals.FactorWrong, hashes => factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)));
+            Add(context, ends, AccountRefusals.FactorWrong, hashes =>
+                factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)
+            )
+        );
         own.MapPost("/me/factors/passkey", AddPasskey);
         api.MapPost("/members/{id}/factors/remove", Remove);
     }
@@ -43,19 +60,36 @@ public sealed class FactorRoutes : IRoutes
     private static async ValueTask<object?> OnlyFresh(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var services = call.HttpContext.RequestServices;
-        return await services.GetRequiredService<AccountService>().IsFresh(call.HttpContext.User.Session(), services.GetRequiredService<TimeProvider>().Now())
-            ? await next(call) : Answers.Refused(AccountRefusals.FactorConfirm);
+        return await services
+            .GetRequiredService<AccountService>()
+            .IsFresh(call.HttpContext.User.Session(), services.GetRequiredService<TimeProvider>().Now())
+            ? await next(call)
+            : Answers.Refused(AccountRefusals.FactorConfirm);
     }
 
     private static async Task<Answer> Confirm(
-        ConfirmPassword asked, HttpContext context, AccountService accounts, SignInDesk desk, TimeProvider clock, CancellationToken cancellation)
+        ConfirmPassword asked,
+        HttpContext context,
+        AccountService accounts,
+        SignInDesk desk,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
             return Rulebook.Invalid;
         }
 
-        if (await desk.RecheckAsync(context, (await accounts.Load(context.User.Member(), cancellation))?.Hash ?? "", password, cancellation) is { } refused)
+        if (
+            await desk.RecheckAsync(
+                context,
+                (await accounts.Load(context.User.Member(), cancellation))?.Hash ?? "",
+                password,
+                cancellation
+            ) is
+            { } refused
+        )
         {
             return refused;
         }
@@ -67,18 +101,37 @@ public sealed class FactorRoutes : IRoutes
     private static async Task<Answer<PasskeyOffer>> OfferPasskey(Acting by, HttpContext context, SecondFactors factors)
     {
         var member = by.Actor.Member;
-        return new PasskeyOffer(new Passkeys(context.Request, member).Offer(await factors.Offer(member), by.Actor.Name, (await factors.Of(member)).Passkeys));
+        return new PasskeyOffer(
+            new Passkeys(context.Request, member).Offer(
+                await factors.Offer(member),
+                by.Actor.Name,
+                (await factors.Of(member)).Passkeys
+            )
+        );
     }
 
-    private static Task<Answer<RecoveryView>> AddPasskey(AddPasskey asked, HttpContext context, SecondFactors factors, SessionEnds ends, TimeProvider clock) =>
-        Add(context, ends, AccountRefusals.FactorPasskey, async hashes =>
+    private static Task<Answer<RecoveryView>> AddPasskey(
+        AddPasskey asked,
+        HttpContext context,
+        SecondFactors factors,
+        SessionEnds ends,
+        TimeProvider clock
+    ) => Add(context, ends, AccountRefusals.FactorPasskey, async hashes =>
         {
             var (member, name) = (context.User.Member(), SignInRoutes.DeviceName(asked.Name, context.Request));
-            return await factors.Offered(member) is { } offer && await new Passkeys(context.Request, member).Accept(offer, asked.Answer, name, clock.Now()) is { } key
-                ? await factors.AddPasskey(member, context.User.Session(), offer, key, hashes) : null;
+            return
+                await factors.Offered(member) is { } offer
+                && await new Passkeys(context.Request, member).Accept(offer, asked.Answer, name, clock.Now()) is { } key
+                ? await factors.AddPasskey(member, context.User.Session(), offer, key, hashes)
+                : null;
         });
 
-    private static async Task<Answer<RecoveryView>> Add(HttpContext context, SessionEnds ends, Refusal otherwise, Func<string[], Task<FactorAdded?>> add)
+    private static async Task<Answer<RecoveryView>> Add(
+        HttpContext context,
+        SessionEnds ends,
+        Refusal otherwise,
+        Func<string[], Task<FactorAdded?>> add
+    )
     {
         var codes = NewCodes();
         if (await add([.. codes.Select(InitialCode.Hash)]) is not { } added)
@@ -93,12 +146,22 @@ public sealed class FactorRoutes : IRoutes
     private static async Task<Answer<RecoveryView>> Renew(HttpContext context, SecondFactors factors)
     {
         var codes = NewCodes();
-        return await factors.Renew(context.User.Member(), [.. codes.Select(InitialCode.Hash)]) ? new RecoveryView(codes) : AccountRefusals.FactorNone;
+        return await factors.Renew(context.User.Member(), [.. codes.Select(InitialCode.Hash)])
+            ? new RecoveryView(codes)
+            : AccountRefusals.FactorNone;
     }
 
-    private static async Task<Answer> Remove(string id, Acting by, IOrganisationStore organisation, SecondFactors factors, SessionEnds ends, CancellationToken cancellation)
+    private static async Task<Answer> Remove(
+        string id,
+        Acting by,
+        IOrganisationStore organisation,
+        SecondFactors factors,
+        SessionEnds ends,
+        CancellationToken cancellation
+    )
     {
-        var refusal = await organisation.Actor(id, cancellation) is not { } member ? Rulebook.NotFound
+        var refusal = await organisation.Actor(id, cancellation) is not { } member
+            ? Rulebook.NotFound
             : AccountRules.AskCode(by, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {
@@ -108,7 +171,8 @@ public sealed class FactorRoutes : IRoutes
         return Answers.Done(refusal);
     }
 
-    private static string[] NewCodes() => [.. Enumerable.Range(0, SecondFactors.RecoveryCodes).Select(static _ => InitialCode.Create())];
+    private static string[] NewCodes() =>
+        [.. Enumerable.Range(0, SecondFactors.RecoveryCodes).Select(static _ => InitialCode.Create())];
 }
 
 /// <param name="Host">Passkeys that were made for another one have stopped working.</param>

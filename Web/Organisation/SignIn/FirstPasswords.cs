@@ -12,7 +12,10 @@ public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, S
     /// <summary>The hash, or why there is none.</summary>
     /// <param name="advise">Asks the policy about the password, with what is known of its owner.</param>
     public async Task<(Refused? Refused, string Hash)> HashAsync(
-        HttpContext context, string? password, Func<PasswordPolicy, string, Refusal?> advise)
+        HttpContext context,
+        string? password,
+        Func<PasswordPolicy, string, Refusal?> advise
+    )
     {
         var address = Throttle.AddressOf(context);
         using var place = throttle.Place(address);
@@ -23,7 +26,8 @@ public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, S
 
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
         return !turn.IsAcquired ? (Answers.Refused(Rulebook.Busy), "")
-            : advise(policy, password ?? "") is { } advice ? (Answers.Refused(AccountRefusals.PasswordWeak, "password", advice), "")
+            : advise(policy, password ?? "") is { } advice
+                ? (Answers.Refused(AccountRefusals.PasswordWeak, "password", advice), "")
             : (null, passwords.Hash(password!));
     }
 }

@@ -25,18 +25,32 @@ public sealed class IdentityCookie(IEnumerable<IProvider> providers, TimeProvide
     /// <summary>Null where no provider said just now who this is.</summary>
     public (Provider Provider, string Subject)? Read(HttpContext context) =>
         context.Request.Cookies[Name]?.Split(' ', 4) is [var seal, var name, var until, var subject]
-            && providers.FirstOrDefault(provider => provider.IsOn && provider.Provider.ToString() == name) is { } provider
-            && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(seal), Encoding.UTF8.GetBytes(Seal(provider, $"{name} {until} {subject}")))
-            && long.Parse(until, CultureInfo.InvariantCulture) > clock.Now().ToUnixTimeMilliseconds() ? (provider.Provider, subject) : null;
+        && providers.FirstOrDefault(provider => provider.IsOn && provider.Provider.ToString() == name) is { } provider
+        && CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(seal),
+            Encoding.UTF8.GetBytes(Seal(provider, $"{name} {until} {subject}"))
+        )
+        && long.Parse(until, CultureInfo.InvariantCulture) > clock.Now().ToUnixTimeMilliseconds()
+            ? (provider.Provider, subject)
+            : null;
 
     private static string Seal(IProvider provider, string text) =>
-        Base64Url.EncodeToString(HMACSHA256.HashData(Encoding.UTF8.GetBytes(provider.Secret), Encoding.UTF8.GetBytes(text)));
+        Base64Url.EncodeToString(
+            HMACSHA256.HashData(Encoding.UTF8.GetBytes(provider.Secret), Encoding.UTF8.GetBytes(text))
+        );
 
-    internal static void Write(HttpContext context, string name, string value) => context.Response.Cookies.Append(name, value, Options(context));
+    internal static void Write(HttpContext context, string name, string value) =>
+        context.Response.Cookies.Append(name, value, Options(context));
 
     /// <summary>The browser comes back from another host: a strict cookie would stay behind.</summary>
-    internal static CookieOptions Options(HttpContext context) => new()
-    {
-        HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = context.Request.IsHttps, Path = "/api/sign-in", MaxAge = Life, IsEssential = true,
-    };
+    internal static CookieOptions Options(HttpContext context) =>
+        new()
+        {
+            HttpOnly = true,
+            SameSite = SameSiteMode.Lax,
+            Secure = context.Request.IsHttps,
+            Path = "/api/sign-in",
+            MaxAge = Life,
+            IsEssential = true,
+        };
 }

@@ -12,6 +12,7 @@ namespace Web.Organisation;
 public static class InitialCode
 {
     private const string Prefix = "initial$";
+
     /// <summary>Crockford's alphabet: no I, L, O, U to be mistaken.</summary>
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private const int Length = 16;
@@ -19,7 +20,10 @@ public static class InitialCode
 
     /// <summary>A fresh code in four groups of four, such as <c>7KQ2-M0TX-9ZDA-4RVB</c>.</summary>
     public static string Create() =>
-        string.Join('-', RandomNumberGenerator.GetString(Alphabet, Length).Chunk(4).Select(static four => new string(four)));
+        string.Join(
+            '-',
+            RandomNumberGenerator.GetString(Alphabet, Length).Chunk(4).Select(static four => new string(four))
+        );
 
     public static string Hash(string code)
     {
@@ -37,10 +41,13 @@ public static class InitialCode
             && Base64Url.IsValid(salt)
             && Base64Url.IsValid(digest)
             && CryptographicOperations.FixedTimeEquals(
-                Digest(Base64Url.DecodeFromChars(salt), code), Base64Url.DecodeFromChars(digest));
+                Digest(Base64Url.DecodeFromChars(salt), code),
+                Base64Url.DecodeFromChars(digest)
+            );
     }
 
-    private static byte[] Digest(byte[] salt, string code) => SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(Plain(code))]);
+    private static byte[] Digest(byte[] salt, string code) =>
+        SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(Plain(code))]);
 
     private static string Plain(string code) =>
         new([.. code.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant)]);

@@ -23,7 +23,12 @@ public static class KnownDevice
     {
         var value = request.Cookies[Cookie] is { Length: Length } cookie ? cookie : new string('-', Length);
         var mark = value[..MarkLength];
-        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(Seal(mark, hash)), Encoding.UTF8.GetBytes(value[MarkLength..])) ? mark : null;
+        return CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(Seal(mark, hash)),
+            Encoding.UTF8.GetBytes(value[MarkLength..])
+        )
+            ? mark
+            : null;
     }
 
     public static void Write(HttpContext context, string hash)

@@ -12,8 +12,19 @@ public sealed class MeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me", async Task<Answer<MeView>> (HttpContext context, MeReader me, CancellationToken cancellation) =>
-            await me.ReadAsync(context.User.Member(), context.User.MustChange(), context.User.MustEnrol(), cancellation) is { } view ? view : Rulebook.NotFound)
+        api.MapGet(
+                "/me",
+                async Task<Answer<MeView>> (HttpContext context, MeReader me, CancellationToken cancellation) =>
+                    await me.ReadAsync(
+                        context.User.Member(),
+                        context.User.MustChange(),
+                        context.User.MustEnrol(),
+                        cancellation
+                    )
+                        is { } view
+                        ? view
+                        : Rulebook.NotFound
+            )
             .RequireAuthorization(Caller.EvenMustChange);
         api.MapGet("/me/rights", OwnRights);
         api.MapGet("/me/sessions", Sessions);
@@ -22,8 +33,14 @@ public sealed class MeRoutes : IRoutes
 
     /// <summary>What a member may do and why not: at home and wherever else the member belongs.</summary>
     private static async Task<Answer<OwnRightsView>> OwnRights(
-        HttpContext context, IOrganisationStore organisation, VotePolicyService policies, OfficeService offices, TreeQueries tree, TimeProvider clock,
-        CancellationToken cancellation)
+        HttpContext context,
+        IOrganisationStore organisation,
+        VotePolicyService policies,
+        OfficeService offices,
+        TreeQueries tree,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor)
         {
@@ -32,28 +49,43 @@ public sealed class MeRoutes : IRoutes
 
         var now = clock.Now();
         var policy = await policies.Latest(actor.Node, cancellation);
-        var granted = policy?.HoldsAt(now) == true && actor is { Category: Category.Full, Relation: not Relation.Registered };
+        var granted =
+            policy?.HoldsAt(now) == true && actor is { Category: Category.Full, Relation: not Relation.Registered };
         var names = await tree.Names([actor.Node, .. actor.Memberships.Select(static m => m.Node)], cancellation);
         var held = await offices.OfMember(actor.Member, now, cancellation);
         return new OwnRightsView(
             [
                 At(actor.Node, MembershipKind.Home, new Belonging(actor.Category, actor.Relation, Granted: granted)),
-                .. actor.Memberships.Select(m => At(m.Node, m.Kind, new Belonging(actor.Category, actor.Relation, m.Kind))),
-                .. held.Where(static o => o.Role == Role.Instructor).Select(static o => new PlaceRightsView(
-                    o.Node, o.NodeName, null, RightView.All(new Belonging(Category.Instructor, Relation.Unknown)))),
+                .. actor.Memberships.Select(m =>
+                    At(m.Node, m.Kind, new Belonging(actor.Category, actor.Relation, m.Kind))
+                ),
+                .. held.Where(static o => o.Role == Role.Instructor)
+                    .Select(static o => new PlaceRightsView(
+                        o.Node,
+                        o.NodeName,
+                        null,
+                        RightView.All(new Belonging(Category.Instructor, Relation.Unknown))
+                    )),
             ],
             [.. held.Select(static o => new OwnTermView(o.Role, o.Node, o.NodeName, o.Since, o.Until))],
-            granted ? policy!.Until : null);
+            granted ? policy!.Until : null
+        );
 
-        PlaceRightsView At(string node, MembershipKind kind, Belonging place) => new(node, names.GetValueOrDefault(node, node), kind, RightView.All(place));
+        PlaceRightsView At(string node, MembershipKind kind, Belonging place) =>
+            new(node, names.GetValueOrDefault(node, node), kind, RightView.All(place));
     }
 
     private static async Task<Answer<SessionView[]>> Sessions(
-        HttpContext context, AccountService accounts, TimeProvider clock, CancellationToken cancellation)
+        HttpContext context,
+        AccountService accounts,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var current = context.User.Session();
         var sessions = await accounts.SessionsOf(context.User.Member(), clock.Now(), cancellation);
-        return (SessionView[])[.. sessions.Select(s => new SessionView(s.Id, s.Device, s.OpenedAt, s.SeenAt, s.Id == current))];
+        return (SessionView[])
+            [.. sessions.Select(s => new SessionView(s.Id, s.Device, s.OpenedAt, s.SeenAt, s.Id == current))];
     }
 
     /// <summary>Ending a session that is not there (or another's) changes nothing and says the same.</summary>
@@ -71,8 +103,15 @@ public sealed class MeRoutes : IRoutes
 
 /// <summary>Puts together what the hub tells a member about the member.</summary>
 public sealed class MeReader(
-    MemberQueries members, OfficeService offices, PointQueries points, IOrganisationStore organisation, VotePolicyService policies, HubCalendar calendar,
-    SessionCache sessions, TimeProvider clock) : IFeature
+    MemberQueries members,
+    OfficeService offices,
+    PointQueries points,
+    IOrganisationStore organisation,
+    VotePolicyService policies,
+    HubCalendar calendar,
+    SessionCache sessions,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>What a sign-in answers.</summary>
     public async Task<Answer<MeView>> AnswerAsync(SignInOutcome outcome, CancellationToken cancellation)
@@ -101,15 +140,32 @@ public sealed class MeReader(
 
         // Where the organisation above gives votes to those whose relation is elsewhere, "me" says so too (S0-35).
         var now = clock.Now();
-        var granted = me is { Category: Category.Full, Relation: not Relation.Registered }
+        var granted =
+            me is { Category: Category.Full, Relation: not Relation.Registered }
             && (await policies.Latest(me.Node, cancellation))?.HoldsAt(now) == true;
         var totals = await points.Totals(member, calendar.DateOf(now), cancellation);
         return new MeView(
-            me.Id, me.Name, me.Number, me.Category, me.Relation, me.Node, me.Line, mustChange, mustEnrol,
-            [.. (await offices.OfMember(member, now, cancellation)).Select(static o => new OfficeView(o.Role, o.Node, o.NodeName))],
+            me.Id,
+            me.Name,
+            me.Number,
+            me.Category,
+            me.Relation,
+            me.Node,
+            me.Line,
+            mustChange,
+            mustEnrol,
+            [
+                .. (await offices.OfMember(member, now, cancellation)).Select(static o => new OfficeView(
+                    o.Role,
+                    o.Node,
+                    o.NodeName
+                )),
+            ],
             RightView.All(new Belonging(me.Category, me.Relation, Granted: granted)),
-            totals, me.Locale,
-            await organisation.Actor(member, cancellation) is { } actor && Rights.AskOperator(actor) is null);
+            totals,
+            me.Locale,
+            await organisation.Actor(member, cancellation) is { } actor && Rights.AskOperator(actor) is null
+        );
     }
 }
 

@@ -18,7 +18,8 @@ public sealed record MeView(
     RightView[] Rights,
     PointTotals Points,
     string Locale,
-    bool Operator);
+    bool Operator
+);
 
 /// <summary>A post that the member holds.</summary>
 public sealed record OfficeView(Role Role, string Node, string NodeName);
@@ -28,12 +29,21 @@ public sealed record RightView(Right Right, bool Allowed, string? Rule, string? 
 {
     /// <summary>Every right, asked for this place.</summary>
     public static RightView[] All(Belonging place) =>
-    [
-        .. Enum.GetValues<Right>().Select(right => Rights.Ask(place, right) is { } refusal
-            ? new RightView(right, false, refusal.Rule, refusal.Zh, refusal.En)
-            : new RightView(right, true, null, null, null)),
-    ];
+        [
+            .. Enum.GetValues<Right>()
+                .Select(right =>
+                    Rights.Ask(place, right) is { } refusal
+                        ? new RightView(right, false, refusal.Rule, refusal.Zh, refusal.En)
+                        : new RightView(right, true, null, null, null)
+                ),
+        ];
 }
 
 /// <summary>One of the member's sign-in sessions.</summary>
-public sealed record SessionView(string Id, string Device, DateTimeOffset OpenedAt, DateTimeOffset SeenAt, bool Current);
+public sealed record SessionView(
+    string Id,
+    string Device,
+    DateTimeOffset OpenedAt,
+    DateTimeOffset SeenAt,
+    bool Current
+);

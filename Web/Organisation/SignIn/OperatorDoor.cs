@@ -5,7 +5,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.</summary>
+/// <summary>
+/// Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.
+/// </summary>
 public sealed class OperatorDoor(IOrganisationStore organisation) : IFeature
 {
     /// <summary>Null: may look. Else the rule that refuses.</summary>

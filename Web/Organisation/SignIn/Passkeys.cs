@@ -17,11 +17,16 @@ internal sealed class Passkeys(HttpRequest request, string member)
 {
     private readonly Fido2Configuration _site = new()
     {
-        RPID = request.Host.Host, RPName = request.Host.Host, Origins = new HashSet<string> { $"{request.Scheme}://{request.Host.Value}" },
+        RPID = request.Host.Host,
+        RPName = request.Host.Host,
+        Origins = new HashSet<string> { $"{request.Scheme}://{request.Host.Value}" },
     };
 
-    /// <summary>Browsers make passkeys for names only, not for IP addresses, and without https only for localhost.</summary>
-    public bool ArePossible => Uri.CheckHostName(Host) == UriHostNameType.Dns && (request.IsHttps || Host == "localhost");
+    /// <summary>
+    /// Browsers make passkeys for names only, not for IP addresses, and without https only for localhost.
+    /// </summary>
+    public bool ArePossible =>
+        Uri.CheckHostName(Host) == UriHostNameType.Dns && (request.IsHttps || Host == "localhost");
 
     public string Host => request.Host.Host;
 
@@ -29,43 +34,73 @@ internal sealed class Passkeys(HttpRequest request, string member)
     public string Offer(string secret, string name, IEnumerable<Passkey> held) => Creation(secret, name, held).ToJson();
 
     /// <summary>Null where the browser's answer does not hold.</summary>
-    public Task<Passkey?> Accept(string secret, string? answer, string name, DateTimeOffset now) => Try(async () =>
-    {
-        var made = await new Fido2(_site).MakeNewCredentialAsync(new MakeNewCredentialParams
+    public Task<Passkey?> Accept(string secret, string? answer, string name, DateTimeOffset now) =>
+        Try(async () =>
         {
-            AttestationResponse = JsonSerializer.Deserialize<AuthenticatorAttestationRawResponse>(answer ?? "")!,
-            OriginalOptions = Creation(secret, name, []),
-            // The database refuses one that somebody has.
-            IsCredentialIdUniqueToUserCallback = static (_, _) => Task.FromResult(true),
+            var made = await new Fido2(_site).MakeNewCredentialAsync(
+                new MakeNewCredentialParams
+                {
+                    AttestationResponse = JsonSerializer.Deserialize<AuthenticatorAttestationRawResponse>(
+                        answer ?? ""
+                    )!,
+                    OriginalOptions = Creation(secret, name, []),
+                    // The database refuses one that somebody has.
+                    IsCredentialIdUniqueToUserCallback = static (_, _) => Task.FromResult(true),
+                }
+            );
+            return new Passkey(
+                Base64Url.EncodeToString(made.Id),
+                name,
+                Host,
+                now,
+                Base64Url.EncodeToString(made.PublicKey),
+                made.SignCount
+            );
         });
-        return new Passkey(Base64Url.EncodeToString(made.Id), name, Host, now, Base64Url.EncodeToString(made.PublicKey), made.SignCount);
-    });
 
     /// <summary>What the browser needs to use one, as JSON; null where none of them works at this host.</summary>
-    public string? Ask(string secret, IReadOnlyList<Passkey> held) => held.Any(key => key.Host == Host) ? Assertion(secret, held).ToJson() : null;
+    public string? Ask(string secret, IReadOnlyList<Passkey> held) =>
+        held.Any(key => key.Host == Host) ? Assertion(secret, held).ToJson() : null;
 
     /// <summary>The passkey that signed and its new count; null where the answer does not hold.</summary>
-    public Task<Tuple<Passkey, long>?> Check(string secret, string answer, IReadOnlyList<Passkey> held) => Try(async () =>
-    {
-        var signed = JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer)!;
-        var key = held.First(it => it.Host == Host && it.Id == Base64Url.EncodeToString(signed.RawId));
-        var verdict = await new Fido2(_site).MakeAssertionAsync(new MakeAssertionParams
+    public Task<Tuple<Passkey, long>?> Check(string secret, string answer, IReadOnlyList<Passkey> held) =>
+        Try(async () =>
         {
-            AssertionResponse = signed, OriginalOptions = Assertion(secret, held),
-            StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey), StoredSignatureCounter = (uint)key.Counter,
-            IsUserHandleOwnerOfCredentialIdCallback = (asked, _) => Task.FromResult(asked.UserHandle.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(member))),
+            var signed = JsonSerializer.Deserialize<AuthenticatorAssertionRawResponse>(answer)!;
+            var key = held.First(it => it.Host == Host && it.Id == Base64Url.EncodeToString(signed.RawId));
+            var verdict = await new Fido2(_site).MakeAssertionAsync(
+                new MakeAssertionParams
+                {
+                    AssertionResponse = signed,
+                    OriginalOptions = Assertion(secret, held),
+                    StoredPublicKey = Base64Url.DecodeFromChars(key.PublicKey),
+                    StoredSignatureCounter = (uint)key.Counter,
+                    IsUserHandleOwnerOfCredentialIdCallback = (asked, _) =>
+                        Task.FromResult(asked.UserHandle.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(member))),
+                }
+            );
+            return Tuple.Create(key, (long)verdict.SignCount);
         });
-        return Tuple.Create(key, (long)verdict.SignCount);
-    });
 
     private CredentialCreateOptions Creation(string secret, string name, IEnumerable<Passkey> held)
     {
-        var options = new Fido2(_site).RequestNewCredential(new RequestNewCredentialParams
-        {
-            User = new Fido2User { Id = Encoding.UTF8.GetBytes(member), Name = name, DisplayName = name },
-            ExcludeCredentials = Named(held),
-            AuthenticatorSelection = new AuthenticatorSelection { ResidentKey = ResidentKeyRequirement.Preferred, UserVerification = UserVerificationRequirement.Preferred },
-        });
+        var options = new Fido2(_site).RequestNewCredential(
+            new RequestNewCredentialParams
+            {
+                User = new Fido2User
+                {
+                    Id = Encoding.UTF8.GetBytes(member),
+                    Name = name,
+                    DisplayName = name,
+                },
+                ExcludeCredentials = Named(held),
+                AuthenticatorSelection = new AuthenticatorSelection
+                {
+                    ResidentKey = ResidentKeyRequirement.Preferred,
+                    UserVerification = UserVerificationRequirement.Preferred,
+                },
+            }
+        );
         options.Challenge = Challenge(secret);
         return options;
     }
@@ -74,7 +109,10 @@ internal sealed class Passkeys(HttpRequest request, string member)
         AssertionOptions.Create(_site, Challenge(secret), Named(held), UserVerificationRequirement.Preferred, null);
 
     private PublicKeyCredentialDescriptor[] Named(IEnumerable<Passkey> held) =>
-        [.. held.Where(key => key.Host == Host).Select(static key => new PublicKeyCredentialDescriptor(Base64Url.DecodeFromChars(key.Id)))];
+        [
+            .. held.Where(key => key.Host == Host)
+                .Select(static key => new PublicKeyCredentialDescriptor(Base64Url.DecodeFromChars(key.Id))),
+        ];
 
     private static byte[] Challenge(string secret) => SHA256.HashData(Encoding.UTF8.GetBytes($"passkey {secret}"));
 

@@ -10,13 +10,17 @@ namespace Web.Organisation;
 public sealed class PasswordPolicy
 {
     public const int Shortest = 10;
+
     /// <summary>Bounds the work of one verification.</summary>
     public const int Longest = 128;
+
     /// <summary>Of 0 to 4: some hundred million guesses.</summary>
     private const int ScoreLeast = 3;
+
     /// <summary>So many characters are judged: the work grows with the square, and what follows only helps.</summary>
     private const int Judged = 48;
     private const int RepeatedPiece = 4;
+
     /// <summary>A shorter piece of a name or number says nothing about anybody.</summary>
     private const int TellingLetters = 3;
     private const string Told = "user_inputs";
@@ -24,8 +28,28 @@ public sealed class PasswordPolicy
     /// <summary>What people here take before anything else; the judge itself knows the English ones.</summary>
     private static readonly string[] Common =
     [
-        "gongchandang", "zhongguo", "dangyuan", "dangzhibu", "zhibu", "dangwei", "weirenminfuwu", "renmin", "woaini", "woaizhongguo",
-        "mima", "beijing", "shanghai", "guangzhou", "shenzhen", "1314520", "5201314", "共产党", "中国", "党员", "党支部", "为人民服务",
+        "gongchandang",
+        "zhongguo",
+        "dangyuan",
+        "dangzhibu",
+        "zhibu",
+        "dangwei",
+        "weirenminfuwu",
+        "renmin",
+        "woaini",
+        "woaizhongguo",
+        "mima",
+        "beijing",
+        "shanghai",
+        "guangzhou",
+        "shenzhen",
+        "1314520",
+        "5201314",
+        "共产党",
+        "中国",
+        "党员",
+        "党支部",
+        "为人民服务",
     ];
 
     private readonly Lock _gate = new();
@@ -47,7 +71,13 @@ public sealed class PasswordPolicy
             return AccountRefusals.PasswordPattern;
         }
 
-        string[] own = [.. (member is null ? [] : WordsOf(member)).Concat(known.Where(static word => word.Length > 1)).Select(static word => word.ToLowerInvariant()).Distinct()];
+        string[] own =
+        [
+            .. (member is null ? [] : WordsOf(member))
+                .Concat(known.Where(static word => word.Length > 1))
+                .Select(static word => word.ToLowerInvariant())
+                .Distinct(),
+        ];
         Zxcvbn.Result result;
         // The judge does not promise to hear several at once.
         lock (_gate)
@@ -57,12 +87,20 @@ public sealed class PasswordPolicy
 
         // However many guesses the judge counts: to who knows these words, a chain of them is short.
         return result.Score >= ScoreLeast
-            ? IsMostly(plain, own) ? AccountRefusals.PasswordPersonal : IsMostly(plain, own.Concat(Common)) ? AccountRefusals.PasswordCommon : null
-            : result.MatchSequence.OfType<DictionaryMatch>().Any(match => match.DictionaryName == Told && own.Contains(match.MatchedWord))
+            ? IsMostly(plain, own)
                 ? AccountRefusals.PasswordPersonal
-            : result.MatchSequence.Any(static match => match is SequenceMatch or RepeatMatch or SpatialMatch or DateMatch)
-                ? AccountRefusals.PasswordPattern
-            : AccountRefusals.PasswordCommon;
+                : IsMostly(plain, own.Concat(Common))
+                    ? AccountRefusals.PasswordCommon
+                    : null
+            : result
+                .MatchSequence.OfType<DictionaryMatch>()
+                .Any(match => match.DictionaryName == Told && own.Contains(match.MatchedWord))
+                ? AccountRefusals.PasswordPersonal
+                : result.MatchSequence.Any(static match =>
+                    match is SequenceMatch or RepeatMatch or SpatialMatch or DateMatch
+                )
+                    ? AccountRefusals.PasswordPattern
+                    : AccountRefusals.PasswordCommon;
     }
 
     /// <summary>The same for somebody of whom only a name and a phone are known.</summary>
@@ -96,9 +134,11 @@ public sealed class PasswordPolicy
         return words.Where(IsTelling);
     }
 
-    private static bool IsTelling(string word) => word.Length >= (char.IsAscii(word.FirstOrDefault()) ? TellingLetters : 2);
+    private static bool IsTelling(string word) =>
+        word.Length >= (char.IsAscii(word.FirstOrDefault()) ? TellingLetters : 2);
 
-    private static IEnumerable<string> Pairs(string[] signs) => signs.Zip(signs.Skip(1), string.Concat).Prepend(string.Concat(signs));
+    private static IEnumerable<string> Pairs(string[] signs) =>
+        signs.Zip(signs.Skip(1), string.Concat).Prepend(string.Concat(signs));
 
     // More than half of the letters and digits belong to these words; what stands between them hides nothing.
     private static bool IsMostly(string password, IEnumerable<string> words)
@@ -107,7 +147,11 @@ public sealed class PasswordPolicy
         var told = new bool[text.Length];
         foreach (var word in words)
         {
-            for (var at = text.IndexOf(word, StringComparison.Ordinal); at >= 0; at = text.IndexOf(word, at + 1, StringComparison.Ordinal))
+            for (
+                var at = text.IndexOf(word, StringComparison.Ordinal);
+                at >= 0;
+                at = text.IndexOf(word, at + 1, StringComparison.Ordinal)
+            )
             {
                 told.AsSpan(at, word.Length).Fill(true);
             }
@@ -130,6 +174,9 @@ public sealed class PasswordPolicy
     }
 
     private static bool Repeats(string text) =>
-        Enumerable.Range(1, RepeatedPiece).Any(piece => text.Length > piece
-            && Enumerable.Range(piece, text.Length - piece).All(i => text[i] == text[i - piece]));
+        Enumerable
+            .Range(1, RepeatedPiece)
+            .Any(piece =>
+                text.Length > piece && Enumerable.Range(piece, text.Length - piece).All(i => text[i] == text[i - piece])
+            );
 }

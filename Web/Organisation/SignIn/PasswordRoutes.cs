@@ -6,7 +6,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Setting a new password. The current one is asked for again, and guessing it is slowed down as at sign-in.</summary>
+/// <summary>
+/// Setting a new password. The current one is asked for again, and guessing it is slowed down as at sign-in.
+/// </summary>
 [Tags("SignIn")]
 public sealed class PasswordRoutes : IRoutes
 {
@@ -23,10 +25,15 @@ public sealed class PasswordRoutes : IRoutes
         SignInThrottle throttle,
         SessionEnds ends,
         SignInDesk desk,
-        CancellationToken cancellation)
+        CancellationToken cancellation
+    )
     {
         var (member, session, current) = (context.User.Member(), context.User.Session(), asked.Current ?? "");
-        if (asked.Next is not { Length: > 0 } next || current.Length > PasswordPolicy.Longest * 2 || (current.Length == 0 && !await accounts.MaySetFirstPassword(session, cancellation)))
+        if (
+            asked.Next is not { Length: > 0 } next
+            || current.Length > PasswordPolicy.Longest * 2
+            || (current.Length == 0 && !await accounts.MaySetFirstPassword(session, cancellation))
+        )
         {
             return Answers.Refused(Rulebook.Invalid);
         }

@@ -27,7 +27,9 @@ public sealed class Passwords
 
     public string Hash(string password) => _hasher.HashPassword("", password);
 
-    /// <summary>Checks against what is stored; empty stands for a number that nobody has, or that has no credential.</summary>
+    /// <summary>
+    /// Checks against what is stored; empty stands for a number that nobody has, or that has no credential.
+    /// </summary>
     public Verdict Check(string hash, string password)
     {
         if (hash.Length == 0 || InitialCode.IsInitial(hash))

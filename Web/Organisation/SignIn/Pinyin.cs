@@ -13,13 +13,20 @@ internal static class Pinyin
 
     private static readonly ILookup<Rune, string> Readings = Read();
 
-    /// <summary>The syllables of a text, in each way that it can be read; signs without a reading are left out.</summary>
+    /// <summary>
+    /// The syllables of a text, in each way that it can be read; signs without a reading are left out.
+    /// </summary>
     public static IEnumerable<string[]> Of(string text)
     {
-        IEnumerable<string[]> ways = [[]];
+        IEnumerable<string[]> ways =
+        [
+            [],
+        ];
         foreach (var rune in text.EnumerateRunes().Where(Readings.Contains))
         {
-            ways = ways.SelectMany(way => Readings[rune].Select(reading => (string[])[.. way, reading])).Take(WaysMost).ToArray();
+            ways = ways.SelectMany(way => Readings[rune].Select(reading => (string[])[.. way, reading]))
+                .Take(WaysMost)
+                .ToArray();
         }
 
         return ways;
@@ -30,7 +37,9 @@ internal static class Pinyin
     {
         using var stream = typeof(Pinyin).Assembly.GetManifestResourceStream("pinyin.txt")!;
         using var reader = new StreamReader(stream);
-        return reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        return reader
+            .ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(static line => line.Split(' '))
             .SelectMany(static line => line[1].EnumerateRunes().Select(rune => (Rune: rune, Syllable: line[0])))
             .ToLookup(static pair => pair.Rune, static pair => pair.Syllable);

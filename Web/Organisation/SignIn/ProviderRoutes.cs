@@ -22,26 +22,56 @@ public sealed class ProviderRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/sign-in/providers", static (IEnumerable<IProvider> providers, HttpRequest request) => Answers.Ok((ProviderView[])
-        [
-            .. providers.Where(static it => it.IsOn).OrderBy(static it => it.Provider)
-                .Select(it => new ProviderView(it.Provider, it.Title, it.Entrance, it.IsOwnApp(request.Headers.UserAgent.ToString()))),
-        ])).AllowAnonymous();
+        api.MapGet("/sign-in/providers", static (IEnumerable<IProvider> providers, HttpRequest request) =>
+                Answers.Ok(
+                    (ProviderView[])
+                        [
+                            .. providers
+                                .Where(static it => it.IsOn)
+                                .OrderBy(static it => it.Provider)
+                                .Select(it => new ProviderView(
+                                    it.Provider,
+                                    it.Title,
+                                    it.Entrance,
+                                    it.IsOwnApp(request.Headers.UserAgent.ToString())
+                                )),
+                        ]
+                )
+            )
+            .AllowAnonymous();
         foreach (var provider in api.ServiceProvider.GetServices<IProvider>())
         {
             var path = provider.Entrance["/api".Length..];
             // A whole office taps within a minute, from one address.
-            api.MapGet(path, (string? to, bool? scan, HttpContext context) => Begin(to, scan == true, context, provider))
-                .AllowAnonymous().DisableRateLimiting().ExcludeFromDescription();
+            api.MapGet(path, (string? to, bool? scan, HttpContext context) =>
+                    Begin(to, scan == true, context, provider)
+                )
+                .AllowAnonymous()
+                .DisableRateLimiting()
+                .ExcludeFromDescription();
             // 钉钉 calls the code by another name.
-            api.MapGet(path + "/back", (
-                    string? code, string? authCode, string? state, HttpContext context, Identities identities, IdentityCookie waiting, SignInDesk desk,
-                    SessionCache open, CancellationToken cancellation) =>
-                Back(authCode ?? code, state, context, provider, identities, waiting, desk, open, cancellation)).AllowAnonymous().ExcludeFromDescription();
+            api.MapGet(
+                    path + "/back",
+                    (
+                        string? code,
+                        string? authCode,
+                        string? state,
+                        HttpContext context,
+                        Identities identities,
+                        IdentityCookie waiting,
+                        SignInDesk desk,
+                        SessionCache open,
+                        CancellationToken cancellation
+                    ) => Back(authCode ?? code, state, context, provider, identities, waiting, desk, open, cancellation)
+                )
+                .AllowAnonymous()
+                .ExcludeFromDescription();
         }
     }
 
-    /// <param name="scan">The member pressed the button. A link that was only opened in some browser shows no QR code.</param>
+    /// <param name="scan">
+    /// The member pressed the button. A link that was only opened in some browser shows no QR code.
+    /// </param>
     private static async Task<IResult> Begin(string? to, bool scan, HttpContext context, IProvider provider)
     {
         var (place, browser) = (OwnPath(to), context.Request.Headers.UserAgent.ToString());
@@ -51,24 +81,44 @@ public sealed class ProviderRoutes : IRoutes
             return Results.Redirect(place);
         }
 
-        var (state, verifier) = (RandomNumberGenerator.GetHexString(StateLength, lowercase: true), RandomNumberGenerator.GetHexString(VerifierLength));
+        var (state, verifier) = (
+            RandomNumberGenerator.GetHexString(StateLength, lowercase: true),
+            RandomNumberGenerator.GetHexString(VerifierLength)
+        );
         IdentityCookie.Write(context, StateCookie, state + verifier + place);
-        return await provider.Ask(state, verifier, inApp) is { } page ? Results.Redirect(page.AbsoluteUri) : Page($"/sign-in?failed={provider.Provider}&", place);
+        return await provider.Ask(state, verifier, inApp) is { } page
+            ? Results.Redirect(page.AbsoluteUri)
+            : Page($"/sign-in?failed={provider.Provider}&", place);
     }
 
     private static async Task<IResult> Back(
-        string? code, string? state, HttpContext context, IProvider provider, Identities identities, IdentityCookie waiting, SignInDesk desk, SessionCache open,
-        CancellationToken cancellation)
+        string? code,
+        string? state,
+        HttpContext context,
+        IProvider provider,
+        Identities identities,
+        IdentityCookie waiting,
+        SignInDesk desk,
+        SessionCache open,
+        CancellationToken cancellation
+    )
     {
         // Another page cannot bring a browser in as somebody else: the state is that of this browser.
-        if (!provider.IsOn || context.Request.Cookies[StateCookie] is not { Length: > StateLength + VerifierLength } kept || kept[..StateLength] != state)
+        if (
+            !provider.IsOn
+            || context.Request.Cookies[StateCookie] is not { Length: > StateLength + VerifierLength } kept
+            || kept[..StateLength] != state
+        )
         {
             return Results.Redirect("/");
         }
 
         var place = OwnPath(kept[(StateLength + VerifierLength)..]);
         context.Response.Cookies.Delete(StateCookie, IdentityCookie.Options(context));
-        if (code is not { Length: > 0 and <= CodeMost } || await provider.Who(code, kept.Substring(StateLength, VerifierLength)) is not { } person)
+        if (
+            code is not { Length: > 0 and <= CodeMost }
+            || await provider.Who(code, kept.Substring(StateLength, VerifierLength)) is not { } person
+        )
         {
             return Page($"/sign-in?failed={provider.Provider}&", place);
         }
@@ -80,21 +130,33 @@ public sealed class ProviderRoutes : IRoutes
         }
 
         // Each new session may end the oldest of their others: a tap goes on with the one that this browser has.
-        if (SessionCookie.ReadBack(context.Request) is { } id && (await open.FindAsync(id, cancellation))?.Member == member)
+        if (
+            SessionCookie.ReadBack(context.Request) is { } id
+            && (await open.FindAsync(id, cancellation))?.Member == member
+        )
         {
             return Results.Redirect(place);
         }
 
         var refusal = (await desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)).Refusal;
-        return refusal is null ? Results.Redirect(place)
-            : Page(refusal == AccountRefusals.SignInSecondStep ? "/second-step?" : $"/sign-in?failed={provider.Provider}&", place);
+        return refusal is null
+            ? Results.Redirect(place)
+            : Page(
+                refusal == AccountRefusals.SignInSecondStep ? "/second-step?" : $"/sign-in?failed={provider.Provider}&",
+                place
+            );
     }
 
     /// <summary>Only a path of the hub, whoever wrote the link. A header takes ASCII alone.</summary>
-    private static string OwnPath(string? to) => to is ['/', not ('/' or '\\'), ..] && !to.Any(char.IsControl)
-        ? string.Concat(to.EnumerateRunes().Select(static rune => rune.IsAscii ? $"{rune}" : Uri.EscapeDataString($"{rune}"))) : "/";
+    private static string OwnPath(string? to) =>
+        to is ['/', not ('/' or '\\'), ..] && !to.Any(char.IsControl)
+            ? string.Concat(
+                to.EnumerateRunes().Select(static rune => rune.IsAscii ? $"{rune}" : Uri.EscapeDataString($"{rune}"))
+            )
+            : "/";
 
-    private static IResult Page(string page, string place) => Results.Redirect($"{page}to={Uri.EscapeDataString(place)}");
+    private static IResult Page(string page, string place) =>
+        Results.Redirect($"{page}to={Uri.EscapeDataString(place)}");
 }
 
 /// <summary>A company's sign-in that is connected.</summary>

@@ -30,7 +30,13 @@ public sealed class SecondStepRoutes : IRoutes
     }
 
     private static async Task<Answer<MeView>> Take(
-        SecondStepRequest asked, HttpContext context, SignInDesk desk, SecondFactors factors, MeReader me, CancellationToken cancellation)
+        SecondStepRequest asked,
+        HttpContext context,
+        SignInDesk desk,
+        SecondFactors factors,
+        MeReader me,
+        CancellationToken cancellation
+    )
     {
         if (await desk.WaitingAsync(context) is not var (id, entrant))
         {
@@ -38,13 +44,24 @@ public sealed class SecondStepRoutes : IRoutes
         }
 
         var (member, code) = (entrant.Member, asked.Code ?? "");
-        var (refusal, wait) = asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : AccountRefusals.FactorPasskey, null)
+        var (refusal, wait) =
+            asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : AccountRefusals.FactorPasskey, null)
             : code.Count(char.IsLetterOrDigit) <= AppDigits ? await factors.TryApp(member, code)
-            : (await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code)) ? null : AccountRefusals.FactorWrong, (TimeSpan?)null);
-        return await me.AnswerAsync(refusal is null ? await desk.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait), cancellation);
+            : (
+                await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code))
+                    ? null
+                    : AccountRefusals.FactorWrong,
+                (TimeSpan?)null
+            );
+        return await me.AnswerAsync(
+            refusal is null ? await desk.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait),
+            cancellation
+        );
 
         async Task<bool> SignsAsync(string answer) =>
-            await new Passkeys(context.Request, member).Check(id, answer, (await factors.Of(member)).Passkeys) is var (key, counter) && await factors.Count(key, counter);
+            await new Passkeys(context.Request, member).Check(id, answer, (await factors.Of(member)).Passkeys)
+                is var (key, counter)
+            && await factors.Count(key, counter);
     }
 }
 

@@ -15,11 +15,15 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
     /// <summary>Past this many entries the stale ones are dropped.</summary>
     private const int Most = 50_000;
 
-    private readonly ConcurrentDictionary<string, (Session Row, DateTimeOffset At)> _sessions = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (Session Row, DateTimeOffset At)> _sessions = new(
+        StringComparer.Ordinal
+    );
     private readonly GatheredReads<Session> _reads = new(ids => accounts.Running(ids, clock.GetUtcNow()));
     private long _revocations;
 
-    /// <summary>The session where it is open; null where it is unknown, ended or expired. Throws where the database is away.</summary>
+    /// <summary>
+    /// The session where it is open; null where it is unknown, ended or expired. Throws where the database is away.
+    /// </summary>
     public async ValueTask<Session?> FindAsync(string session, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -43,7 +47,10 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         return held.Row.ExpiresAt > now ? held.Row : null;
     }
 
-    /// <summary>The database had this session open at that moment, so it is trusted from then on. A forgotten session stays forgotten.</summary>
+    /// <summary>
+    /// The database had this session open at that moment, so it is trusted from then on. A forgotten session stays
+    /// forgotten.
+    /// </summary>
     public void Confirm(string session, DateTimeOffset at)
     {
         if (_sessions.TryGetValue(session, out var held) && held.At < at)

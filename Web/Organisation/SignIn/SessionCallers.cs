@@ -8,9 +8,13 @@ namespace Web.Organisation;
 public sealed class SessionCallers(IOrganisationStore organisation, AccountService accounts) : IFeature, ICallers
 {
     public async Task<Actor?> ActorOf(HttpContext context) =>
-        await organisation.Actor(context.User.Member(), context.RequestAborted) is { } actor && (actor.Offices.Length == 0 || await IsStillOpenAsync(context)) ? actor : null;
+        await organisation.Actor(context.User.Member(), context.RequestAborted) is { } actor
+        && (actor.Offices.Length == 0 || await IsStillOpenAsync(context))
+            ? actor
+            : null;
 
     // A session is believed for a few seconds. One that a new office has just ended must not act with that office meanwhile.
-    private async Task<bool> IsStillOpenAsync(HttpContext context) => context.Features.Get<ApiToken>() is not null
+    private async Task<bool> IsStillOpenAsync(HttpContext context) =>
+        context.Features.Get<ApiToken>() is not null
         || await accounts.IsOpen(context.User.Session(), context.RequestAborted);
 }

@@ -10,17 +10,26 @@ public static class SessionCookie
     public const string Name = "hub-session";
     private const string Shadow = "hub-session-id";
 
-    /// <summary>The id of the session that the request's cookie names; null where there is no well-formed one.</summary>
+    /// <summary>
+    /// The id of the session that the request's cookie names; null where there is no well-formed one.
+    /// </summary>
     public static string? Read(HttpRequest request) =>
         request.Cookies[Name] is { Length: 43 } token && Base64Url.IsValid(token) ? SessionToken.IdOf(token) : null;
 
-    /// <summary>The id of the browser's session also where it comes back from another host. Lets nobody in: a page elsewhere can send people here.</summary>
+    /// <summary>
+    /// The id of the browser's session also where it comes back from another host. Lets nobody in: a page elsewhere can
+    /// send people here.
+    /// </summary>
     public static string? ReadBack(HttpRequest request) => request.Cookies[Shadow];
 
     public static void Write(HttpContext context, string token, TimeSpan? life = null)
     {
         context.Response.Cookies.Append(Name, token, Options(context.Request, life ?? AccountLimits.SessionLife));
-        context.Response.Cookies.Append(Shadow, SessionToken.IdOf(token), ShadowOptions(context.Request, life ?? AccountLimits.SessionLife));
+        context.Response.Cookies.Append(
+            Shadow,
+            SessionToken.IdOf(token),
+            ShadowOptions(context.Request, life ?? AccountLimits.SessionLife)
+        );
     }
 
     public static void Clear(HttpContext context)
@@ -29,15 +38,16 @@ public static class SessionCookie
         context.Response.Cookies.Delete(Shadow, ShadowOptions(context.Request, null));
     }
 
-    internal static CookieOptions Options(HttpRequest request, TimeSpan? life) => new()
-    {
-        HttpOnly = true,
-        SameSite = SameSiteMode.Strict,
-        Secure = request.IsHttps,
-        Path = "/",
-        MaxAge = life,
-        IsEssential = true,
-    };
+    internal static CookieOptions Options(HttpRequest request, TimeSpan? life) =>
+        new()
+        {
+            HttpOnly = true,
+            SameSite = SameSiteMode.Strict,
+            Secure = request.IsHttps,
+            Path = "/",
+            MaxAge = life,
+            IsEssential = true,
+        };
 
     private static CookieOptions ShadowOptions(HttpRequest request, TimeSpan? life)
     {

@@ -3,7 +3,10 @@ using Storage.Journal;
 
 namespace Web.Organisation;
 
-/// <summary>Opens and ends sessions: in the database, on this node, and on every other. Connections under an ended one are closed within 5 s.</summary>
+/// <summary>
+/// Opens and ends sessions: in the database, on this node, and on every other. Connections under an ended one are
+/// closed within 5 s.
+/// </summary>
 public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGrainFactory grains, TimeProvider clock)
 {
     /// <summary>The password was right: opens a session, for which the oldest may have to end.</summary>
@@ -11,7 +14,9 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
     {
         var ended = await accounts.Open(member, session, was, hash, CancellationToken.None);
         cache.Forget(Tell(member, ended));
-        return ended is not null ? null : await accounts.IsLocked(member) ? AccountRefusals.Locked : AccountRefusals.SignInWrong;
+        return ended is not null ? null
+            : await accounts.IsLocked(member) ? AccountRefusals.Locked
+            : AccountRefusals.SignInWrong;
     }
 
     /// <summary>Closes what was open under sessions that have just been deleted.</summary>
@@ -21,7 +26,9 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
     public async Task EndAsync(string member, string? session) =>
         cache.Forget(Tell(member, await accounts.End(member, session, CancellationToken.None)));
 
-    /// <summary>Sets the password (already hashed): every other session ends, this one may from now on do everything.</summary>
+    /// <summary>
+    /// Sets the password (already hashed): every other session ends, this one may from now on do everything.
+    /// </summary>
     public async Task<Refusal?> ChangeAsync(string member, string was, string hash, string keep)
     {
         var ended = await accounts.Change(member, was, hash, keep, CancellationToken.None);
@@ -38,7 +45,9 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
         cache.ForgetMember(member);
     }
 
-    /// <summary>Sets the password (already hashed) of a member who has the code from their phone: every session ends.</summary>
+    /// <summary>
+    /// Sets the password (already hashed) of a member who has the code from their phone: every session ends.
+    /// </summary>
     public async Task<Refusal?> RecoverAsync(RightCode code, string hash)
     {
         var ended = await accounts.Recover(code, hash, clock.Now(), CancellationToken.None);
@@ -47,7 +56,9 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
         return ended is null ? AccountRefusals.AddressCode : null;
     }
 
-    /// <summary>The member's second factors have changed, and with them what their sessions may do. These were deleted.</summary>
+    /// <summary>
+    /// The member's second factors have changed, and with them what their sessions may do. These were deleted.
+    /// </summary>
     public void Changed(string member, IReadOnlyList<string> ended)
     {
         Tell(member, ended);

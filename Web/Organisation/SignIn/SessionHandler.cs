@@ -18,11 +18,15 @@ public sealed class SessionHandler(
     UrlEncoder encoder,
     SessionCache sessions,
     SessionTouch touch,
-    TimeProvider clock) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
+    TimeProvider clock
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (SessionCookie.Read(Request) is not { } id || await sessions.FindAsync(id, Context.RequestAborted) is not { } session)
+        if (
+            SessionCookie.Read(Request) is not { } id
+            || await sessions.FindAsync(id, Context.RequestAborted) is not { } session
+        )
         {
             return AuthenticateResult.NoResult();
         }
@@ -47,5 +51,10 @@ public sealed class SessionHandler(
         Answers.Write(Context, Rulebook.NotSignedIn);
 
     protected override Task HandleForbiddenAsync(AuthenticationProperties properties) =>
-        Answers.Write(Context, Context.User.MustEnrol() ? AccountRefusals.FactorRequired : Context.User.MustChange() ? AccountRefusals.PasswordMustChange : Rulebook.NotFound);
+        Answers.Write(
+            Context,
+            Context.User.MustEnrol() ? AccountRefusals.FactorRequired
+                : Context.User.MustChange() ? AccountRefusals.PasswordMustChange
+                : Rulebook.NotFound
+        );
 }

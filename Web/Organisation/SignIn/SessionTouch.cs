@@ -12,8 +12,10 @@ namespace Web.Organisation;
 public sealed partial class SessionTouch(AccountService accounts, TimeProvider clock, ILogger<SessionTouch> logger)
 {
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
+
     /// <summary>So long the others of the same moment are waited for.</summary>
     private static readonly TimeSpan Gathering = TimeSpan.FromSeconds(1);
+
     /// <summary>Sessions in one statement.</summary>
     private const int Most = 500;
 
@@ -22,7 +24,11 @@ public sealed partial class SessionTouch(AccountService accounts, TimeProvider c
 
     public void Seen(Session session)
     {
-        if (clock.GetUtcNow() - session.SeenAt >= Every && _seen.TryAdd(session.Id, true) && Interlocked.Exchange(ref _running, 1) == 0)
+        if (
+            clock.GetUtcNow() - session.SeenAt >= Every
+            && _seen.TryAdd(session.Id, true)
+            && Interlocked.Exchange(ref _running, 1) == 0
+        )
         {
             _ = WriteAsync();
         }
@@ -56,6 +62,10 @@ public sealed partial class SessionTouch(AccountService accounts, TimeProvider c
         }
     }
 
-    [LoggerMessage(EventId = 3010, Level = LogLevel.Warning, Message = "a session's last sight was not stored: {Fault}")]
+    [LoggerMessage(
+        EventId = 3010,
+        Level = LogLevel.Warning,
+        Message = "a session's last sight was not stored: {Fault}"
+    )]
     private partial void LogLost(string fault);
 }

@@ -12,14 +12,30 @@ public sealed record SignInOutcome(Refusal? Refusal, TimeSpan? RetryAfter = null
 /// respect: same answer, same work, same waits after as many tries.
 /// </summary>
 public sealed class SignInDesk(
-    AccountService accounts, SessionEnds sessions, Passwords passwords, SignInThrottle throttle, MessagePolicies policies, SecondFactors factors,
-    HalfSignIns halves, IdentityCookie outside, Identities identities, TimeProvider clock)
+    AccountService accounts,
+    SessionEnds sessions,
+    Passwords passwords,
+    SignInThrottle throttle,
+    MessagePolicies policies,
+    SecondFactors factors,
+    HalfSignIns halves,
+    IdentityCookie outside,
+    Identities identities,
+    TimeProvider clock
+)
 {
     private const string HalfCookie = "hub-second-step";
 
     /// <param name="number">A registration number or a phone number, in the form in which it is stored.</param>
     /// <param name="links">The outside identity that the browser came from is to be linked.</param>
-    public async Task<SignInOutcome> TryAsync(HttpContext context, string number, string password, string device, bool links, CancellationToken cancellation)
+    public async Task<SignInOutcome> TryAsync(
+        HttpContext context,
+        string number,
+        string password,
+        string device,
+        bool links,
+        CancellationToken cancellation
+    )
     {
         var address = Throttle.AddressOf(context);
         if (throttle.Count(address) is { } busy)
@@ -27,7 +43,11 @@ public sealed class SignInDesk(
             return new SignInOutcome(AccountRefusals.SignInTooMany, busy);
         }
 
-        var row = await (number.Length == RegistrationNumber.Length ? accounts.Find(number, cancellation) : accounts.FindByPhone(number, cancellation));
+        var row = await (
+            number.Length == RegistrationNumber.Length
+                ? accounts.Find(number, cancellation)
+                : accounts.FindByPhone(number, cancellation)
+        );
         // Guesses by phone and by registration number are counted together.
         number = row?.Number ?? number;
         var hash = row?.Hash ?? "";
@@ -62,11 +82,22 @@ public sealed class SignInDesk(
         }
 
         throttle.Right(number, source);
-        return await EnterAsync(context, new Entrant(row.Member, hash, device, IsKnown: known is not null, Provider: null, links), verdict.Rehashed);
+        return await EnterAsync(
+            context,
+            new Entrant(row.Member, hash, device, IsKnown: known is not null, Provider: null, links),
+            verdict.Rehashed
+        );
     }
 
-    /// <summary>Somebody who is signed in types the password again. Guessing is slowed down as at sign-in. Null: it is right.</summary>
-    public async Task<Refused?> RecheckAsync(HttpContext context, string hash, string password, CancellationToken cancellation)
+    /// <summary>
+    /// Somebody who is signed in types the password again. Guessing is slowed down as at sign-in. Null: it is right.
+    /// </summary>
+    public async Task<Refused?> RecheckAsync(
+        HttpContext context,
+        string hash,
+        string password,
+        CancellationToken cancellation
+    )
     {
         var (member, session) = (context.User.Member(), context.User.Session());
         if (throttle.Try(member, session, hash) is { } wait)
@@ -81,28 +112,63 @@ public sealed class SignInDesk(
         }
 
         throttle.Right(member, session);
-        return await accounts.HasExpiredCode(member, clock.Now(), cancellation) ? Answers.Refused(AccountRefusals.SignInCodeExpired) : null;
+        return await accounts.HasExpiredCode(member, clock.Now(), cancellation)
+            ? Answers.Refused(AccountRefusals.SignInCodeExpired)
+            : null;
     }
 
     /// <summary>A provider has said that this is the member.</summary>
-    public async Task<SignInOutcome> VouchAsync(HttpContext context, string member, IProvider provider, bool isKnown, CancellationToken cancellation) =>
-        await EnterAsync(context, new Entrant(member, await accounts.Vouched(member, cancellation), provider.Title, isKnown, provider.Provider, Links: false), rehashed: null);
+    public async Task<SignInOutcome> VouchAsync(
+        HttpContext context,
+        string member,
+        IProvider provider,
+        bool isKnown,
+        CancellationToken cancellation
+    ) =>
+        await EnterAsync(
+            context,
+            new Entrant(
+                member,
+                await accounts.Vouched(member, cancellation),
+                provider.Title,
+                isKnown,
+                provider.Provider,
+                Links: false
+            ),
+            rehashed: null
+        );
 
     /// <summary>The member has just chosen a first password on this device.</summary>
-    public Task<SignInOutcome> AdmitAsync(HttpContext context, string member, string hash, string? device) => EnterAsync(
-        context, new Entrant(member, hash, SignInRoutes.DeviceName(device, context.Request), IsKnown: true, Provider: null, Links: false),
-            null);
+    public Task<SignInOutcome> AdmitAsync(HttpContext context, string member, string hash, string? device) =>
+        EnterAsync(
+            context,
+            new Entrant(
+                member,
+                hash,
+                SignInRoutes.DeviceName(device, context.Request),
+                IsKnown: true,
+                Provider: null,
+                Links: false
+            ),
+            null
+        );
 
     /// <summary>The sign-in of this browser that waits for its second step.</summary>
     public async Task<(string Id, Entrant Entrant)?> WaitingAsync(HttpContext context) =>
-        context.Request.Cookies[HalfCookie] is { } token && SessionToken.IdOf(token) is var id && await halves.Find(id) is { } entrant ? (id, entrant) : null;
+        context.Request.Cookies[HalfCookie] is { } token
+        && SessionToken.IdOf(token) is var id
+        && await halves.Find(id) is { } entrant
+            ? (id, entrant)
+            : null;
 
     /// <summary>The second step was right.</summary>
     public async Task<SignInOutcome> FinishAsync(HttpContext context, string id, Entrant entrant)
     {
         context.Response.Cookies.Delete(HalfCookie, SessionCookie.Options(context.Request, null));
         var outcome = await halves.Spend(id) ? await OpenAsync(context, entrant, entrant.Hash) : null;
-        return outcome is null || outcome.Refusal == AccountRefusals.SignInWrong ? new SignInOutcome(AccountRefusals.SignInAgain) : outcome;
+        return outcome is null || outcome.Refusal == AccountRefusals.SignInWrong
+            ? new SignInOutcome(AccountRefusals.SignInAgain)
+            : outcome;
     }
 
     // Whoever has a second factor is asked for it on every way in: after a reset, and when the company vouches for them.
@@ -124,8 +190,13 @@ public sealed class SignInDesk(
     private async Task<SignInOutcome> OpenAsync(HttpContext context, Entrant entrant, string kept)
     {
         var (token, now) = (SessionToken.Create(), clock.Now());
-        var life = entrant.Provider is null ? AccountLimits.SessionLife : TimeSpan.FromDays((await policies.Now()).OutsideDays);
-        var session = new NewSession(SessionToken.IdOf(token), entrant.Device, now, now + life, entrant.IsKnown) { Provider = entrant.Provider };
+        var life = entrant.Provider is null
+            ? AccountLimits.SessionLife
+            : TimeSpan.FromDays((await policies.Now()).OutsideDays);
+        var session = new NewSession(SessionToken.IdOf(token), entrant.Device, now, now + life, entrant.IsKnown)
+        {
+            Provider = entrant.Provider,
+        };
         if (await sessions.OpenAsync(entrant.Member, session, entrant.Hash, kept) is { } refusal)
         {
             return new SignInOutcome(refusal);

@@ -19,7 +19,13 @@ public sealed class SignInRoutes : IRoutes
     }
 
     private static async Task<Answer<MeView>> SignIn(
-        SignInRequest asked, HttpContext context, SignInDesk desk, MeReader me, LiveMeter meter, CancellationToken cancellation)
+        SignInRequest asked,
+        HttpContext context,
+        SignInDesk desk,
+        MeReader me,
+        LiveMeter meter,
+        CancellationToken cancellation
+    )
     {
         if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
@@ -39,7 +45,11 @@ public sealed class SignInRoutes : IRoutes
     }
 
     private static async Task<Answer> SignOut(
-        HttpContext context, SignOutRequest? asked, SessionEnds ends, CancellationToken cancellation)
+        HttpContext context,
+        SignOutRequest? asked,
+        SessionEnds ends,
+        CancellationToken cancellation
+    )
     {
         var member = context.User.Member();
         await ends.EndAsync(member, asked?.Everywhere == true ? null : context.User.Session());
@@ -53,15 +63,16 @@ public sealed class SignInRoutes : IRoutes
         return string.Concat(name.EnumerateRunes().Take(DeviceCodePoints));
     }
 
-    private static string Guess(string agent) => agent switch
-    {
-        _ when agent.Contains("MicroMessenger", StringComparison.Ordinal) => "WeChat",
-        _ when agent.Contains("iPhone", StringComparison.Ordinal) => "iPhone",
-        _ when agent.Contains("iPad", StringComparison.Ordinal) => "iPad",
-        _ when agent.Contains("Android", StringComparison.Ordinal) => "Android",
-        _ when agent.Contains("Windows", StringComparison.Ordinal) => "Windows",
-        _ when agent.Contains("Mac OS", StringComparison.Ordinal) => "Mac",
-        _ when agent.Contains("Linux", StringComparison.Ordinal) => "Linux",
-        _ => "",
-    };
+    private static string Guess(string agent) =>
+        agent switch
+        {
+            _ when agent.Contains("MicroMessenger", StringComparison.Ordinal) => "WeChat",
+            _ when agent.Contains("iPhone", StringComparison.Ordinal) => "iPhone",
+            _ when agent.Contains("iPad", StringComparison.Ordinal) => "iPad",
+            _ when agent.Contains("Android", StringComparison.Ordinal) => "Android",
+            _ when agent.Contains("Windows", StringComparison.Ordinal) => "Windows",
+            _ when agent.Contains("Mac OS", StringComparison.Ordinal) => "Mac",
+            _ when agent.Contains("Linux", StringComparison.Ordinal) => "Linux",
+            _ => "",
+        };
 }

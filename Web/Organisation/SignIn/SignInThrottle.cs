@@ -13,18 +13,23 @@ public sealed class SignInThrottle : IDisposable
 {
     /// <summary>Wrong passwords in a row before the first wait.</summary>
     public const int Free = 5;
+
     /// <summary>Doubles with each further one, up to <see cref="WaitMost"/>.</summary>
     private static readonly TimeSpan WaitFirst = TimeSpan.FromSeconds(2);
     public static readonly TimeSpan WaitMost = TimeSpan.FromMinutes(1);
+
     /// <summary>After so long without an attempt the count begins anew.</summary>
     private static readonly TimeSpan Memory = TimeSpan.FromHours(1);
+
     /// <summary>Past so many counts the oldest tenth is forgotten.</summary>
     private const int CountsMost = 100_000;
 
     /// <summary>Verifications waiting for a processor; beyond it the hub says it is busy.</summary>
     private const int WaitingMost = 512;
+
     /// <summary>Attempts that one device or address may have under way at once.</summary>
     public const int PlacesMost = 8;
+
     /// <summary>By then some of them are decided.</summary>
     public static readonly TimeSpan PlaceWait = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
@@ -42,16 +47,25 @@ public sealed class SignInThrottle : IDisposable
     {
         _clock = clock;
         _addresses = PerMinute(settings.SignInsPerAddress);
-        _places = PartitionedRateLimiter.Create<string, string>(source => settings.SignInsPerAddress <= 0
-            ? RateLimitPartition.GetNoLimiter("")
-            : RateLimitPartition.GetConcurrencyLimiter(source, static _ => new ConcurrencyLimiterOptions { PermitLimit = PlacesMost }));
+        _places = PartitionedRateLimiter.Create<string, string>(source =>
+            settings.SignInsPerAddress <= 0
+                ? RateLimitPartition.GetNoLimiter("")
+                : RateLimitPartition.GetConcurrencyLimiter(source, static _ => new ConcurrencyLimiterOptions
+                {
+                    PermitLimit = PlacesMost,
+                })
+        );
     }
 
-    /// <summary>Counts one attempt from an address, whatever the number; answers how long to wait where there were too many.</summary>
+    /// <summary>
+    /// Counts one attempt from an address, whatever the number; answers how long to wait where there were too many.
+    /// </summary>
     public TimeSpan? Count(string address)
     {
         using var lease = _addresses.AttemptAcquire(address);
-        return lease.IsAcquired ? null : lease.TryGetMetadata(MetadataName.RetryAfter, out var wait) ? wait : Window / Segments;
+        return lease.IsAcquired ? null
+            : lease.TryGetMetadata(MetadataName.RetryAfter, out var wait) ? wait
+            : Window / Segments;
     }
 
     /// <summary>
@@ -60,7 +74,9 @@ public sealed class SignInThrottle : IDisposable
     /// </summary>
     /// <param name="number">Whose password is tried: a number, or a member.</param>
     /// <param name="source">The device or the address.</param>
-    /// <param name="hash">What is stored: with a new password or code the count begins anew, whichever process set it.</param>
+    /// <param name="hash">
+    /// What is stored: with a new password or code the count begins anew, whichever process set it.
+    /// </param>
     public TimeSpan? Try(string number, string source, string hash)
     {
         var (key, now) = ($"{number}|{source}", _clock.GetUtcNow());
@@ -92,7 +108,10 @@ public sealed class SignInThrottle : IDisposable
         }
     }
 
-    /// <summary>A place for one attempt of a device or address until it is decided; the lease is not acquired where all are taken.</summary>
+    /// <summary>
+    /// A place for one attempt of a device or address until it is decided; the lease is not acquired where all are
+    /// taken.
+    /// </summary>
     public RateLimitLease Place(string source) => _places.AttemptAcquire(source);
 
     /// <summary>Waits for a turn to verify a password; the lease is not acquired where too many wait.</summary>
@@ -108,12 +127,15 @@ public sealed class SignInThrottle : IDisposable
         _known.Dispose();
     }
 
-    private static ConcurrencyLimiter Queue() => new(new ConcurrencyLimiterOptions
-    {
-        PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
-        QueueLimit = WaitingMost,
-        QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
-    });
+    private static ConcurrencyLimiter Queue() =>
+        new(
+            new ConcurrencyLimiterOptions
+            {
+                PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
+                QueueLimit = WaitingMost,
+                QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
+            }
+        );
 
     private static TimeSpan Wait(int doublings) =>
         TimeSpan.FromTicks(Math.Min(WaitMost.Ticks, WaitFirst.Ticks << Math.Min(doublings, 10)));
@@ -122,23 +144,31 @@ public sealed class SignInThrottle : IDisposable
     {
         if (_counts.Count > CountsMost)
         {
-            foreach (var key in _counts.OrderBy(static count => count.Value.At).Take(CountsMost / 10).Select(static count => count.Key).ToArray())
+            foreach (
+                var key in _counts
+                    .OrderBy(static count => count.Value.At)
+                    .Take(CountsMost / 10)
+                    .Select(static count => count.Key)
+                    .ToArray()
+            )
             {
                 _counts.Remove(key);
             }
         }
     }
 
-    private static PartitionedRateLimiter<string> PerMinute(int permits) => PartitionedRateLimiter.Create<string, string>(key =>
-        permits <= 0
-            ? RateLimitPartition.GetNoLimiter("")
-            : RateLimitPartition.GetSlidingWindowLimiter(key, _ => new SlidingWindowRateLimiterOptions
-            {
-                PermitLimit = permits,
-                Window = Window,
-                SegmentsPerWindow = Segments,
-                QueueLimit = 0,
-            }));
+    private static PartitionedRateLimiter<string> PerMinute(int permits) =>
+        PartitionedRateLimiter.Create<string, string>(key =>
+            permits <= 0
+                ? RateLimitPartition.GetNoLimiter("")
+                : RateLimitPartition.GetSlidingWindowLimiter(key, _ => new SlidingWindowRateLimiterOptions
+                {
+                    PermitLimit = permits,
+                    Window = Window,
+                    SegmentsPerWindow = Segments,
+                    QueueLimit = 0,
+                })
+        );
 
     private readonly record struct Attempts(int Count, DateTimeOffset At, DateTimeOffset Next, string Hash);
 }

@@ -6,7 +6,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>The catalogue's figures of a period, for officers on either line, and what members state for them.</summary>
+/// <summary>
+/// The catalogue's figures of a period, for officers on either line, and what members state for them.
+/// </summary>
 [Tags("Statistics")]
 public sealed class CatalogueRoutes : IRoutes
 {
@@ -15,20 +17,40 @@ public sealed class CatalogueRoutes : IRoutes
         api.MapGet("/definitions", static (Catalogue catalogue) => Answers.Ok(catalogue.All));
         api.MapGet("/nodes/{id}/figures", Figures);
         api.MapGet("/nodes/{id}/figures/parts", Parts);
-        api.MapGet("/me/work", async (Acting by, StatedFigures stated, CancellationToken cancellation) => Answers.Ok(await stated.Of(by.Actor.Member, cancellation)));
-        api.MapPost("/me/work", async (WorkStatement said, Acting by, StatedFigures stated) => Answers.Done(await stated.State(by, said)));
+        api.MapGet("/me/work", async (Acting by, StatedFigures stated, CancellationToken cancellation) =>
+            Answers.Ok(await stated.Of(by.Actor.Member, cancellation))
+        );
+        api.MapPost("/me/work", async (WorkStatement said, Acting by, StatedFigures stated) =>
+            Answers.Done(await stated.State(by, said))
+        );
     }
 
-    private static async Task<Answer<PeriodFigures>> Figures(string id, string? period, Acting by, StatisticsDoor door, Catalogue catalogue, CancellationToken cancellation) =>
+    private static async Task<Answer<PeriodFigures>> Figures(
+        string id,
+        string? period,
+        Acting by,
+        StatisticsDoor door,
+        Catalogue catalogue,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, by.Actor.Member, Line.Sector, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } asked ? Rulebook.Invalid
         : await catalogue.Figures(place.Node, asked, cancellation);
 
     private static async Task<Answer<FigureParts>> Parts(
-        string id, string? figure, string? period, int? offset, Acting by, StatisticsDoor door, Catalogue catalogue, CancellationToken cancellation) =>
+        string id,
+        string? figure,
+        string? period,
+        int? offset,
+        Acting by,
+        StatisticsDoor door,
+        Catalogue catalogue,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, by.Actor.Member, Line.Sector, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
-        : Period.Parse(period) is not { } asked || catalogue.Find(figure) is not { } definition || offset < 0 ? Rulebook.Invalid
+        : Period.Parse(period) is not { } asked || catalogue.Find(figure) is not { } definition || offset < 0
+            ? Rulebook.Invalid
         : await catalogue.Parts(definition, place.Node, asked, offset ?? 0, cancellation);
 }

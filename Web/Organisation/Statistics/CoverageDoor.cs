@@ -9,22 +9,41 @@ namespace Web.Organisation;
 /// </summary>
 public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor figures, Looks looks) : IFeature
 {
-    /// <param name="node">Null: the highest on which the officer keeps files, else the highest on which they hold a post.</param>
+    /// <param name="node">
+    /// Null: the highest on which the officer keeps files, else the highest on which they hold a post.
+    /// </param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(Actor by, string? node, CancellationToken cancellation)
     {
-        var highest = by.Offices.Where(static it => Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal))
-            .OrderBy(it => Rights.AskPersonnel(by, it.Path) is not null).ThenBy(static it => it.Path.Length).FirstOrDefault();
+        var highest = by
+            .Offices.Where(static it =>
+                Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal)
+            )
+            .OrderBy(it => Rights.AskPersonnel(by, it.Path) is not null)
+            .ThenBy(static it => it.Path.Length)
+            .FirstOrDefault();
         return highest is null ? (null, RightRefusals.OfficerOnly)
             : await organisation.Node(string.IsNullOrEmpty(node) ? highest.Node : node, cancellation) is { } top
-                && (Rights.IsOfficerOf(by, top.Path) || await figures.OpenAsync(top.Id, by.Member, Line.Sector, cancellation) is { Officer: true }) ? (top, null)
+            && (
+                Rights.IsOfficerOf(by, top.Path)
+                || await figures.OpenAsync(top.Id, by.Member, Line.Sector, cancellation) is { Officer: true }
+            )
+                ? (top, null)
             : (null, Rulebook.NotFound);
     }
 
     /// <param name="look">What the audit calls the look; null for a list that names no people.</param>
-    public async Task<Answer<T>> List<T>(Actor by, string? node, string? look, Func<NodeRow, Task<T>> read, CancellationToken cancellation) where T : class
+    public async Task<Answer<T>> List<T>(
+        Actor by,
+        string? node,
+        string? look,
+        Func<NodeRow, Task<T>> read,
+        CancellationToken cancellation
+    )
+        where T : class
     {
         var (top, refusal) = await Figures(by, node, cancellation);
-        refusal ??= Rights.AskPersonnel(by, top!.Path) ?? (look is null ? null : await looks.NoteAsync(by.Member, look, top.Id, ""));
+        refusal ??= Rights.AskPersonnel(by, top!.Path)
+            ?? (look is null ? null : await looks.NoteAsync(by.Member, look, top.Id, ""));
         return refusal is not null ? refusal : await read(top!);
     }
 }

@@ -7,7 +7,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Figures of a node and its subtree, the names behind them for its officers, and the recount for those of the root.</summary>
+/// <summary>
+/// Figures of a node and its subtree, the names behind them for its officers, and the recount for those of the root.
+/// </summary>
 [Tags("Statistics")]
 public sealed class StatisticsRoutes : IRoutes
 {
@@ -18,10 +20,16 @@ public sealed class StatisticsRoutes : IRoutes
     {
         api.MapGet("/nodes/{id}/counts", Counts);
         api.MapGet("/nodes/{id}/counts/names", Names);
-        api.MapGet("/nodes/{id}/counts.csv", (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
-            table.ExportAsync(ExportFile.Csv(FileName), id, line, context, cancellation));
-        api.MapGet("/nodes/{id}/counts.xlsx", (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
-            table.ExportAsync(ExportFile.Xlsx(FileName), id, line, context, cancellation));
+        api.MapGet(
+            "/nodes/{id}/counts.csv",
+            (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
+                table.ExportAsync(ExportFile.Csv(FileName), id, line, context, cancellation)
+        );
+        api.MapGet(
+            "/nodes/{id}/counts.xlsx",
+            (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>
+                table.ExportAsync(ExportFile.Xlsx(FileName), id, line, context, cancellation)
+        );
         api.MapGet("/nodes/{id}/coverage", Coverage);
         api.MapGet("/nodes/{id}/growth", Growth);
         api.MapPost("/counts/recount", Recount);
@@ -29,25 +37,46 @@ public sealed class StatisticsRoutes : IRoutes
     }
 
     /// <summary>The line asked for, territorial where none is; null where there is no such line.</summary>
-    internal static Line? LineOf(string? line) => line switch
-    {
-        null or "" or "territorial" => Line.Territorial,
-        "sector" => Line.Sector,
-        _ => null,
-    };
+    internal static Line? LineOf(string? line) =>
+        line switch
+        {
+            null or "" or "territorial" => Line.Territorial,
+            "sector" => Line.Sector,
+            _ => null,
+        };
 
     private static async Task<Answer<NodeFigures>> Counts(
-        string id, string? line, HttpContext context, StatisticsDoor door, StatisticsService statistics, CancellationToken cancellation) =>
+        string id,
+        string? line,
+        HttpContext context,
+        StatisticsDoor door,
+        StatisticsService statistics,
+        CancellationToken cancellation
+    ) =>
         LineOf(line) is not { } asked ? Rulebook.Invalid
         : await door.OpenAsync(id, context.User.Member(), asked, cancellation) is { } place
-            && await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is { } figures ? figures
+        && await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is { } figures
+            ? figures
         : Rulebook.NotFound;
 
     private static async Task<Answer<PeopleView>> Names(
-        string id, string? category, string? relation, string? after, HttpContext context, StatisticsDoor door, StatisticsService statistics,
-        WithheldNames names, Looks looks, CancellationToken cancellation)
+        string id,
+        string? category,
+        string? relation,
+        string? after,
+        HttpContext context,
+        StatisticsDoor door,
+        StatisticsService statistics,
+        WithheldNames names,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
-        if (!Named(category, out Category wanted) || !Named(relation, out Relation where) || (!string.IsNullOrEmpty(after) && !Shape.Id(after)))
+        if (
+            !Named(category, out Category wanted)
+            || !Named(relation, out Relation where)
+            || (!string.IsNullOrEmpty(after) && !Shape.Id(after))
+        )
         {
             return Rulebook.Invalid;
         }
@@ -68,48 +97,84 @@ public sealed class StatisticsRoutes : IRoutes
         }
 
         var people = await statistics.People(place.Node.Path, wanted, where, after, cancellation);
-        var withheld = await names.AmongAsync(place.Actor, [.. people.Select(static one => new Subject(one.Member, one.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            place.Actor,
+            [.. people.Select(static one => new Subject(one.Member, one.Path))],
+            cancellation
+        );
         return new PeopleView(
             [.. people.Select(one => withheld.Contains(one.Member) ? one with { Member = "", Name = "" } : one)],
-            people.Count == Paging.Default ? people[^1].Member : null);
+            people.Count == Paging.Default ? people[^1].Member : null
+        );
     }
 
     private static async Task<Answer<NodeCoverage>> Coverage(
-        string id, HttpContext context, StatisticsDoor door, StatisticsService statistics, CancellationToken cancellation) =>
+        string id,
+        HttpContext context,
+        StatisticsDoor door,
+        StatisticsService statistics,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
-            && await statistics.Coverage(place.Node, cancellation) is { } coverage
+        && await statistics.Coverage(place.Node, cancellation) is { } coverage
             ? coverage
             : Rulebook.NotFound;
 
     private static async Task<Answer<RosterGrowth>> Growth(
-        string id, HttpContext context, StatisticsDoor door, StatisticsService statistics, int months = 12, CancellationToken cancellation = default) =>
+        string id,
+        HttpContext context,
+        StatisticsDoor door,
+        StatisticsService statistics,
+        int months = 12,
+        CancellationToken cancellation = default
+    ) =>
         months is < 1 or > MonthsMost ? Rulebook.Invalid
         : await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await statistics.Growth(place.Node, months, cancellation)
-            : Rulebook.NotFound;
+        : Rulebook.NotFound;
 
     private static async Task<Answer<RecountState>> Recount(
-        HttpContext context, OperatorDoor door, IGrainFactory grains, Looks looks, CancellationToken cancellation) =>
-        (await door.AskAsync(context, cancellation) ?? await looks.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")) is { } refusal
+        HttpContext context,
+        OperatorDoor door,
+        IGrainFactory grains,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
+        (
+            await door.AskAsync(context, cancellation)
+            ?? await looks.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")
+        )
+            is { } refusal
             ? refusal
             : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Recount();
 
-    private static async Task<Answer<RecountState>> Recounted(HttpContext context, OperatorDoor door, IGrainFactory grains, CancellationToken cancellation) =>
+    private static async Task<Answer<RecountState>> Recounted(
+        HttpContext context,
+        OperatorDoor door,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         await door.AskAsync(context, cancellation) is { } refusal
             ? refusal
             : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Recounted() ?? RecountState.None;
 
-    private static bool Named<T>(string? text, out T value) where T : struct, Enum
+    private static bool Named<T>(string? text, out T value)
+        where T : struct, Enum
     {
         value = default;
-        return text is { Length: > 0 } && !char.IsAsciiDigit(text[0]) && Enum.TryParse(text, ignoreCase: true, out value) && Enum.IsDefined(value);
+        return text is { Length: > 0 }
+            && !char.IsAsciiDigit(text[0])
+            && Enum.TryParse(text, ignoreCase: true, out value)
+            && Enum.IsDefined(value);
     }
 }
 
 /// <summary>People behind one figure, by id, without id and name where these are withheld from the reader; <c>next</c>: what to ask after for the next page.</summary>
 public sealed record PeopleView(CountedPerson[] People, string? Next);
 
-/// <summary>A node whose figures are asked for. <paramref name="Names"/>: whether the names behind them may be seen.</summary>
+/// <summary>
+/// A node whose figures are asked for. <paramref name="Names"/>: whether the names behind them may be seen.
+/// </summary>
 public sealed record StatisticsPlace(NodeRow Node, Actor Actor, bool Officer, bool Names);
 
 /// <summary>
@@ -125,16 +190,26 @@ public sealed class StatisticsDoor(NodeDoor nodes, IOrganisationStore organisati
             return new StatisticsPlace(place.Node, place.Actor, place.Officer, place.Officer);
         }
 
-        if (line != Line.Sector
+        if (
+            line != Line.Sector
             || await organisation.Actor(member, cancellation) is not { } actor
-            || await organisation.Node(node, cancellation) is not { } row)
+            || await organisation.Node(node, cancellation) is not { } row
+        )
         {
             return null;
         }
 
         string[] offices =
-            [.. actor.Offices.Where(office => !OutsideTree.IsOutside(office.Path) && Rights.AskOfficer(actor, office.Path) is null).Select(static office => office.Node)];
-        return offices.Length > 0 && await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).IsBelow(node, offices, Line.Sector)
+        [
+            .. actor
+                .Offices.Where(office =>
+                    !OutsideTree.IsOutside(office.Path) && Rights.AskOfficer(actor, office.Path) is null
+                )
+                .Select(static office => office.Node),
+        ];
+        return
+            offices.Length > 0
+            && await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).IsBelow(node, offices, Line.Sector)
             ? new StatisticsPlace(row, actor, Officer: true, Names: false)
             : null;
     }

@@ -5,14 +5,27 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Figures as rows of text and whole numbers, the same for every format: who they are of, when, what they mean.</summary>
+/// <summary>
+/// Figures as rows of text and whole numbers, the same for every format: who they are of, when, what they mean.
+/// </summary>
 public sealed class StatisticsTable(
-    StatisticsDoor door, StatisticsService statistics, IEnumerable<IStatisticsSection> sections, Looks looks, HubCalendar calendar) : IFeature
+    StatisticsDoor door,
+    StatisticsService statistics,
+    IEnumerable<IStatisticsSection> sections,
+    Looks looks,
+    HubCalendar calendar
+) : IFeature
 {
     private const string Sheet = "组织统计";
 
     /// <summary>The figures as a file, for the node's officers; each export is on record.</summary>
-    public async Task<IResult> ExportAsync(ExportFile file, string id, string? line, HttpContext context, CancellationToken cancellation)
+    public async Task<IResult> ExportAsync(
+        ExportFile file,
+        string id,
+        string? line,
+        HttpContext context,
+        CancellationToken cancellation
+    )
     {
         if (StatisticsRoutes.LineOf(line) is not { } asked)
         {
@@ -34,8 +47,10 @@ public sealed class StatisticsTable(
             return Answers.Refused(refusal);
         }
 
-        if (await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is not { } figures
-            || await statistics.Coverage(place.Node, cancellation) is not { } coverage)
+        if (
+            await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is not { } figures
+            || await statistics.Coverage(place.Node, cancellation) is not { } coverage
+        )
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -66,14 +81,23 @@ public sealed class StatisticsTable(
         }
 
         context.Response.Headers.CacheControl = "private, no-store";
-        return new Download(Results.File(stream.ToArray(), file.ContentType), $"{file.Name}-{id}.{file.Ending}", place.Node.Name, Sheet);
+        return new Download(
+            Results.File(stream.ToArray(), file.ContentType),
+            $"{file.Name}-{id}.{file.Ending}",
+            place.Node.Name,
+            Sheet
+        );
     }
 
     private IEnumerable<object[]> Rows(NodeFigures view, NodeCoverage? coverage)
     {
         yield return ["组织", view.Name];
         yield return ["口径", view.Line == Line.Territorial ? "属地" : "行业"];
-        yield return ["截至", view.AsOf.ToOffset(calendar.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)];
+        yield return
+        [
+            "截至",
+            view.AsOf.ToOffset(calendar.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
+        ];
         yield return [];
         yield return ["类别", "组织关系", "本级", "含下级"];
         foreach (var cell in view.Cells)
@@ -96,7 +120,11 @@ public sealed class StatisticsTable(
         {
             yield return
             [
-                ratio.Definition.Zh, ratio.Numerator, ratio.Denominator, Percent(ratio.Tenths), ratio.Definition.NumeratorZh,
+                ratio.Definition.Zh,
+                ratio.Numerator,
+                ratio.Denominator,
+                Percent(ratio.Tenths),
+                ratio.Definition.NumeratorZh,
                 ratio.Definition.DenominatorZh,
             ];
         }
@@ -107,8 +135,15 @@ public sealed class StatisticsTable(
         {
             yield return
             [
-                child.Name, RosterWords.Of(child.Kind), child.Members, child.Registered, child.Unregistered, child.Activists, child.People,
-                child.Organisations, Percent(child.RegisteredTenths),
+                child.Name,
+                RosterWords.Of(child.Kind),
+                child.Members,
+                child.Registered,
+                child.Unregistered,
+                child.Activists,
+                child.People,
+                child.Organisations,
+                Percent(child.RegisteredTenths),
             ];
         }
     }

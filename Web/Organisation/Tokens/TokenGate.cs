@@ -6,10 +6,12 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are dropped.</summary>
+/// <summary>
+/// Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are
+/// dropped.
+/// </summary>
 public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
 {
-
     // The collector of /metrics has a bearer token of its own, which that route checks.
     public Task InvokeAsync(HttpContext context)
     {
@@ -24,16 +26,30 @@ public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
 
     private async Task AdmitAsync(HttpContext context)
     {
-        var token = await tokens.Use(context.Request.Headers.Authorization[0]![Caller.Bearer.Length..].Trim(), context.RequestAborted);
-        var route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
-        if (token is null || !TokenDoors.All.TryGetValue(route, out var scope) || !token.Scopes.Contains(scope) || (token.Member is null && route != TokenDoors.ChatPost))
+        var token = await tokens.Use(
+            context.Request.Headers.Authorization[0]![Caller.Bearer.Length..].Trim(),
+            context.RequestAborted
+        );
+        var route =
+            $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
+        if (
+            token is null
+            || !TokenDoors.All.TryGetValue(route, out var scope)
+            || !token.Scopes.Contains(scope)
+            || (token.Member is null && route != TokenDoors.ChatPost)
+        )
         {
             await Answers.Write(context, token is null ? TokenRefusals.Unknown : TokenRefusals.Scope);
             return;
         }
 
         context.Features.Set(token);
-        context.User = new ClaimsPrincipal(new ClaimsIdentity([new(Caller.MemberClaim, token.Member ?? token.Id), new(Caller.SessionClaim, token.Id)], "token"));
+        context.User = new ClaimsPrincipal(
+            new ClaimsIdentity(
+                [new(Caller.MemberClaim, token.Member ?? token.Id), new(Caller.SessionClaim, token.Id)],
+                "token"
+            )
+        );
         await next(context);
     }
 }

@@ -12,16 +12,31 @@ public sealed class TokenRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/tokens", static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) => Answers.Ok(new TokensView(
-            [.. await tokens.Of(by, cancellation)], [.. await tokens.BotChats(by, cancellation)],
-            await calendars.Since(by.Actor.Member, cancellation))));
-        api.MapPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) => Answers.Either(await tokens.Add(by, asked)));
-        api.MapDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) => Answers.Done(await tokens.Revoke(by, id)));
+        api.MapGet(
+            "/me/tokens",
+            static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
+                Answers.Ok(
+                    new TokensView(
+                        [.. await tokens.Of(by, cancellation)],
+                        [.. await tokens.BotChats(by, cancellation)],
+                        await calendars.Since(by.Actor.Member, cancellation)
+                    )
+                )
+        );
+        api.MapPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) =>
+            Answers.Either(await tokens.Add(by, asked))
+        );
+        api.MapDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) =>
+            Answers.Done(await tokens.Revoke(by, id))
+        );
 
         var security = api.MapAdmin(Duty.Security);
-        security.MapGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) => Answers.Ok<ApiToken[]>([.. await tokens.All(cancellation)]));
-        security.MapDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) => Answers.Done(await tokens.Revoke(by, id)));
-
+        security.MapGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) =>
+            Answers.Ok<ApiToken[]>([.. await tokens.All(cancellation)])
+        );
+        security.MapDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) =>
+            Answers.Done(await tokens.Revoke(by, id))
+        );
     }
 }
 

@@ -35,7 +35,10 @@ public sealed class NodeCountCache(NodeQueries nodes, VirtualQueries virtuals, T
         finally
         {
             var took = time.GetElapsedTime(started);
-            var trust = took < Quick ? TimeSpan.Zero : took * TrustTimes < TrustMost ? took * TrustTimes : TrustMost;
+            var trust =
+                took < Quick ? TimeSpan.Zero
+                : took * TrustTimes < TrustMost ? took * TrustTimes
+                : TrustMost;
             if (trust == TimeSpan.Zero || !mine.Reading.IsCompletedSuccessfully)
             {
                 _held.TryRemove(KeyValuePair.Create(node.Id, mine));
@@ -48,9 +51,10 @@ public sealed class NodeCountCache(NodeQueries nodes, VirtualQueries virtuals, T
     }
 
     // Not cancelled with the caller who came first: others wait for it.
-    private async Task<NodeHeads> Read(NodeRow node) => OutsideTree.IsOutside(node.Path)
-        ? new NodeHeads(await virtuals.Heads(node.Id), [])
-        : new NodeHeads(await nodes.Heads(node.Id, node.Path), await nodes.Below(node.Id));
+    private async Task<NodeHeads> Read(NodeRow node) =>
+        OutsideTree.IsOutside(node.Path)
+            ? new NodeHeads(await virtuals.Heads(node.Id), [])
+            : new NodeHeads(await nodes.Heads(node.Id, node.Path), await nodes.Below(node.Id));
 
     private sealed class Held(Task<NodeHeads> reading)
     {

@@ -15,8 +15,11 @@ public sealed class NodeDoor(IOrganisationStore organisation) : IFeature
         await organisation.Actor(member, cancellation) is { } actor ? await OpenAsync(node, actor, cancellation) : null;
 
     public async Task<NodePlace?> OpenAsync(string node, Actor actor, CancellationToken cancellation) =>
-        await organisation.Node(node, cancellation) is { } row && Opens(actor, row.Path) ? new NodePlace(row, actor, Rights.AskOfficer(actor, row.Path) is null) : null;
+        await organisation.Node(node, cancellation) is { } row && Opens(actor, row.Path)
+            ? new NodePlace(row, actor, Rights.AskOfficer(actor, row.Path) is null)
+            : null;
 
     /// <summary>Whether the node at the path is there for somebody.</summary>
-    public static bool Opens(Actor actor, string path) => Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path);
+    public static bool Opens(Actor actor, string path) =>
+        Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path);
 }

@@ -7,7 +7,9 @@ using Web.Core;
 
 namespace Web.Organisation;
 
-/// <summary>The tree for officers: children page by page, search, both lines, history, rosters of past days, and its changes.</summary>
+/// <summary>
+/// The tree for officers: children page by page, search, both lines, history, rosters of past days, and its changes.
+/// </summary>
 [Tags("Organisation")]
 public sealed class TreeRoutes : IRoutes
 {
@@ -25,12 +27,23 @@ public sealed class TreeRoutes : IRoutes
         api.MapGet("/org/nodes/{id}/roster", Roster);
         api.MapGet("/org/members/{id}/place", PlaceOf);
         api.MapPost("/org/nodes", (FoundNode asked, Acting by, TreeService tree, EnterpriseService enterprises) =>
-            Done(string.IsNullOrEmpty(asked.Enterprise) ? tree.Found(by, asked) : enterprises.Found(by, asked)));
-        api.MapPost("/org/nodes/{id}/rename", (string id, RenameNode asked, Acting by, TreeService tree) => Done(tree.Rename(by, id, asked)));
-        api.MapPost("/org/nodes/{id}/move", (string id, MoveNode asked, Acting by, TreeService tree) => Done(tree.Move(by, id, asked)));
-        api.MapPost("/org/nodes/{id}/merge", (string id, MergeNode asked, Acting by, TreeService tree) => Done(tree.Merge(by, id, asked)));
-        api.MapPost("/org/nodes/{id}/dissolve", (string id, DissolveNode asked, Acting by, TreeService tree) => Done(tree.Dissolve(by, id, asked)));
-        api.MapPost("/org/nodes/{id}/sector", (string id, SetSector asked, Acting by, TreeService tree) => Done(tree.Sector(by, id, asked)));
+            Done(string.IsNullOrEmpty(asked.Enterprise) ? tree.Found(by, asked) : enterprises.Found(by, asked))
+        );
+        api.MapPost("/org/nodes/{id}/rename", (string id, RenameNode asked, Acting by, TreeService tree) =>
+            Done(tree.Rename(by, id, asked))
+        );
+        api.MapPost("/org/nodes/{id}/move", (string id, MoveNode asked, Acting by, TreeService tree) =>
+            Done(tree.Move(by, id, asked))
+        );
+        api.MapPost("/org/nodes/{id}/merge", (string id, MergeNode asked, Acting by, TreeService tree) =>
+            Done(tree.Merge(by, id, asked))
+        );
+        api.MapPost("/org/nodes/{id}/dissolve", (string id, DissolveNode asked, Acting by, TreeService tree) =>
+            Done(tree.Dissolve(by, id, asked))
+        );
+        api.MapPost("/org/nodes/{id}/sector", (string id, SetSector asked, Acting by, TreeService tree) =>
+            Done(tree.Sector(by, id, asked))
+        );
     }
 
     internal static async Task<Answer<OrganisationAnswer>> Done(Task<OrganisationAnswer> change)
@@ -41,16 +54,30 @@ public sealed class TreeRoutes : IRoutes
 
     // Without a parent: the nodes of the caller's own offices, from which the tree opens.
     private static async Task<Answer<TreePageView>> Tree(
-        Acting by, TreeQueries tree, string? parent, string? line, string? q, string? name, string? after, CancellationToken cancellation)
+        Acting by,
+        TreeQueries tree,
+        string? parent,
+        string? line,
+        string? q,
+        string? name,
+        string? after,
+        CancellationToken cancellation
+    )
     {
-        if (line is not (null or "" or "territory" or "sector") || q is { Length: > SearchMost } || name is { Length: > NameMost })
+        if (
+            line is not (null or "" or "territory" or "sector")
+            || q is { Length: > SearchMost }
+            || name is { Length: > NameMost }
+        )
         {
             return Rulebook.Invalid;
         }
 
         if (string.IsNullOrEmpty(parent))
         {
-            return by.Actor.Offices.Any(static o => Rights.IsOfficer(o.Role)) ? new TreePageView(await Own(by, tree, cancellation), null) : RightRefusals.OfficerOnly;
+            return by.Actor.Offices.Any(static o => Rights.IsOfficer(o.Role))
+                ? new TreePageView(await Own(by, tree, cancellation), null)
+                : RightRefusals.OfficerOnly;
         }
 
         if (await tree.Seen(by, parent, cancellation) is not { } node)
@@ -69,9 +96,14 @@ public sealed class TreeRoutes : IRoutes
         var nodes = new List<TreeNode>();
         // An office below another of the same person's is reached from that one.
         var offices = Array.FindAll(actor.Offices, static o => Rights.IsOfficer(o.Role));
-        var tops = offices.Where(o => o.Path.StartsWith("/b-", StringComparison.Ordinal))
-            .Where(o => !offices.Any(other => other.Path != o.Path && o.Path.StartsWith(other.Path, StringComparison.Ordinal)))
-            .OrderBy(static o => o.Path, StringComparer.Ordinal).Select(static o => o.Node).Distinct();
+        var tops = offices
+            .Where(o => o.Path.StartsWith("/b-", StringComparison.Ordinal))
+            .Where(o =>
+                !offices.Any(other => other.Path != o.Path && o.Path.StartsWith(other.Path, StringComparison.Ordinal))
+            )
+            .OrderBy(static o => o.Path, StringComparer.Ordinal)
+            .Select(static o => o.Node)
+            .Distinct();
         foreach (var node in tops)
         {
             if (await tree.One(node, cancellation) is { } item)
@@ -83,19 +115,39 @@ public sealed class TreeRoutes : IRoutes
         return [.. nodes];
     }
 
-    private static async Task<Answer<TreePlaceView>> Place(string id, Acting by, TreeQueries tree, CancellationToken cancellation) =>
-        await tree.Seen(by, id, cancellation) is not { } node ? Rulebook.NotFound : new TreePlaceView(
-            node,
-            await tree.Line(node.Path, cancellation),
-            await tree.SectorLine(id, cancellation),
-            TreeRules.AskBelow(by, node.Path) is null,
-            TreeRules.AskNode(by, node.Path) is null);
+    private static async Task<Answer<TreePlaceView>> Place(
+        string id,
+        Acting by,
+        TreeQueries tree,
+        CancellationToken cancellation
+    ) =>
+        await tree.Seen(by, id, cancellation) is not { } node
+            ? Rulebook.NotFound
+            : new TreePlaceView(
+                node,
+                await tree.Line(node.Path, cancellation),
+                await tree.SectorLine(id, cancellation),
+                TreeRules.AskBelow(by, node.Path) is null,
+                TreeRules.AskNode(by, node.Path) is null
+            );
 
-    private static async Task<Answer<TreeReach>> Reach(string id, Acting by, TreeQueries tree, TreeService changes, CancellationToken cancellation) =>
+    private static async Task<Answer<TreeReach>> Reach(
+        string id,
+        Acting by,
+        TreeQueries tree,
+        TreeService changes,
+        CancellationToken cancellation
+    ) =>
         await tree.Seen(by, id, cancellation) is { } node ? await changes.Reach(node, cancellation) : Rulebook.NotFound;
 
     private static async Task<Answer<NodeChangesView>> History(
-        string id, Acting by, TreeQueries tree, TreePast past, long? before, CancellationToken cancellation)
+        string id,
+        Acting by,
+        TreeQueries tree,
+        TreePast past,
+        long? before,
+        CancellationToken cancellation
+    )
     {
         if (await tree.Seen(by, id, cancellation) is null)
         {
@@ -107,8 +159,18 @@ public sealed class TreeRoutes : IRoutes
     }
 
     private static async Task<Answer<PastRosterView>> Roster(
-        string id, Acting by, TreeQueries tree, TreePast past, WithheldNames names, Looks looks, HubCalendar calendar,
-        TimeProvider clock, string? day, string? after, CancellationToken cancellation)
+        string id,
+        Acting by,
+        TreeQueries tree,
+        TreePast past,
+        WithheldNames names,
+        Looks looks,
+        HubCalendar calendar,
+        TimeProvider clock,
+        string? day,
+        string? after,
+        CancellationToken cancellation
+    )
     {
         if (At(day, calendar, clock) is not { } at)
         {
@@ -127,24 +189,41 @@ public sealed class TreeRoutes : IRoutes
         }
 
         var members = await past.MembersOn(id, at, after, Page, cancellation);
-        var withheld = await names.AmongAsync(by, [.. members.Select(static row => new Subject(row.Member, row.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            by,
+            [.. members.Select(static row => new Subject(row.Member, row.Path))],
+            cancellation
+        );
         return new PastRosterView(
             day!,
             [.. members.Select(row => withheld.Contains(row.Member) ? row with { Member = "", Name = "" } : row)],
-            members.Count == Page ? members[^1].Member : null);
+            members.Count == Page ? members[^1].Member : null
+        );
     }
 
     private static async Task<Answer<PastPlaceView>> PlaceOf(
-        string id, Acting by, IOrganisationStore organisation, TreePast past, WithheldNames names, Looks looks, HubCalendar calendar,
-        TimeProvider clock, string? day, CancellationToken cancellation)
+        string id,
+        Acting by,
+        IOrganisationStore organisation,
+        TreePast past,
+        WithheldNames names,
+        Looks looks,
+        HubCalendar calendar,
+        TimeProvider clock,
+        string? day,
+        CancellationToken cancellation
+    )
     {
         if (At(day, calendar, clock) is not { } at)
         {
             return Rulebook.Invalid;
         }
 
-        if (await organisation.Actor(id, cancellation) is not { } member || Rights.AskOfficer(by, member.Path) is not null
-            || (await names.AmongAsync(by, [new Subject(id, member.Path)], cancellation)).Count > 0)
+        if (
+            await organisation.Actor(id, cancellation) is not { } member
+            || Rights.AskOfficer(by, member.Path) is not null
+            || (await names.AmongAsync(by, [new Subject(id, member.Path)], cancellation)).Count > 0
+        )
         {
             return Rulebook.NotFound;
         }
@@ -157,13 +236,18 @@ public sealed class TreeRoutes : IRoutes
     // A day stands for its last moment, today for now; a day to come is refused.
     private static DateTimeOffset? At(string? day, HubCalendar calendar, TimeProvider clock)
     {
-        if (!DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
-            || date > calendar.DateOf(clock.Now()) || date.Year < FirstYear)
+        if (
+            !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            || date > calendar.DateOf(clock.Now())
+            || date.Year < FirstYear
+        )
         {
             return null;
         }
 
-        var end = new DateTimeOffset(date.AddDays(1).ToDateTime(TimeOnly.MinValue), calendar.Offset).AddMilliseconds(-1);
+        var end = new DateTimeOffset(date.AddDays(1).ToDateTime(TimeOnly.MinValue), calendar.Offset).AddMilliseconds(
+            -1
+        );
         return end < clock.Now() ? end : clock.Now();
     }
 }
@@ -176,7 +260,13 @@ public sealed record PageMark(string Name, string Id);
 
 /// <summary>A node with both its lines from the top down, itself last.</summary>
 /// <param name="MayFound">The caller may found nodes below it; <paramref name="MayChange"/>: may change the node itself.</param>
-public sealed record TreePlaceView(TreeNode Node, IReadOnlyList<TreeStep> Line, IReadOnlyList<TreeStep> SectorLine, bool MayFound, bool MayChange);
+public sealed record TreePlaceView(
+    TreeNode Node,
+    IReadOnlyList<TreeStep> Line,
+    IReadOnlyList<TreeStep> SectorLine,
+    bool MayFound,
+    bool MayChange
+);
 
 public sealed record NodeChangesView(IReadOnlyList<NodeChange> Changes, long? Next);
 

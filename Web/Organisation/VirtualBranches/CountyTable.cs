@@ -33,8 +33,13 @@ public sealed class CountyTable
                 continue;
             }
 
-            if (cells.Length < 3 || !IPAddress.TryParse(cells[0], out var first) || !IPAddress.TryParse(cells[1], out var last)
-                || cells[2].Length == 0 || Number(first) > Number(last))
+            if (
+                cells.Length < 3
+                || !IPAddress.TryParse(cells[0], out var first)
+                || !IPAddress.TryParse(cells[1], out var last)
+                || cells[2].Length == 0
+                || Number(first) > Number(last)
+            )
             {
                 throw new FormatException($"line {number}: first address, last address and county are needed");
             }
@@ -92,7 +97,10 @@ public sealed class CountyTable
     private static UInt128 Number(IPAddress address)
     {
         Span<byte> bytes = stackalloc byte[16];
-        (address.AddressFamily == AddressFamily.InterNetwork ? address.MapToIPv6() : address).TryWriteBytes(bytes, out _);
+        (address.AddressFamily == AddressFamily.InterNetwork ? address.MapToIPv6() : address).TryWriteBytes(
+            bytes,
+            out _
+        );
         return System.Buffers.Binary.BinaryPrimitives.ReadUInt128BigEndian(bytes);
     }
 }

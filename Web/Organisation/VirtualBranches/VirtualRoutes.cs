@@ -18,6 +18,7 @@ namespace Web.Organisation;
 public sealed class VirtualRoutes : IRoutes
 {
     private const int CountiesShown = 20;
+
     /// <summary>How many lines of a register one page shows.</summary>
     private const int Page = 20;
 
@@ -25,14 +26,37 @@ public sealed class VirtualRoutes : IRoutes
     {
         // A table that cannot be read stops the start, not a founder.
         api.ServiceProvider.GetRequiredService<CountyTable>();
-        api.MapGet("/virtual-branches", async (Acting by, VirtualQueries queries, IOptions<VirtualBranchOptions> options, CancellationToken cancellation) =>
-            Answers.Ok(new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))));
-        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, OutsideTree.IsVirtualId(asked.Id))).Creates();
-        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, OutsideTree.IsGroupId(asked.Id))).Creates();
-        api.MapGet("/virtual-branches/texts", async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
-            Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation)));
+        api.MapGet(
+            "/virtual-branches",
+            async (
+                Acting by,
+                VirtualQueries queries,
+                IOptions<VirtualBranchOptions> options,
+                CancellationToken cancellation
+            ) =>
+                Answers.Ok(
+                    new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))
+                )
+        );
+        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, IGrainFactory grains) =>
+                Found(asked, by, grains, OutsideTree.IsVirtualId(asked.Id))
+            )
+            .Creates();
+        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, IGrainFactory grains) =>
+                Found(asked, by, grains, OutsideTree.IsGroupId(asked.Id))
+            )
+            .Creates();
+        api.MapGet(
+            "/virtual-branches/texts",
+            async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
+                Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation))
+        );
         api.MapPost("/virtual-branches/texts", async (PublishText asked, Acting by, VirtualService service) =>
-            await service.Publish(by, asked) is { } refusal ? refusal : Answers.Created(new VirtualDoneView("published"))).Creates();
+                await service.Publish(by, asked) is { } refusal
+                    ? refusal
+                    : Answers.Created(new VirtualDoneView("published"))
+            )
+            .Creates();
         api.MapGet("/virtual-branches/texts/versions", Versions);
         api.MapGet("/virtual-branches/counties", Counties);
         api.MapGet("/virtual-branches/supervised", Supervised);
@@ -40,43 +64,91 @@ public sealed class VirtualRoutes : IRoutes
         api.MapGet("/virtual-branches/{id}/requests", Requests);
         api.MapGet("/virtual-branches/{id}/members", Members);
         var one = api.MapGroup("/virtual-branches/{id}");
-        one.MapPost("/join", (string id, JoinVirtual asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/take-back", (string id, TakeBackRequest asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/answer", (string id, AnswerRequest asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/leave", (string id, LeaveVirtual asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/sign", (string id, SignTexts asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/settings", (string id, ChangeVirtual asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/offer", (string id, OfferPost asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/accept", (string id, AcceptPost asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/stand", (string id, StandForPost asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/vote", (string id, CastVote asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
-        one.MapPost("/county", (string id, MoveCounty asked, Acting by, IGrainFactory grains) => Send(id, asked, by, grains));
+        one.MapPost("/join", (string id, JoinVirtual asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/take-back", (string id, TakeBackRequest asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/answer", (string id, AnswerRequest asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/leave", (string id, LeaveVirtual asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/sign", (string id, SignTexts asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/settings", (string id, ChangeVirtual asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/offer", (string id, OfferPost asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/accept", (string id, AcceptPost asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/stand", (string id, StandForPost asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/vote", (string id, CastVote asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
+        one.MapPost("/county", (string id, MoveCounty asked, Acting by, IGrainFactory grains) =>
+            Send(id, asked, by, grains)
+        );
         one.MapPost("/suspend", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Suspended }, by, grains));
+            Send(id, asked with { To = VirtualState.Suspended }, by, grains)
+        );
         one.MapPost("/resume", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Active }, by, grains));
+            Send(id, asked with { To = VirtualState.Active }, by, grains)
+        );
         one.MapPost("/dissolve", (string id, SuperviseVirtual asked, Acting by, IGrainFactory grains) =>
-            Send(id, asked with { To = VirtualState.Dissolved }, by, grains));
+            Send(id, asked with { To = VirtualState.Dissolved }, by, grains)
+        );
         api.MapGet("/life-groups", (string? q, string? after, VirtualQueries queries, CancellationToken cancellation) =>
-            Register(NodeKind.LifeGroup, q, null, after, queries, cancellation));
+            Register(NodeKind.LifeGroup, q, null, after, queries, cancellation)
+        );
         // For anyone: the caller needs no session, and learns of no member.
-        api.MapGet("/register", (string? q, string? county, string? after, VirtualQueries queries, CancellationToken cancellation) =>
-            Register(NodeKind.Virtual, q, county, after, queries, cancellation)).AllowAnonymous();
+        api.MapGet(
+                "/register",
+                (string? q, string? county, string? after, VirtualQueries queries, CancellationToken cancellation) =>
+                    Register(NodeKind.Virtual, q, county, after, queries, cancellation)
+            )
+            .AllowAnonymous();
     }
 
-    private static async Task<Answer<VirtualDoneView>> Send(string id, VirtualCommand command, Actor by, IGrainFactory grains)
+    private static async Task<Answer<VirtualDoneView>> Send(
+        string id,
+        VirtualCommand command,
+        Actor by,
+        IGrainFactory grains
+    )
     {
-        var (refusal, result) = OutsideTree.IsId(id) ? await grains.GetGrain<IBranchGrain>(id).Submit(by, command) : new(Rulebook.NotFound, "");
+        var (refusal, result) = OutsideTree.IsId(id)
+            ? await grains.GetGrain<IBranchGrain>(id).Submit(by, command)
+            : new(Rulebook.NotFound, "");
         return refusal is null ? new VirtualDoneView(result) : refusal;
     }
 
-    private static async Task<Answer<VirtualDoneView>> Found(FoundVirtual asked, Actor by, IGrainFactory grains, bool hasId)
+    private static async Task<Answer<VirtualDoneView>> Found(
+        FoundVirtual asked,
+        Actor by,
+        IGrainFactory grains,
+        bool hasId
+    )
     {
-        var (refusal, result) = hasId ? await grains.GetGrain<IBranchGrain>(asked.Id!).Submit(by, asked) : new(VirtualRefusals.Id, "");
+        var (refusal, result) = hasId
+            ? await grains.GetGrain<IBranchGrain>(asked.Id!).Submit(by, asked)
+            : new(VirtualRefusals.Id, "");
         return refusal is null ? Answers.Created(new VirtualDoneView(result)) : refusal;
     }
 
-    private static async Task<Answer<TextVersionsView>> Versions(Acting by, VirtualQueries queries, CancellationToken cancellation)
+    private static async Task<Answer<TextVersionsView>> Versions(
+        Acting by,
+        VirtualQueries queries,
+        CancellationToken cancellation
+    )
     {
         if (Rights.AskOperator(by) is not null)
         {
@@ -88,7 +160,12 @@ public sealed class VirtualRoutes : IRoutes
     }
 
     private static async Task<Answer<CountiesView>> Counties(
-        HttpContext context, CountyTable table, VirtualQueries queries, string? q, CancellationToken cancellation)
+        HttpContext context,
+        CountyTable table,
+        VirtualQueries queries,
+        string? q,
+        CancellationToken cancellation
+    )
     {
         if (q?.Length > Shape.IdMost)
         {
@@ -97,28 +174,52 @@ public sealed class VirtualRoutes : IRoutes
 
         var key = context.Connection.RemoteIpAddress is { } address ? table.Find(address) : null;
         return new CountiesView(
-            key is null ? null : await queries.CountyOf(key, cancellation), await queries.Counties(PlainText.Clean(q), CountiesShown, cancellation));
+            key is null ? null : await queries.CountyOf(key, cancellation),
+            await queries.Counties(PlainText.Clean(q), CountiesShown, cancellation)
+        );
     }
 
     /// <summary>What the officer's own reach holds; the queue too where the officer moderates at the root.</summary>
     private static async Task<Answer<SupervisedPageView>> Supervised(
-        Acting by, VirtualQueries queries, string? q, string? after, bool queue = false, CancellationToken cancellation = default)
+        Acting by,
+        VirtualQueries queries,
+        string? q,
+        string? after,
+        bool queue = false,
+        CancellationToken cancellation = default
+    )
     {
-        var path = by.Actor.Offices.Select(static o => o.Path).Where(p => !OutsideTree.IsOutside(p) && Rights.AskOfficer(by, p) is null)
-            .OrderBy(static p => p.Length).FirstOrDefault();
+        var path = by
+            .Actor.Offices.Select(static o => o.Path)
+            .Where(p => !OutsideTree.IsOutside(p) && Rights.AskOfficer(by, p) is null)
+            .OrderBy(static p => p.Length)
+            .FirstOrDefault();
         if (path is null || q?.Length > Shape.IdMost)
         {
             return path is null ? RightRefusals.OfficerOnly : Rulebook.Invalid;
         }
 
-        var (root, word, from) = (Rights.AskOperator(by) is null, PlainText.Clean(q), await After(queries, after, cancellation));
-        var rows = !queue ? await queries.OfCounty(path, word, from, Page, cancellation)
-            : root ? await queries.Queue(word, from, Page, cancellation) : [];
+        var (root, word, from) = (
+            Rights.AskOperator(by) is null,
+            PlainText.Clean(q),
+            await After(queries, after, cancellation)
+        );
+        var rows =
+            !queue ? await queries.OfCounty(path, word, from, Page, cancellation)
+            : root ? await queries.Queue(word, from, Page, cancellation)
+            : [];
         return new SupervisedPageView(root, rows, rows.Count == Page ? rows[^1].Id : null);
     }
 
     private static async Task<Answer<VirtualView>> Read(
-        string id, Acting acting, VirtualQueries queries, IOrganisationStore organisation, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        Acting acting,
+        VirtualQueries queries,
+        IOrganisationStore organisation,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await Open(id, queries, cancellation) is not { } row)
         {
@@ -137,44 +238,95 @@ public sealed class VirtualRoutes : IRoutes
         string?[] shown = inside ? [row.Secretary, leads ? row.Heir : null, .. row.Election?.Candidates ?? []] : [];
         var names = await queries.Names([.. shown.OfType<string>()], cancellation);
         string? NameOf(string? member) => member is null ? null : names.GetValueOrDefault(member);
-        var county = row.CountyPath is null || row.County is null ? null : await organisation.Node(row.County, cancellation);
+        var county =
+            row.CountyPath is null || row.County is null ? null : await organisation.Node(row.County, cancellation);
         var mustSign = by.Memberships.Any(m => m.Node == id && m.Terms.HasFlag(MembershipTerms.MustSign));
         return new VirtualView(
-            id, row.Kind, row.Name, row.Topic, row.About, county is null ? null : new County(county.Id, county.Name, null),
-            row.FoundedAt.ToUnixTimeMilliseconds(), row.State, inside ? row.Reason : null, SizeBand.Of(row.Members), row.OpenJoining, row.MemberSummons,
+            id,
+            row.Kind,
+            row.Name,
+            row.Topic,
+            row.About,
+            county is null ? null : new County(county.Id, county.Name, null),
+            row.FoundedAt.ToUnixTimeMilliseconds(),
+            row.State,
+            inside ? row.Reason : null,
+            SizeBand.Of(row.Members),
+            row.OpenJoining,
+            row.MemberSummons,
             new VirtualMineView(
-                place.Member, place.Requested, leads, inCharge, row.Heir == by.Member && place.Member, mustSign,
-                Rights.AskSummon(by, row.Path) is null, place.Rules, place.Pledge),
+                place.Member,
+                place.Requested,
+                leads,
+                inCharge,
+                row.Heir == by.Member && place.Member,
+                mustSign,
+                Rights.AskSummon(by, row.Path) is null,
+                place.Rules,
+                place.Pledge
+            ),
             inside ? row.Members : null,
             leads ? await queries.RequestCount(id, cancellation) : null,
-            NameOf(row.Secretary), leads ? NameOf(row.Heir) : null,
+            NameOf(row.Secretary),
+            leads ? NameOf(row.Heir) : null,
             inside ? row.SeenAt.ToUnixTimeMilliseconds() : null,
             place.Member && row.Election is { } election
                 ? new ElectionView(
-                    election.Cause, election.OpenedAt.ToUnixTimeMilliseconds(), election.ClosesAt.ToUnixTimeMilliseconds(), election.Ballots,
+                    election.Cause,
+                    election.OpenedAt.ToUnixTimeMilliseconds(),
+                    election.ClosesAt.ToUnixTimeMilliseconds(),
+                    election.Ballots,
                     place.Elector && await grains.GetGrain<IBranchGrain>(id).HasVoted(by.Member),
-                    election.Candidates.Contains(by.Member), [.. election.Candidates.Select(c => new CandidateView(c, NameOf(c) ?? ""))])
-                : null);
+                    election.Candidates.Contains(by.Member),
+                    [.. election.Candidates.Select(c => new CandidateView(c, NameOf(c) ?? ""))]
+                )
+                : null
+        );
     }
 
     private static async Task<Answer<JoinRequestsView>> Requests(
-        string id, Acting by, VirtualQueries queries, Looks looks, string? after, CancellationToken cancellation)
+        string id,
+        Acting by,
+        VirtualQueries queries,
+        Looks looks,
+        string? after,
+        CancellationToken cancellation
+    )
     {
         var row = await Open(id, queries, cancellation);
-        if ((row is null ? Rulebook.NotFound : row.Secretary != by.Actor.Member ? VirtualRefusals.LeaderOnly
-            : await looks.NoteAsync(by.Actor.Member, VirtualActions.Requests, id, "")) is { } refusal)
+        if (
+            (
+                row is null ? Rulebook.NotFound
+                : row.Secretary != by.Actor.Member ? VirtualRefusals.LeaderOnly
+                : await looks.NoteAsync(by.Actor.Member, VirtualActions.Requests, id, "")
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
         var rows = await queries.Requests(id, Moment(after), cancellation);
-        return new JoinRequestsView(rows, rows.Count == Paging.Default ? rows[^1].At.ToString(CultureInfo.InvariantCulture) : null);
+        return new JoinRequestsView(
+            rows,
+            rows.Count == Paging.Default ? rows[^1].At.ToString(CultureInfo.InvariantCulture) : null
+        );
     }
 
     /// <summary>The roster: all of it for its leader; the officers in charge see a name as its member chose.</summary>
-    /// <param name="after">Joining moment and, for the leader, member of the last row shown: <c>1700000000000.m-1</c>.</param>
+    /// <param name="after">
+    /// Joining moment and, for the leader, member of the last row shown: <c>1700000000000.m-1</c>.
+    /// </param>
     private static async Task<Answer<VirtualMembersView>> Members(
-        string id, Acting acting, VirtualQueries queries, WithheldNames names, Looks looks, string? q, string? after, CancellationToken cancellation)
+        string id,
+        Acting acting,
+        VirtualQueries queries,
+        WithheldNames names,
+        Looks looks,
+        string? q,
+        string? after,
+        CancellationToken cancellation
+    )
     {
         if (await Open(id, queries, cancellation) is not { } row)
         {
@@ -183,28 +335,56 @@ public sealed class VirtualRoutes : IRoutes
 
         var by = acting.Actor;
         var leads = row.Secretary == by.Member;
-        if ((!leads && !row.IsUnder(by) ? VirtualRefusals.LeaderOnly : q?.Length > Shape.IdMost || after?.Length > Shape.IdMost ? Rulebook.Invalid
-            : await looks.NoteAsync(by.Member, VirtualActions.Members, id, string.IsNullOrEmpty(q) ? "" : "search")) is { } refusal)
+        if (
+            (
+                !leads && !row.IsUnder(by) ? VirtualRefusals.LeaderOnly
+                : q?.Length > Shape.IdMost || after?.Length > Shape.IdMost ? Rulebook.Invalid
+                : await looks.NoteAsync(by.Member, VirtualActions.Members, id, string.IsNullOrEmpty(q) ? "" : "search")
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
         var (word, mark) = (PlainText.Clean(q), after?.Split('.', 2) ?? []);
         var rows = await queries.Roster(
-            id, word, mark.Length == 2 ? Moment(mark[0]) : 0, leads && mark.Length == 2 && Shape.Id(mark[1]) ? mark[1] : "", cancellation: cancellation);
+            id,
+            word,
+            mark.Length == 2 ? Moment(mark[0]) : 0,
+            leads && mark.Length == 2 && Shape.Id(mark[1]) ? mark[1] : "",
+            cancellation: cancellation
+        );
         // It stands right below who is in charge of it: its county or, from the central queue, the root.
         var path = (row.CountyPath ?? by.Path[..(by.Path.IndexOf('/', 1) + 1)]) + id + "/";
-        var withheld = leads ? new HashSet<string>() : await names.AmongAsync(by, [.. rows.Select(member => new Subject(member.Member, path))], cancellation);
+        var withheld = leads
+            ? new HashSet<string>()
+            : await names.AmongAsync(by, [.. rows.Select(member => new Subject(member.Member, path))], cancellation);
         // Whoever looks for a name is not told either that there is one.
         var shown = word.Length == 0 ? rows : rows.Where(member => !withheld.Contains(member.Member));
         return new VirtualMembersView(
-            [.. shown.Select(member => withheld.Contains(member.Member) ? member with { Member = "", Name = "" } : member)],
-            rows.Count < Paging.Default ? null
-                : string.Create(CultureInfo.InvariantCulture, $"{rows[^1].Since + (leads ? 0 : 1)}.{(leads ? rows[^1].Member : "")}"));
+            [
+                .. shown.Select(member =>
+                    withheld.Contains(member.Member) ? member with { Member = "", Name = "" } : member
+                ),
+            ],
+            rows.Count < Paging.Default
+                ? null
+                : string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{rows[^1].Since + (leads ? 0 : 1)}.{(leads ? rows[^1].Member : "")}"
+                )
+        );
     }
 
     private static async Task<Answer<RegisterView>> Register(
-        NodeKind kind, string? q, string? county, string? after, VirtualQueries queries, CancellationToken cancellation)
+        NodeKind kind,
+        string? q,
+        string? county,
+        string? after,
+        VirtualQueries queries,
+        CancellationToken cancellation
+    )
     {
         if (q?.Length > Shape.IdMost || county?.Length > Shape.IdMost)
         {
@@ -212,34 +392,74 @@ public sealed class VirtualRoutes : IRoutes
         }
 
         var rows = await queries.Register(
-            kind, PlainText.Clean(q), Shape.Id(county) ? county : null, await After(queries, after, cancellation), Page, cancellation);
+            kind,
+            PlainText.Clean(q),
+            Shape.Id(county) ? county : null,
+            await After(queries, after, cancellation),
+            Page,
+            cancellation
+        );
         return new RegisterView(
-            [.. rows.Select(static row => new RegisterLineView(row.Id, row.Name, row.Topic, row.CountyName, row.FoundedAt, SizeBand.Of(row.Members)))],
-            rows.Count == Page ? rows[^1].Id : null);
+            [
+                .. rows.Select(static row => new RegisterLineView(
+                    row.Id,
+                    row.Name,
+                    row.Topic,
+                    row.CountyName,
+                    row.FoundedAt,
+                    SizeBand.Of(row.Members)
+                )),
+            ],
+            rows.Count == Page ? rows[^1].Id : null
+        );
     }
 
     /// <summary>One that has ended, or never was, does not exist.</summary>
-    private static async Task<VirtualBranchRow?> Open(string id, VirtualQueries queries, CancellationToken cancellation) =>
-        OutsideTree.IsId(id) && await queries.Row(id, cancellation) is { IsRunning: true } row ? row : null;
+    private static async Task<VirtualBranchRow?> Open(
+        string id,
+        VirtualQueries queries,
+        CancellationToken cancellation
+    ) => OutsideTree.IsId(id) && await queries.Row(id, cancellation) is { IsRunning: true } row ? row : null;
 
-    private static async Task<VirtualSummary?> After(VirtualQueries queries, string? after, CancellationToken cancellation) =>
-        OutsideTree.IsId(after) ? await queries.One(after, cancellation) : null;
+    private static async Task<VirtualSummary?> After(
+        VirtualQueries queries,
+        string? after,
+        CancellationToken cancellation
+    ) => OutsideTree.IsId(after) ? await queries.One(after, cancellation) : null;
 
     private static long Moment(string? text) =>
-        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var ms) && ms < VirtualQueries.MomentMost ? ms : 0;
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var ms)
+        && ms < VirtualQueries.MomentMost
+            ? ms
+            : 0;
 }
 
 /// <summary>How large a virtual branch is, as strangers are told: never the number itself.</summary>
 public static class SizeBand
 {
     private static readonly (int From, string Band)[] Bands =
-        [(50_000, "50000+"), (10_000, "10000-49999"), (1_000, "1000-9999"), (200, "200-999"), (50, "50-199"), (10, "10-49"), (0, "1-9")];
+    [
+        (50_000, "50000+"),
+        (10_000, "10000-49999"),
+        (1_000, "1000-9999"),
+        (200, "200-999"),
+        (50, "50-199"),
+        (10, "10-49"),
+        (0, "1-9"),
+    ];
 
     public static string Of(int members) => Bands.First(band => members >= band.From).Band;
 }
 
 /// <summary>One line of the public register: no member, no number of members.</summary>
-public sealed record RegisterLineView(string Id, string Name, string Topic, string? County, long FoundedAt, string Size);
+public sealed record RegisterLineView(
+    string Id,
+    string Name,
+    string Topic,
+    string? County,
+    long FoundedAt,
+    string Size
+);
 
 /// <summary>A page of the register; <paramref name="Next"/> continues it.</summary>
 public sealed record RegisterView(RegisterLineView[] Branches, string? Next);
@@ -257,18 +477,52 @@ public sealed record OwnVirtualsView(int Most, IReadOnlyList<OwnVirtual> Branche
 /// <param name="InCharge">An officer of its county, or of the root while it is in the central queue.</param>
 /// <param name="MustSign">A text in force is not signed.</param>
 public sealed record VirtualMineView(
-    bool Member, bool Requested, bool Leads, bool InCharge, bool Offered, bool MustSign, bool MaySummon, long Rules, long Pledge);
+    bool Member,
+    bool Requested,
+    bool Leads,
+    bool InCharge,
+    bool Offered,
+    bool MustSign,
+    bool MaySummon,
+    long Rules,
+    long Pledge
+);
 
 /// <summary>A running election as its members see it.</summary>
-public sealed record ElectionView(string Cause, long OpenedAt, long ClosesAt, int Ballots, bool Voted, bool Stands, CandidateView[] Candidates);
+public sealed record ElectionView(
+    string Cause,
+    long OpenedAt,
+    long ClosesAt,
+    int Ballots,
+    bool Voted,
+    bool Stands,
+    CandidateView[] Candidates
+);
 
 public sealed record CandidateView(string Member, string Name);
 
 /// <summary>A virtual branch or life group. What members alone may know is left out for others.</summary>
 public sealed record VirtualView(
-    string Id, NodeKind Kind, string Name, string Topic, string About, County? County, long FoundedAt, VirtualState State, string? Reason, string Size,
-    bool OpenJoining, bool MemberSummons, VirtualMineView Mine, int? Members, int? Requests, string? Leader, string? Heir, long? SeenAt,
-    ElectionView? Election);
+    string Id,
+    NodeKind Kind,
+    string Name,
+    string Topic,
+    string About,
+    County? County,
+    long FoundedAt,
+    VirtualState State,
+    string? Reason,
+    string Size,
+    bool OpenJoining,
+    bool MemberSummons,
+    VirtualMineView Mine,
+    int? Members,
+    int? Requests,
+    string? Leader,
+    string? Heir,
+    long? SeenAt,
+    ElectionView? Election
+);
 
 public sealed record JoinRequestsView(IReadOnlyList<JoinRequest> Requests, string? Next);
 

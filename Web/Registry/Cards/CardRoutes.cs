@@ -15,28 +15,69 @@ public sealed class CardRoutes : IRoutes
         api.MapGet("/cards", Desk);
         api.MapPost("/cards", Ask).Creates();
         api.MapGet("/cards/{id}", Page);
-        api.MapPost("/cards/{id}/give", async (
-            string id, GiveCard asked, Acting by, CardService cards, CardDues dues, TimeProvider clock, CancellationToken cancellation) =>
-            await cards.Give(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation));
-        api.MapPost("/cards/{id}/end", async (
-            string id, EndCard asked, Acting by, CardService cards, CardDues dues, TimeProvider clock, CancellationToken cancellation) =>
-            await cards.End(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation));
-        api.MapPost("/cards/{id}/dues", async (
-            string id, EnterCardDues asked, Acting by, CardService cards, CardDues dues, TimeProvider clock,
-            CancellationToken cancellation) =>
-            await dues.Enter(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation));
+        api.MapPost(
+            "/cards/{id}/give",
+            async (
+                string id,
+                GiveCard asked,
+                Acting by,
+                CardService cards,
+                CardDues dues,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) => await cards.Give(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+        );
+        api.MapPost(
+            "/cards/{id}/end",
+            async (
+                string id,
+                EndCard asked,
+                Acting by,
+                CardService cards,
+                CardDues dues,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) => await cards.End(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+        );
+        api.MapPost(
+            "/cards/{id}/dues",
+            async (
+                string id,
+                EnterCardDues asked,
+                Acting by,
+                CardService cards,
+                CardDues dues,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) => await dues.Enter(by, id, asked) ?? await Page(id, by, cards, dues, clock, cancellation)
+        );
     }
 
     private static async Task<Answer<CardsView>> Desk(Acting by, CardService cards, CancellationToken cancellation) =>
-        TransferRights.NodesOf(by) is { Length: > 0 } nodes ? new CardsView(await cards.OfNodes(nodes, cancellation)) : RightRefusals.OfficerOnly;
+        TransferRights.NodesOf(by) is { Length: > 0 } nodes
+            ? new CardsView(await cards.OfNodes(nodes, cancellation))
+            : RightRefusals.OfficerOnly;
 
-    private static async Task<Answer<Card>> Ask(AskCard asked, Acting by, CardService cards, CancellationToken cancellation) =>
-        await cards.Ask(by, asked) ?? (await cards.Open(by, asked.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
+    private static async Task<Answer<Card>> Ask(
+        AskCard asked,
+        Acting by,
+        CardService cards,
+        CancellationToken cancellation
+    ) =>
+        await cards.Ask(by, asked)
+        ?? (await cards.Open(by, asked.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
 
     private static async Task<Answer<CardPageView>> Page(
-        string id, Acting by, CardService cards, CardDues dues, TimeProvider clock, CancellationToken cancellation) =>
+        string id,
+        Acting by,
+        CardService cards,
+        CardDues dues,
+        TimeProvider clock,
+        CancellationToken cancellation
+    ) =>
         await cards.Open(by, id, cancellation) is { } card
-            ? new CardPageView(card, await dues.Months(by, card, clock.Now(), cancellation)) : Rulebook.NotFound;
+            ? new CardPageView(card, await dues.Months(by, card, clock.Now(), cancellation))
+            : Rulebook.NotFound;
 }
 
 public sealed record CardsView(IReadOnlyList<Card> Cards);

@@ -16,7 +16,8 @@ public sealed class CensusRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/censuses", async (HttpContext context, CensusService censuses, CancellationToken cancellation) =>
-            Answers.Ok(await censuses.Own(context.User.Member(), cancellation)));
+            Answers.Ok(await censuses.Own(context.User.Member(), cancellation))
+        );
         api.MapPost("/censuses", Open).Creates();
         api.MapGet("/nodes/{id}/censuses", OfNode);
         api.MapGet("/censuses/{id}", Read);
@@ -27,20 +28,36 @@ public sealed class CensusRoutes : IRoutes
     }
 
     private static async Task<Answer<IReadOnlyList<Census>>> OfNode(
-        string id, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        CensusService censuses,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
         : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Census>> Open(
-        OpenCensus asked, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
+        OpenCensus asked,
+        HttpContext context,
+        NodeDoor door,
+        CensusService censuses,
+        CancellationToken cancellation
+    ) =>
         !Shape.Id(asked.Node) ? Rulebook.Invalid
         : await door.OpenAsync(asked.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : await censuses.Open(place.Actor, place.Node, asked) is { } refusal ? refusal
         : Answers.Created((await censuses.Find(asked.Id, cancellation))!);
 
     private static async Task<Answer<CensusView>> Read(
-        string id, string? node, Acting by, CensusService censuses, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        string? node,
+        Acting by,
+        CensusService censuses,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await censuses.Place(by, id, node, cancellation) is not { } place)
         {
@@ -51,13 +68,33 @@ public sealed class CensusRoutes : IRoutes
         var headcount = cells.Sum(static cell => cell.Count);
         var answered = cells.Where(static cell => cell.Answer is not null).Sum(static cell => cell.Count);
         return new CensusView(
-            place.Census, place.Node.Id, place.Node.Name, place.Census.Takes(clock.Now()), place.Decides, headcount, answered, headcount - answered,
-            cells.Where(static cell => cell.Answer is { } answer && answer != cell.Register).Sum(static cell => cell.Count), cells, parts);
+            place.Census,
+            place.Node.Id,
+            place.Node.Name,
+            place.Census.Takes(clock.Now()),
+            place.Decides,
+            headcount,
+            answered,
+            headcount - answered,
+            cells
+                .Where(static cell => cell.Answer is { } answer && answer != cell.Register)
+                .Sum(static cell => cell.Count),
+            cells,
+            parts
+        );
     }
 
     private static async Task<Answer<CensusLinesView>> Lines(
-        string id, string? node, string? list, string? after, Acting by, CensusService censuses, WithheldNames names, Looks looks,
-        CancellationToken cancellation)
+        string id,
+        string? node,
+        string? list,
+        string? after,
+        Acting by,
+        CensusService censuses,
+        WithheldNames names,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         CensusList? wanted = list switch
         {
@@ -67,7 +104,13 @@ public sealed class CensusRoutes : IRoutes
             _ => null,
         };
         var skip = 0;
-        if (wanted is not { } asked || (!string.IsNullOrEmpty(after) && !int.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out skip)))
+        if (
+            wanted is not { } asked
+            || (
+                !string.IsNullOrEmpty(after)
+                && !int.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out skip)
+            )
+        )
         {
             return Rulebook.Invalid;
         }
@@ -83,13 +126,34 @@ public sealed class CensusRoutes : IRoutes
         }
 
         var lines = await censuses.Lines(place, asked, skip, cancellation);
-        var withheld = await names.AmongAsync(by, [.. lines.Select(static line => new Subject(line.Member, line.Path))], cancellation);
+        var withheld = await names.AmongAsync(
+            by,
+            [.. lines.Select(static line => new Subject(line.Member, line.Path))],
+            cancellation
+        );
         return new CensusLinesView(
-            [.. lines.Select(line => withheld.Contains(line.Member) ? line with { Member = CensusService.KeyOf(id, line.Member), Name = "" } : line)],
-            lines.Count == Paging.Default ? (skip + lines.Count).ToString(CultureInfo.InvariantCulture) : null);
+            [
+                .. lines.Select(line =>
+                    withheld.Contains(line.Member)
+                        ? line with
+                        {
+                            Member = CensusService.KeyOf(id, line.Member),
+                            Name = "",
+                        }
+                        : line
+                ),
+            ],
+            lines.Count == Paging.Default ? (skip + lines.Count).ToString(CultureInfo.InvariantCulture) : null
+        );
     }
 
-    private static async Task<Answer<OwnCensus>> Answer(string id, AnswerCensus asked, Acting by, CensusService censuses, CancellationToken cancellation)
+    private static async Task<Answer<OwnCensus>> Answer(
+        string id,
+        AnswerCensus asked,
+        Acting by,
+        CensusService censuses,
+        CancellationToken cancellation
+    )
     {
         var member = asked.Member is null ? by.Actor.Member : (await censuses.MembersOf(id, [asked.Member]))[0];
         // A member learns of the own line only.
@@ -98,13 +162,23 @@ public sealed class CensusRoutes : IRoutes
             : CensusRefusals.Closed;
     }
 
-    private static async Task<Answer<Census>> Close(string id, Acting by, CensusService censuses, CancellationToken cancellation) =>
+    private static async Task<Answer<Census>> Close(
+        string id,
+        Acting by,
+        CensusService censuses,
+        CancellationToken cancellation
+    ) =>
         await censuses.Place(by, id, null, cancellation) is null ? Rulebook.NotFound
         : await censuses.Close(by, id) is { } refusal ? refusal
         : (await censuses.Find(id, cancellation))!;
 
     private static async Task<Answer<CensusAppliedView>> Apply(
-        string id, ApplyCensus asked, Acting by, CensusService censuses, CancellationToken cancellation)
+        string id,
+        ApplyCensus asked,
+        Acting by,
+        CensusService censuses,
+        CancellationToken cancellation
+    )
     {
         if (await censuses.Place(by, id, null, cancellation) is null)
         {
@@ -127,8 +201,18 @@ public sealed class CensusRoutes : IRoutes
 /// <c>conflicts</c>: answers that differ from the register.
 /// </summary>
 public sealed record CensusView(
-    Census Census, string Node, string NodeName, bool Takes, bool MayDecide, long Headcount, long Answered, long Unanswered, long Conflicts,
-    CensusCell[] Cells, CensusPart[] Parts);
+    Census Census,
+    string Node,
+    string NodeName,
+    bool Takes,
+    bool MayDecide,
+    long Headcount,
+    long Answered,
+    long Unanswered,
+    long Conflicts,
+    CensusCell[] Cells,
+    CensusPart[] Parts
+);
 
 public sealed record CensusLinesView(CensusLine[] Lines, string? Next);
 

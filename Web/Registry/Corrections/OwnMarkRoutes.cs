@@ -14,7 +14,13 @@ public sealed class OwnMarkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/mark", Mark);
 
-    private static async Task<Answer<OwnMarkView>> Mark(Entrance? entrance, OwnMarks marks, CatchUps catchUps, CorrectionService corrections, OpenDisputes disputes)
+    private static async Task<Answer<OwnMarkView>> Mark(
+        Entrance? entrance,
+        OwnMarks marks,
+        CatchUps catchUps,
+        CorrectionService corrections,
+        OpenDisputes disputes
+    )
     {
         if (entrance is null)
         {
@@ -22,15 +28,28 @@ public sealed class OwnMarkRoutes : IRoutes
         }
 
         var (charter, member) = (entrance.Gathering.Charter, entrance.Actor.Member);
-        var dispute = (await corrections.OfMember(member)).Where(it => it.About == charter.Id && it.State != CorrectionState.Withdrawn).MaxBy(static it => (it.FiledAt, it.Level));
+        var dispute = (await corrections.OfMember(member))
+            .Where(it => it.About == charter.Id && it.State != CorrectionState.Withdrawn)
+            .MaxBy(static it => (it.FiledAt, it.Level));
         return new OwnMarkView(
-            await marks.Of(entrance.Gathering, member), OwnMarks.Choices(charter.Type), dispute, await catchUps.Pending(charter.Id, member),
+            await marks.Of(entrance.Gathering, member),
+            OwnMarks.Choices(charter.Type),
+            dispute,
+            await catchUps.Pending(charter.Id, member),
             await catchUps.Notes(charter.Id, RosterScope.KeepsAttendance(charter, entrance.Actor) ? null : member),
-            (await disputes.FirstMarks(charter.Id)).TryGetValue(member, out var first) ? first : null);
+            (await disputes.FirstMarks(charter.Id)).TryGetValue(member, out var first) ? first : null
+        );
     }
 }
 
 /// <summary>The caller's mark at a meeting, and what they can do about it.</summary>
 /// <param name="Choices">The marks that 有误 can ask for.</param>
 /// <param name="Notes">The caller's own 补学; for the node's officers, everybody's.</param>
-public sealed record OwnMarkView(MeetingMark? Mark, MeetingMark[] Choices, Correction? Dispute, CatchUpTask? CatchUp, IReadOnlyList<CatchUpNote> Notes, MeetingMark? CorrectedFrom);
+public sealed record OwnMarkView(
+    MeetingMark? Mark,
+    MeetingMark[] Choices,
+    Correction? Dispute,
+    CatchUpTask? CatchUp,
+    IReadOnlyList<CatchUpNote> Notes,
+    MeetingMark? CorrectedFrom
+);

@@ -11,13 +11,19 @@ namespace Web.Registry;
 /// <c>my-data.xlsx</c>, a sheet a part, to read. Written row by row into a spool, so that it costs no memory.
 /// </summary>
 public sealed class MyDataFile(
-    MyDataQueries data, IEnumerable<IComputedData> computed, HubCalendar calendar, TimeProvider clock, Spool spools) : IFeature
+    MyDataQueries data,
+    IEnumerable<IComputedData> computed,
+    HubCalendar calendar,
+    TimeProvider clock,
+    Spool spools
+) : IFeature
 {
-
     public async Task WriteAsync(Stream stream, string member, CancellationToken cancellation)
     {
         await data.Flush(member);
-        var parts = data.Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation))).ToList();
+        var parts = data
+            .Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation)))
+            .ToList();
         foreach (var part in computed)
         {
             var rows = await part.Rows(member, cancellation);
@@ -40,11 +46,14 @@ public sealed class MyDataFile(
 
     private async Task WriteJsonAsync(Stream stream, List<Part> parts, CancellationToken cancellation)
     {
-        await using var writer = new Utf8JsonWriter(stream, new JsonWriterOptions
-        {
-            Indented = true,
-            Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        });
+        await using var writer = new Utf8JsonWriter(
+            stream,
+            new JsonWriterOptions
+            {
+                Indented = true,
+                Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+            }
+        );
         writer.WriteStartObject();
         writer.WriteString("writtenAt", Moment(clock.Now().ToUnixTimeMilliseconds()));
         foreach (var part in parts)
@@ -83,7 +92,9 @@ public sealed class MyDataFile(
             string[]? names = null;
             await foreach (var row in part.Rows())
             {
-                book.Row(names is null ? row.Cast<object>() : row.Select((value, column) => Cell(names[column], value)));
+                book.Row(
+                    names is null ? row.Cast<object>() : row.Select((value, column) => Cell(names[column], value))
+                );
                 names ??= [.. row.Cast<string>()];
             }
         }
@@ -117,18 +128,23 @@ public sealed class MyDataFile(
         writer.WriteEndObject();
     }
 
-    private object Cell(string name, object? value) => value switch
-    {
-        null => "",
-        long number when IsMoment(name) => Moment(number),
-        long number when number is >= int.MinValue and <= int.MaxValue => (int)number,
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
-    };
+    private object Cell(string name, object? value) =>
+        value switch
+        {
+            null => "",
+            long number when IsMoment(name) => Moment(number),
+            long number when number is >= int.MinValue and <= int.MaxValue => (int)number,
+            _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+        };
 
-    private static bool IsMoment(string name) => name is "at" or "since" or "until" || name.EndsWith("_at", StringComparison.Ordinal);
+    private static bool IsMoment(string name) =>
+        name is "at" or "since" or "until" || name.EndsWith("_at", StringComparison.Ordinal);
 
     private string Moment(long ms) =>
-        DateTimeOffset.FromUnixTimeMilliseconds(ms).ToOffset(calendar.Offset).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture);
+        DateTimeOffset
+            .FromUnixTimeMilliseconds(ms)
+            .ToOffset(calendar.Offset)
+            .ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture);
 
     /// <summary>Rows of one kind; the first is the names of the columns.</summary>
     private sealed record Part(string Key, string Title, Func<IAsyncEnumerable<object?[]>> Rows);

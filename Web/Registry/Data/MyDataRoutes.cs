@@ -15,7 +15,13 @@ public sealed class MyDataRoutes : IRoutes
         api.MapGet("/me/data.zip", Download);
     }
 
-    private static async Task<IResult> Download(HttpContext context, MyDataFile file, Looks looks, Spool spools, CancellationToken cancellation)
+    private static async Task<IResult> Download(
+        HttpContext context,
+        MyDataFile file,
+        Looks looks,
+        Spool spools,
+        CancellationToken cancellation
+    )
     {
         var member = context.User.Member();
         if (await looks.NoteAsync(member, MyDataActions.Export, member, "") is { } refusal)

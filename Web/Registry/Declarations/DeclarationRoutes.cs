@@ -20,51 +20,85 @@ public sealed class DeclarationRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/declarations/places", async (TreeQueries tree, CancellationToken cancellation) =>
-            Answers.Ok(await tree.Counties(CountiesMost, cancellation))).AllowAnonymous();
+                Answers.Ok(await tree.Counties(CountiesMost, cancellation))
+            )
+            .AllowAnonymous();
         api.MapPost("/declarations", Declare).AllowAnonymous();
         api.MapPost("/declarations/status", Status).AllowAnonymous();
-        api.MapGet("/me/declaration", async (HttpContext context, DeclarationService declarations, CancellationToken cancellation) =>
-            Answers.Ok(new OwnDeclarationView(await declarations.StatusOfMember(context.User.Member(), cancellation))));
+        api.MapGet(
+            "/me/declaration",
+            async (HttpContext context, DeclarationService declarations, CancellationToken cancellation) =>
+                Answers.Ok(
+                    new OwnDeclarationView(await declarations.StatusOfMember(context.User.Member(), cancellation))
+                )
+        );
         api.MapGet("/declarations", Waiting);
-        api.MapPost("/declarations/{id}/accept", async (string id, AcceptDeclaration asked, Acting by, DeclarationService declarations) =>
-            Answers.Done(await declarations.Accept(by, id, asked)));
-        api.MapPost("/declarations/{id}/answer", async (string id, AnswerDeclaration asked, Acting by, DeclarationService declarations) =>
-            Answers.Done(await declarations.Answer(by, id, asked)));
+        api.MapPost(
+            "/declarations/{id}/accept",
+            async (string id, AcceptDeclaration asked, Acting by, DeclarationService declarations) =>
+                Answers.Done(await declarations.Accept(by, id, asked))
+        );
+        api.MapPost(
+            "/declarations/{id}/answer",
+            async (string id, AnswerDeclaration asked, Acting by, DeclarationService declarations) =>
+                Answers.Done(await declarations.Answer(by, id, asked))
+        );
     }
 
     private static async Task<Answer> Declare(
-        Declare asked, HttpContext context, DeclarationThrottle throttle, IOrganisationStore organisation, DeclarationService declarations,
-        CancellationToken cancellation)
+        Declare asked,
+        HttpContext context,
+        DeclarationThrottle throttle,
+        IOrganisationStore organisation,
+        DeclarationService declarations,
+        CancellationToken cancellation
+    )
     {
         if (context.User.Identity?.IsAuthenticated == true)
         {
             return context.User.MustChange() ? AccountRefusals.PasswordMustChange
-                : Shape.ClientId(asked.RequestId) && await organisation.Actor(context.User.Member(), cancellation) is { } actor
-                ? Answers.Done(await declarations.Declare(Receipt.IdOf(actor.Member, asked.RequestId), actor, asked, null))
+                : Shape.ClientId(asked.RequestId)
+                && await organisation.Actor(context.User.Member(), cancellation) is { } actor
+                    ? Answers.Done(
+                        await declarations.Declare(Receipt.IdOf(actor.Member, asked.RequestId), actor, asked, null)
+                    )
                 : Rulebook.Invalid;
         }
 
         return throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait)
             : Receipt.TryRead(asked.Receipt, out var receipt)
-            ? Answers.Done(await declarations.Declare(Receipt.IdOf(receipt), null, asked, InitialCode.Hash(receipt)))
+                ? Answers.Done(
+                    await declarations.Declare(Receipt.IdOf(receipt), null, asked, InitialCode.Hash(receipt))
+                )
             : Rulebook.Invalid;
     }
 
     private static async Task<Answer<DeclarationStatus>> Status(
-        DeclarationStatusRequest asked, HttpContext context, DeclarationThrottle throttle, DeclarationService declarations, CancellationToken cancellation)
+        DeclarationStatusRequest asked,
+        HttpContext context,
+        DeclarationThrottle throttle,
+        DeclarationService declarations,
+        CancellationToken cancellation
+    )
     {
         if (throttle.Count(Throttle.AddressOf(context)) is { } wait)
         {
             return Answers.Refused(Rulebook.TooMany, wait);
         }
 
-        return Receipt.TryRead(asked.Receipt, out var receipt) && await declarations.Status(Receipt.IdOf(receipt), cancellation) is { } status
+        return
+            Receipt.TryRead(asked.Receipt, out var receipt)
+            && await declarations.Status(Receipt.IdOf(receipt), cancellation) is { } status
             ? status
             : Rulebook.NotFound;
     }
 
     private static async Task<Answer<DeclarationListView>> Waiting(
-        Acting by, DeclarationService declarations, Looks looks, CancellationToken cancellation)
+        Acting by,
+        DeclarationService declarations,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
         {
@@ -77,7 +111,9 @@ public sealed class DeclarationRoutes : IRoutes
         }
 
         var lines = await DeskScope.Read(paths, path => declarations.Waiting(path, cancellation));
-        return new DeclarationListView([.. lines.OrderBy(static line => line.At).ThenBy(static line => line.Id, StringComparer.Ordinal)]);
+        return new DeclarationListView([
+            .. lines.OrderBy(static line => line.At).ThenBy(static line => line.Id, StringComparer.Ordinal),
+        ]);
     }
 }
 

@@ -16,46 +16,88 @@ public sealed class DevelopmentRoutes : IRoutes
     {
         api.MapGet("/nodes/{id}/development", Board);
         api.MapGet("/members/{id}/development", File);
-        api.MapPost("/members/{id}/development", async (string id, TakeStep asked, Acting by, DevelopmentService development) =>
-            Answers.Done(await development.Take(by, id, asked)));
-        api.MapPost("/members/{id}/introducers", async (string id, NameIntroducers asked, Acting by, AdmissionReviews reviews) =>
-            Answers.Done(await reviews.Introduce(by, id, asked)));
-        api.MapPost("/members/{id}/review", async (string id, RecordReview asked, Acting by, AdmissionReviews reviews) =>
-            Answers.Done(await reviews.Record(by, id, asked)));
+        api.MapPost(
+            "/members/{id}/development",
+            async (string id, TakeStep asked, Acting by, DevelopmentService development) =>
+                Answers.Done(await development.Take(by, id, asked))
+        );
+        api.MapPost(
+            "/members/{id}/introducers",
+            async (string id, NameIntroducers asked, Acting by, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Introduce(by, id, asked))
+        );
+        api.MapPost(
+            "/members/{id}/review",
+            async (string id, RecordReview asked, Acting by, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Record(by, id, asked))
+        );
         api.MapGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
-            Answers.Ok(await files.Read(by, by, cancellation)));
+            Answers.Ok(await files.Read(by, by, cancellation))
+        );
     }
 
     private static async Task<Answer<DevelopmentBoardView>> Board(
-        string id, HttpContext context, NodeDoor door, DevelopmentService development, Admissions admissions, WithheldNames names, Looks looks,
-        HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)
+        string id,
+        HttpContext context,
+        NodeDoor door,
+        DevelopmentService development,
+        Admissions admissions,
+        WithheldNames names,
+        Looks looks,
+        HubCalendar calendar,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
 
-        if ((Rights.AskPersonnel(place.Actor, place.Node.Path)
-            ?? await looks.NoteAsync(place.Actor.Member, DevelopmentActions.Look, id, "board")) is { } refusal)
+        if (
+            (
+                Rights.AskPersonnel(place.Actor, place.Node.Path)
+                ?? await looks.NoteAsync(place.Actor.Member, DevelopmentActions.Look, id, "board")
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
         var today = calendar.DateOf(clock.Now());
         var waiting = (await admissions.Waiting(place.Node.Path, today)).ToDictionary(static one => one.Member);
-        var lines = (await development.Board(place.Node.Path, cancellation)).Select(line => line with { ApproveBy = waiting.GetValueOrDefault(line.Member)?.Due }).ToList();
-        var withheld = await names.AmongAsync(place.Actor, [.. lines.Select(static line => new Subject(line.Member, line.Path))], cancellation);
+        var lines = (await development.Board(place.Node.Path, cancellation))
+            .Select(line => line with { ApproveBy = waiting.GetValueOrDefault(line.Member)?.Due })
+            .ToList();
+        var withheld = await names.AmongAsync(
+            place.Actor,
+            [.. lines.Select(static line => new Subject(line.Member, line.Path))],
+            cancellation
+        );
         return new DevelopmentBoardView(
-            today, place.Node.Name,
-            [.. lines.Select(line => withheld.Contains(line.Member) ? line with { Member = "", Name = "" } : line)], lines.Count == DevelopmentService.BoardMost);
+            today,
+            place.Node.Name,
+            [.. lines.Select(line => withheld.Contains(line.Member) ? line with { Member = "", Name = "" } : line)],
+            lines.Count == DevelopmentService.BoardMost
+        );
     }
 
     private static async Task<Answer<DevelopmentFileView>> File(
-        string id, Acting by, IOrganisationStore organisation, DevelopmentFiles files, WithheldNames names, Looks looks, CancellationToken cancellation)
+        string id,
+        Acting by,
+        IOrganisationStore organisation,
+        DevelopmentFiles files,
+        WithheldNames names,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
-        if (await organisation.Actor(id, cancellation) is not { } person
+        if (
+            await organisation.Actor(id, cancellation) is not { } person
             || Rights.AskPersonnel(by, person.Path) is not null
-            || (await names.AmongAsync(by, [new Subject(id, person.Path)], cancellation)).Count > 0)
+            || (await names.AmongAsync(by, [new Subject(id, person.Path)], cancellation)).Count > 0
+        )
         {
             return Rulebook.NotFound;
         }
@@ -68,8 +110,13 @@ public sealed class DevelopmentRoutes : IRoutes
 
 /// <summary>Puts a person's file together for one reader.</summary>
 public sealed class DevelopmentFiles(
-    DevelopmentService development, Admissions admissions, AdmissionReviews reviews, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock)
-    : IFeature
+    DevelopmentService development,
+    Admissions admissions,
+    AdmissionReviews reviews,
+    IOrganisationStore organisation,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     public async Task<DevelopmentFileView> Read(Actor reader, Actor person, CancellationToken cancellation)
     {
@@ -77,11 +124,20 @@ public sealed class DevelopmentFiles(
         var file = await development.File(person.Member, person.Category, cancellation);
         var above = reader.Member != person.Member && DataRights.AskStanding(reader, node.Kind, node.Path) is null;
         return new DevelopmentFileView(
-            person.Member, person.Name, node.Kind == NodeKind.Group ? node.Parent! : node.Id, file.Stage, file.Since, file.Due, file.Extended, file.FullSince,
-            above, above && await admissions.SpeaksForApprover(reader, person.Path, today),
+            person.Member,
+            person.Name,
+            node.Kind == NodeKind.Group ? node.Parent! : node.Id,
+            file.Stage,
+            file.Since,
+            file.Due,
+            file.Extended,
+            file.FullSince,
+            above,
+            above && await admissions.SpeaksForApprover(reader, person.Path, today),
             await development.Steps(person.Member, cancellation),
             file.Stage == Category.Candidate ? await reviews.Of(person.Member) : null,
-            await admissions.Of(person.Member, today));
+            await admissions.Of(person.Member, today)
+        );
     }
 }
 
@@ -93,5 +149,17 @@ public sealed record DevelopmentBoardView(DateOnly Today, string Name, Developme
 /// <param name="Above">The reader is above the branch, and records the 预审.</param>
 /// <param name="Approver">The reader belongs to the approving committee, and may enter history from paper.</param>
 public sealed record DevelopmentFileView(
-    string Member, string Name, string Branch, Category Stage, DateOnly? Since, DateOnly? Due, bool Extended, DateOnly? FullSince, bool Above, bool Approver,
-    IReadOnlyList<DevelopmentEntry> Steps, AdmissionReview? Review, IReadOnlyList<Admission> Resolutions);
+    string Member,
+    string Name,
+    string Branch,
+    Category Stage,
+    DateOnly? Since,
+    DateOnly? Due,
+    bool Extended,
+    DateOnly? FullSince,
+    bool Above,
+    bool Approver,
+    IReadOnlyList<DevelopmentEntry> Steps,
+    AdmissionReview? Review,
+    IReadOnlyList<Admission> Resolutions
+);

@@ -8,48 +8,132 @@ using Web.Organisation;
 
 namespace Web.Registry;
 
-/// <summary>Bringing pocket members back: invitations and their answers, who was found again, the cards of grids, and namesakes.</summary>
+/// <summary>
+/// Bringing pocket members back: invitations and their answers, who was found again, the cards of grids, and namesakes.
+/// </summary>
 [Tags("Pockets")]
 public sealed class OutreachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/members/{id}/invitation", async (string id, InviteMember asked, Acting by, Invitations invitations) => Answers.Done(await invitations.Invite(by, id, asked)));
-        api.MapPost("/me/invitations/{id}", async (string id, AnswerInvitation asked, Acting by, Invitations invitations, TimeProvider clock) =>
-            Answers.Done(await invitations.Answer(by, id, asked, clock.Now())));
+        api.MapPost(
+            "/members/{id}/invitation",
+            async (string id, InviteMember asked, Acting by, Invitations invitations) =>
+                Answers.Done(await invitations.Invite(by, id, asked))
+        );
+        api.MapPost(
+            "/me/invitations/{id}",
+            async (string id, AnswerInvitation asked, Acting by, Invitations invitations, TimeProvider clock) =>
+                Answers.Done(await invitations.Answer(by, id, asked, clock.Now()))
+        );
         api.MapGet("/transfers/pocket/sought", Sought);
-        api.MapGet("/transfers/pocket/grids", (Acting by, CoverageDoor door, FoundAgain found, string? node, string? after, CancellationToken cancellation) =>
-            door.List(by, node, null, async top =>
-            {
-                var lines = await found.Grids(top.Path, ListMark.Parse(after), cancellation);
-                return new GridCardsView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, it.Node)));
-            }, cancellation));
+        api.MapGet(
+            "/transfers/pocket/grids",
+            (
+                Acting by,
+                CoverageDoor door,
+                FoundAgain found,
+                string? node,
+                string? after,
+                CancellationToken cancellation
+            ) =>
+                door.List(
+                    by,
+                    node,
+                    null,
+                    async top =>
+                    {
+                        var lines = await found.Grids(top.Path, ListMark.Parse(after), cancellation);
+                        return new GridCardsView(
+                            lines,
+                            ListMark.Next(lines, static it => new ListMark(it.Path, it.Node))
+                        );
+                    },
+                    cancellation
+                )
+        );
         api.MapGet("/transfers/pocket/namesakes", Namesakes);
-        api.MapPost("/members/{id}/apart", async (string id, TellApart asked, Acting by, Namesakes namesakes) => Answers.Done(await namesakes.TellApart(by, id, asked)));
+        api.MapPost("/members/{id}/apart", async (string id, TellApart asked, Acting by, Namesakes namesakes) =>
+            Answers.Done(await namesakes.TellApart(by, id, asked))
+        );
     }
 
     private static Task<Answer<SoughtMembersView>> Sought(
-        Acting by, CoverageDoor door, FoundAgain found, WithheldNames names, string? node, string? after, CancellationToken cancellation) =>
-        door.List(by, node, TransferActions.PocketLook, async top =>
-        {
-            var lines = await found.People(top.Path, ListMark.Parse(after), cancellation);
-            var withheld = await names.AmongAsync(by, [.. lines.Select(static it => new Subject(it.Member!, it.Home))], cancellation);
-            return new SoughtMembersView(
-                [.. lines.Select(it => withheld.Contains(it.Member!) ? it with { Member = null, Name = null } : it)], ListMark.Next(lines, static it => new ListMark(it.Path, it.Key)));
-        }, cancellation);
+        Acting by,
+        CoverageDoor door,
+        FoundAgain found,
+        WithheldNames names,
+        string? node,
+        string? after,
+        CancellationToken cancellation
+    ) =>
+        door.List(
+            by,
+            node,
+            TransferActions.PocketLook,
+            async top =>
+            {
+                var lines = await found.People(top.Path, ListMark.Parse(after), cancellation);
+                var withheld = await names.AmongAsync(
+                    by,
+                    [.. lines.Select(static it => new Subject(it.Member!, it.Home))],
+                    cancellation
+                );
+                return new SoughtMembersView(
+                    [
+                        .. lines.Select(it =>
+                            withheld.Contains(it.Member!) ? it with { Member = null, Name = null } : it
+                        ),
+                    ],
+                    ListMark.Next(lines, static it => new ListMark(it.Path, it.Key))
+                );
+            },
+            cancellation
+        );
 
     private static Task<Answer<NamesakesView>> Namesakes(
-        Acting by, CoverageDoor door, Namesakes namesakes, WithheldNames names, string? node, string? after, CancellationToken cancellation) =>
-        door.List(by, node, TransferActions.PocketLook, async top =>
-        {
-            var lines = await namesakes.Below(top.Path, ListMark.Parse(after), cancellation);
-            var withheld = await names.AmongAsync(by, [.. lines.SelectMany(static it => new Subject[] { new(it.Member!, it.Path), new(it.Other, it.OtherPath) })], cancellation);
-            // Without the one name, the other's branch would still say whose it is.
-            return new NamesakesView(
-                [.. lines.Select(it => withheld.Contains(it.Member!) ? it with { Member = null, Name = null, OtherNodeName = null }
-                    : withheld.Contains(it.Other) || Rights.AskPersonnel(by, it.OtherPath) is not null ? it with { OtherNodeName = null } : it)],
-                ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!)));
-        }, cancellation);
+        Acting by,
+        CoverageDoor door,
+        Namesakes namesakes,
+        WithheldNames names,
+        string? node,
+        string? after,
+        CancellationToken cancellation
+    ) =>
+        door.List(
+            by,
+            node,
+            TransferActions.PocketLook,
+            async top =>
+            {
+                var lines = await namesakes.Below(top.Path, ListMark.Parse(after), cancellation);
+                var withheld = await names.AmongAsync(
+                    by,
+                    [
+                        .. lines.SelectMany(static it =>
+                            new Subject[] { new(it.Member!, it.Path), new(it.Other, it.OtherPath) }
+                        ),
+                    ],
+                    cancellation
+                );
+                // Without the one name, the other's branch would still say whose it is.
+                return new NamesakesView(
+                    [
+                        .. lines.Select(it =>
+                            withheld.Contains(it.Member!) ? it with { Member = null, Name = null, OtherNodeName = null }
+                            : withheld.Contains(it.Other) || Rights.AskPersonnel(by, it.OtherPath) is not null
+                                ? it with
+                                {
+                                    OtherNodeName = null,
+                                }
+                            : it
+                        ),
+                    ],
+                    ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!))
+                );
+            },
+            cancellation
+        );
 }
 
 public sealed record SoughtMembersView(SoughtMember[] Items, string? Next);

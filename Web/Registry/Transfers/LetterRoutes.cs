@@ -12,24 +12,46 @@ public sealed class LetterRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/transfers/{id}/letter", static async Task<Answer<CaseLetter>> (string id, Acting by, TransferQueries transfers, Letters letters, CancellationToken cancellation) =>
-            await transfers.Open(by, id, cancellation) is { } it ? await letters.Of(it) : Rulebook.NotFound);
-        api.MapPost("/transfers/{id}/letter", static async (string id, AddressLetter asked, Acting by, Letters letters) => Answers.Done(await letters.Address(by, id, asked)));
-        api.MapPost("/letters/read", static async Task<Answer<LetterRead>> (ShowLetter asked, Acting by, Letters letters) =>
-        {
-            var (refusal, read) = await letters.Read(by, asked.Text);
-            return refusal is null ? read! : refusal;
-        });
-        api.MapPost("/letters/take", static async Task<Answer<LetterTaken>> (TakeLetter asked, Acting by, Letters letters) =>
-        {
-            var taken = await letters.Take(by, asked);
-            return taken.Refusal is { } refusal ? refusal : new LetterTaken(taken.Result);
-        });
+        api.MapGet(
+            "/transfers/{id}/letter",
+            static async Task<Answer<CaseLetter>> (
+                string id,
+                Acting by,
+                TransferQueries transfers,
+                Letters letters,
+                CancellationToken cancellation
+            ) => await transfers.Open(by, id, cancellation) is { } it ? await letters.Of(it) : Rulebook.NotFound
+        );
+        api.MapPost(
+            "/transfers/{id}/letter",
+            static async (string id, AddressLetter asked, Acting by, Letters letters) =>
+                Answers.Done(await letters.Address(by, id, asked))
+        );
+        api.MapPost(
+            "/letters/read",
+            static async Task<Answer<LetterRead>> (ShowLetter asked, Acting by, Letters letters) =>
+            {
+                var (refusal, read) = await letters.Read(by, asked.Text);
+                return refusal is null ? read! : refusal;
+            }
+        );
+        api.MapPost(
+            "/letters/take",
+            static async Task<Answer<LetterTaken>> (TakeLetter asked, Acting by, Letters letters) =>
+            {
+                var taken = await letters.Take(by, asked);
+                return taken.Refusal is { } refusal ? refusal : new LetterTaken(taken.Result);
+            }
+        );
 
         var security = api.MapAdmin(Duty.Security);
         security.MapGet("/partners", static async (Partners partners) => Answers.Ok(await partners.Read()));
-        security.MapPost("/partners", static async (AddPartner asked, Operating by, Partners partners) => Answers.Done(await partners.Add(by, asked)));
-        security.MapDelete("/partners/{id}", static async (string id, Operating by, Partners partners) => Answers.Done(await partners.Remove(by, id)));
+        security.MapPost("/partners", static async (AddPartner asked, Operating by, Partners partners) =>
+            Answers.Done(await partners.Add(by, asked))
+        );
+        security.MapDelete("/partners/{id}", static async (string id, Operating by, Partners partners) =>
+            Answers.Done(await partners.Remove(by, id))
+        );
     }
 }
 

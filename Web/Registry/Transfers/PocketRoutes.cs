@@ -19,11 +19,18 @@ public sealed class PocketRoutes : IRoutes
         api.MapGet("/transfers/pocket", Read);
         api.MapGet("/transfers/pocket/people", People);
         api.MapPost("/members/{id}/outreach", async (string id, ReachOut asked, Acting by, PocketService pockets) =>
-            Answers.Done(await pockets.Seek(by, id, asked)));
+            Answers.Done(await pockets.Seek(by, id, asked))
+        );
     }
 
     private static async Task<Answer<PocketView>> Read(
-        Acting by, PocketDoor door, PocketService pockets, TimeProvider clock, string? node, CancellationToken cancellation)
+        Acting by,
+        PocketDoor door,
+        PocketService pockets,
+        TimeProvider clock,
+        string? node,
+        CancellationToken cancellation
+    )
     {
         var (top, refusal) = await door.Open(by, node, "", cancellation);
         if (top is null)
@@ -35,24 +42,55 @@ public sealed class PocketRoutes : IRoutes
         var figures = await pockets.Figures(top.Path, cancellation);
         var people = await pockets.People(by, top.Path, null, null, now, cancellation: cancellation);
         return new PocketView(
-            top.Id, top.Name, figures.At, PocketService.LetterDays, figures.Counts, figures.Visits, figures.Returned, figures.NeverStarted, figures.LongAway,
-            figures.Elsewhere.Values.Sum(), figures.Converted,
-            [.. PocketService.Relations.Select(relation => new PocketRelationView(relation, figures.Elsewhere.GetValueOrDefault(relation)))],
-            await pockets.Letters(by, top.Path, now, cancellation), people.Lines, people.Next, figures.FoundAgain);
+            top.Id,
+            top.Name,
+            figures.At,
+            PocketService.LetterDays,
+            figures.Counts,
+            figures.Visits,
+            figures.Returned,
+            figures.NeverStarted,
+            figures.LongAway,
+            figures.Elsewhere.Values.Sum(),
+            figures.Converted,
+            [
+                .. PocketService.Relations.Select(relation => new PocketRelationView(
+                    relation,
+                    figures.Elsewhere.GetValueOrDefault(relation)
+                )),
+            ],
+            await pockets.Letters(by, top.Path, now, cancellation),
+            people.Lines,
+            people.Next,
+            figures.FoundAgain
+        );
     }
 
     private static async Task<Answer<PocketPage>> People(
-        Acting by, PocketDoor door, PocketService pockets, TimeProvider clock, string? node, string? relation, string? after, CancellationToken cancellation)
+        Acting by,
+        PocketDoor door,
+        PocketService pockets,
+        TimeProvider clock,
+        string? node,
+        string? relation,
+        string? after,
+        CancellationToken cancellation
+    )
     {
-        Relation? wanted = string.IsNullOrEmpty(relation) ? null
-            : PocketService.Relations.FirstOrDefault(one => string.Equals(one.ToString(), relation, StringComparison.OrdinalIgnoreCase));
+        Relation? wanted = string.IsNullOrEmpty(relation)
+            ? null
+            : PocketService.Relations.FirstOrDefault(one =>
+                string.Equals(one.ToString(), relation, StringComparison.OrdinalIgnoreCase)
+            );
         if (wanted == Relation.Registered || (!string.IsNullOrEmpty(after) && !Shape.Id(after)))
         {
             return Rulebook.Invalid;
         }
 
         var (top, refusal) = await door.Open(by, node, $"{wanted}", cancellation);
-        return top is null ? refusal! : await pockets.People(by, top.Path, wanted, after, clock.Now(), cancellation: cancellation);
+        return top is null
+            ? refusal!
+            : await pockets.People(by, top.Path, wanted, after, clock.Now(), cancellation: cancellation);
     }
 }
 
@@ -60,15 +98,23 @@ public sealed class PocketRoutes : IRoutes
 public sealed class PocketDoor(IOrganisationStore organisation, Looks looks) : IFeature
 {
     /// <param name="node">Null: the highest on which the officer may act.</param>
-    public async Task<(NodeRow? Top, Refusal? Refusal)> Open(Actor by, string? node, string detail, CancellationToken cancellation)
+    public async Task<(NodeRow? Top, Refusal? Refusal)> Open(
+        Actor by,
+        string? node,
+        string detail,
+        CancellationToken cancellation
+    )
     {
         if (by.Offices.Where(TransferRights.Holds).MinBy(static office => office.Path.Length) is not { } highest)
         {
             return (null, RightRefusals.OfficerOnly);
         }
 
-        return await organisation.Node(node ?? highest.Node, cancellation) is not { } top || !TransferRights.Covers(by, top.Path) ? (null, Rulebook.NotFound)
-            : await looks.NoteAsync(by.Member, TransferActions.PocketLook, top.Id, detail) is { } refusal ? (null, refusal)
+        return await organisation.Node(node ?? highest.Node, cancellation) is not { } top
+            || !TransferRights.Covers(by, top.Path)
+                ? (null, Rulebook.NotFound)
+            : await looks.NoteAsync(by.Member, TransferActions.PocketLook, top.Id, detail) is { } refusal
+                ? (null, refusal)
             : (top, null);
     }
 }
@@ -77,5 +123,20 @@ public sealed record PocketRelationView(Relation Relation, long People);
 
 /// <summary>A subtree's members whose relation is not registered: its figures, the letters that the hub issued, and the first page of them.</summary>
 public sealed record PocketView(
-    string Node, string NodeName, DateTimeOffset At, int[] Days, int[] Counts, long Visits, long Returned, long NeverStarted, long LongAway, long Elsewhere,
-    long Converted, PocketRelationView[] Relations, PocketLetter[] Letters, PocketLine[] Lines, string? Next, Ratio FoundAgain);
+    string Node,
+    string NodeName,
+    DateTimeOffset At,
+    int[] Days,
+    int[] Counts,
+    long Visits,
+    long Returned,
+    long NeverStarted,
+    long LongAway,
+    long Elsewhere,
+    long Converted,
+    PocketRelationView[] Relations,
+    PocketLetter[] Letters,
+    PocketLine[] Lines,
+    string? Next,
+    Ratio FoundAgain
+);

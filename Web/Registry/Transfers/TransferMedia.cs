@@ -5,21 +5,36 @@ using Web.Core;
 namespace Web.Registry;
 
 /// <summary>The pictures of a transfer's dossier, for its parties.</summary>
-public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media) : IFeature, IMediaOwner
+public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media)
+    : IFeature,
+        IMediaOwner
 {
     public bool Owns(MediaPlace place) => place.Transfer is not null;
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await TransferAsync(place.Id, member, cancellation) is not { } transfer ? Rulebook.NotFound
-        : TransferPath.IsRunning(transfer.State) ? null : TransferRefusals.Closed;
+        : TransferPath.IsRunning(transfer.State) ? null
+        : TransferRefusals.Closed;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         await TransferAsync(row.Transfer!, member, cancellation) is not null;
 
     /// <summary>The picture where it is the member's own and was uploaded for this transfer.</summary>
-    public async Task<MediaRow?> PaperAsync(string transfer, string member, string picture, CancellationToken cancellation) =>
-        await media.FindAsync(picture, cancellation) is { Purpose: MediaPurpose.Original } row && row.Owner == member && row.Transfer == transfer ? row : null;
+    public async Task<MediaRow?> PaperAsync(
+        string transfer,
+        string member,
+        string picture,
+        CancellationToken cancellation
+    ) =>
+        await media.FindAsync(picture, cancellation) is { Purpose: MediaPurpose.Original } row
+        && row.Owner == member
+        && row.Transfer == transfer
+            ? row
+            : null;
 
     private async Task<Transfer?> TransferAsync(string id, string member, CancellationToken cancellation) =>
-        await organisation.Actor(member, cancellation) is { } actor && await transfers.Open(actor, id, cancellation) is { IsParty: true } it ? it : null;
+        await organisation.Actor(member, cancellation) is { } actor
+        && await transfers.Open(actor, id, cancellation) is { IsParty: true } it
+            ? it
+            : null;
 }

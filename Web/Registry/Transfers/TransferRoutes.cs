@@ -16,14 +16,34 @@ public sealed class TransferRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/transfers", async (Acting by, OwnTransfers own, CancellationToken cancellation) => Answers.Ok(await own.Read(by, cancellation)));
-        api.MapPost("/transfers", async (BeginTransfer asked, Acting by, TransferService transfers, TransferQueries queries, CancellationToken cancellation) =>
-            await transfers.Begin(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)).Creates();
+        api.MapGet("/transfers", async (Acting by, OwnTransfers own, CancellationToken cancellation) =>
+            Answers.Ok(await own.Read(by, cancellation))
+        );
+        api.MapPost(
+                "/transfers",
+                async (
+                    BeginTransfer asked,
+                    Acting by,
+                    TransferService transfers,
+                    TransferQueries queries,
+                    CancellationToken cancellation
+                ) => await transfers.Begin(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)
+            )
+            .Creates();
         api.MapGet("/transfers/targets", Targets);
         api.MapGet("/transfers/desk", Desk);
         api.MapGet("/transfers/units", Unit);
-        api.MapPost("/transfers/units", async (BeginUnit asked, Acting by, TransferService transfers, TransferQueries queries, CancellationToken cancellation) =>
-            await transfers.BeginUnit(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)).Creates();
+        api.MapPost(
+                "/transfers/units",
+                async (
+                    BeginUnit asked,
+                    Acting by,
+                    TransferService transfers,
+                    TransferQueries queries,
+                    CancellationToken cancellation
+                ) => await transfers.BeginUnit(by, asked) ?? await Opened(asked.Id!, by, queries, cancellation)
+            )
+            .Creates();
         api.MapGet("/transfers/{id}", Page);
         api.MapGet("/transfers/{id}/members", Members);
         api.MapPost("/transfers/{id}/papers", Paper);
@@ -35,33 +55,65 @@ public sealed class TransferRoutes : IRoutes
         api.MapPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut asked) => on.Do(asked));
     }
 
-    private static async Task<Answer<Transfer>> Opened(string id, Actor by, TransferQueries transfers, CancellationToken cancellation) =>
-        await transfers.Open(by, id, cancellation) is { } it ? Answers.Created(it) : Rulebook.NotFound;
+    private static async Task<Answer<Transfer>> Opened(
+        string id,
+        Actor by,
+        TransferQueries transfers,
+        CancellationToken cancellation
+    ) => await transfers.Open(by, id, cancellation) is { } it ? Answers.Created(it) : Rulebook.NotFound;
 
     /// <summary>Branches by name; without a text those beside the member's own.</summary>
-    private static async Task<Answer<IReadOnlyList<TransferTarget>>> Targets(Acting by, TransferQueries transfers, string? q, CancellationToken cancellation)
+    private static async Task<Answer<IReadOnlyList<TransferTarget>>> Targets(
+        Acting by,
+        TransferQueries transfers,
+        string? q,
+        CancellationToken cancellation
+    )
     {
         var text = (q ?? "").Trim();
-        return text.Length > SearchMost ? Rulebook.Invalid : Answers.Ok(
-            text.Length == 0 ? await transfers.Near(by.Actor.Node, TargetsMost, cancellation) : await transfers.Targets(text, TargetsMost, cancellation));
+        return text.Length > SearchMost
+            ? Rulebook.Invalid
+            : Answers.Ok(
+                text.Length == 0
+                    ? await transfers.Near(by.Actor.Node, TargetsMost, cancellation)
+                    : await transfers.Targets(text, TargetsMost, cancellation)
+            );
     }
 
     /// <summary>What the officer has to decide, or all cases of the officer's nodes.</summary>
-    private static async Task<Answer<DeskTransfersView>> Desk(Acting by, TransferQueries transfers, bool all = false, CancellationToken cancellation = default) =>
+    private static async Task<Answer<DeskTransfersView>> Desk(
+        Acting by,
+        TransferQueries transfers,
+        bool all = false,
+        CancellationToken cancellation = default
+    ) =>
         TransferRights.NodesOf(by) is { Length: > 0 } nodes
-            ? new DeskTransfersView(all ? await transfers.Involved(by, nodes, cancellation) : await transfers.Waiting(by, nodes, cancellation))
+            ? new DeskTransfersView(
+                all
+                    ? await transfers.Involved(by, nodes, cancellation)
+                    : await transfers.Waiting(by, nodes, cancellation)
+            )
             : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<UnitPreviewView>> Unit(
-        Acting by, TransferQueries transfers, IOrganisationStore organisation, string? source, string? target, CancellationToken cancellation)
+        Acting by,
+        TransferQueries transfers,
+        IOrganisationStore organisation,
+        string? source,
+        string? target,
+        CancellationToken cancellation
+    )
     {
         if (TransferRights.NodesOf(by).Length == 0)
         {
             return RightRefusals.OfficerOnly;
         }
 
-        if (await organisation.Node(source ?? "", cancellation) is not { } from || !TransferRights.Covers(by, from.Path)
-            || await organisation.Node(target ?? "", cancellation) is not { } to)
+        if (
+            await organisation.Node(source ?? "", cancellation) is not { } from
+            || !TransferRights.Covers(by, from.Path)
+            || await organisation.Node(target ?? "", cancellation) is not { } to
+        )
         {
             return Rulebook.NotFound;
         }
@@ -69,28 +121,60 @@ public sealed class TransferRoutes : IRoutes
         var roster = await transfers.Roster(from.Id, cancellation);
         var held = await transfers.Held(from.Id, cancellation);
         return new UnitPreviewView(
-            from.Id, from.Name, to.Id, to.Name, roster.Count, roster.Count(static s => s.Relation == Relation.Registered), held,
-            held == 0 && roster.Count is > 0 and <= TransferLimits.UnitMost && from.Id != to.Id);
+            from.Id,
+            from.Name,
+            to.Id,
+            to.Name,
+            roster.Count,
+            roster.Count(static s => s.Relation == Relation.Registered),
+            held,
+            held == 0 && roster.Count is > 0 and <= TransferLimits.UnitMost && from.Id != to.Id
+        );
     }
 
-    private static async Task<Answer<TransferPageView>> Page(string id, Acting by, TransferQueries transfers, CancellationToken cancellation) =>
-        await transfers.Open(by, id, cancellation) is { } it ? await TransferPageView.Of(it, transfers, cancellation) : Rulebook.NotFound;
+    private static async Task<Answer<TransferPageView>> Page(
+        string id,
+        Acting by,
+        TransferQueries transfers,
+        CancellationToken cancellation
+    ) =>
+        await transfers.Open(by, id, cancellation) is { } it
+            ? await TransferPageView.Of(it, transfers, cancellation)
+            : Rulebook.NotFound;
 
     /// <summary>Whom a unit's case moves: a named list for its organisers, each look on record.</summary>
-    private static async Task<Answer<MovedView>> Members(string id, Acting by, TransferQueries transfers, Looks looks, CancellationToken cancellation) =>
+    private static async Task<Answer<MovedView>> Members(
+        string id,
+        Acting by,
+        TransferQueries transfers,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
         await transfers.Open(by, id, cancellation) is not { } it ? Rulebook.NotFound
         : it.As is TransferSide.Member or TransferSide.Above ? RightRefusals.OfficerOnly
         : await looks.NoteAsync(by.Actor.Member, TransferActions.MembersLook, id, "") is { } refusal ? refusal
         : new MovedView(await transfers.Names(id, cancellation));
 
-    private static async Task<Answer<TransferPageView>> Paper([AsParameters] CaseCall on, PutPaper asked, TransferMedia pictures) =>
+    private static async Task<Answer<TransferPageView>> Paper(
+        [AsParameters] CaseCall on,
+        PutPaper asked,
+        TransferMedia pictures
+    ) =>
         asked.Slot is null || !Shape.Id(asked.Media) ? Rulebook.Invalid
-        : await pictures.PaperAsync(on.Id, on.By.Actor.Member, asked.Media, on.Cancellation) is { } picture ? await on.Do(asked with { Sha256 = picture.Sha256 })
-        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound : TransferRefusals.Paper;
+        : await pictures.PaperAsync(on.Id, on.By.Actor.Member, asked.Media, on.Cancellation) is { } picture
+            ? await on.Do(asked with { Sha256 = picture.Sha256 })
+        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound
+        : TransferRefusals.Paper;
 }
 
 /// <summary>A member's transfers and activity cards.</summary>
-public sealed class OwnTransfers(TransferQueries transfers, CardService cards, Invitations invitations, IOrganisationStore organisation, TimeProvider clock) : IFeature
+public sealed class OwnTransfers(
+    TransferQueries transfers,
+    CardService cards,
+    Invitations invitations,
+    IOrganisationStore organisation,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>A stay that ends within so many days is long enough to propose a transfer.</summary>
     private const int ProposeDays = 14;
@@ -101,32 +185,68 @@ public sealed class OwnTransfers(TransferQueries transfers, CardService cards, I
         var own = await transfers.OfMember(actor, cancellation);
         var held = await cards.OfMember(actor.Member, cancellation);
         var stay = own.All(static it => TransferPath.IsClosed(it.State))
-            ? held.LastOrDefault(c => c.Since is not null && c.Host != actor.Node && (c.EndedAt ?? now) > now.AddMonths(-1)
-                && CardService.Latest(held, c.Host, now) <= now.AddDays(ProposeDays))
+            ? held.LastOrDefault(c =>
+                c.Since is not null
+                && c.Host != actor.Node
+                && (c.EndedAt ?? now) > now.AddMonths(-1)
+                && CardService.Latest(held, c.Host, now) <= now.AddDays(ProposeDays)
+            )
             : null;
         return new OwnTransfersView(
-            actor.Node, (await organisation.Node(actor.Node, cancellation))?.Name ?? "", actor.Relation == Relation.Registered, own, [.. held.Reverse()],
+            actor.Node,
+            (await organisation.Node(actor.Node, cancellation))?.Name ?? "",
+            actor.Relation == Relation.Registered,
+            own,
+            [.. held.Reverse()],
             stay is null ? null : new TransferTarget(stay.Host, stay.HostName, NodeKind.Branch, null),
-            PocketService.Relations.Contains(actor.Relation) ? await invitations.Open(actor.Member, now, cancellation) : null);
+            PocketService.Relations.Contains(actor.Relation)
+                ? await invitations.Open(actor.Member, now, cancellation)
+                : null
+        );
     }
 }
 
 /// <summary>What every command on a case comes with.</summary>
-public sealed record CaseCall(string Id, Acting By, TransferService Service, TransferQueries Transfers, CancellationToken Cancellation)
+public sealed record CaseCall(
+    string Id,
+    Acting By,
+    TransferService Service,
+    TransferQueries Transfers,
+    CancellationToken Cancellation
+)
 {
-    /// <summary>Answers the case's page. A command may take the step from the reader's desk: the page is still for the side they were on.</summary>
+    /// <summary>
+    /// Answers the case's page. A command may take the step from the reader's desk: the page is still for the side they
+    /// were on.
+    /// </summary>
     public async Task<Answer<TransferPageView>> Do(TransferCommand asked) =>
-        await Transfers.Open(By, Id, Cancellation) is not { } before ? Rulebook.NotFound
-        : await Service.Do(By, Id, asked)
-            ?? Answers.Ok(await TransferPageView.Of((await Transfers.Open(By, Id, Cancellation, before.As))!, Transfers, Cancellation));
+        await Transfers.Open(By, Id, Cancellation) is not { } before
+            ? Rulebook.NotFound
+            : await Service.Do(By, Id, asked)
+                ?? Answers.Ok(
+                    await TransferPageView.Of(
+                        (await Transfers.Open(By, Id, Cancellation, before.As))!,
+                        Transfers,
+                        Cancellation
+                    )
+                );
 }
 
 /// <summary>One transfer. Only its two sides see papers and contact details; offices above them do not.</summary>
 public sealed record TransferPageView(
-    Transfer Transfer, TransferStep[] Steps, IReadOnlyList<TransferPaper> Papers, IReadOnlyList<SentFiling> Filings, IReadOnlyList<OutreachLine> Outreach,
-    IReadOnlyList<ContactLine> Contact)
+    Transfer Transfer,
+    TransferStep[] Steps,
+    IReadOnlyList<TransferPaper> Papers,
+    IReadOnlyList<SentFiling> Filings,
+    IReadOnlyList<OutreachLine> Outreach,
+    IReadOnlyList<ContactLine> Contact
+)
 {
-    internal static async Task<TransferPageView> Of(Transfer it, TransferQueries transfers, CancellationToken cancellation)
+    internal static async Task<TransferPageView> Of(
+        Transfer it,
+        TransferQueries transfers,
+        CancellationToken cancellation
+    )
     {
         var own = it.As == TransferSide.Member;
         return new TransferPageView(
@@ -135,16 +255,34 @@ public sealed record TransferPageView(
             it.IsParty ? await transfers.Papers(it.Id, cancellation) : [],
             await transfers.Sent(it.Id, cancellation),
             own ? [] : await transfers.Outreach(it.Id, cancellation),
-            it.IsParty ? await transfers.Contact(it.Id, cancellation) : []);
+            it.IsParty ? await transfers.Contact(it.Id, cancellation) : []
+        );
     }
 }
 
 /// <summary>A member's own cases, latest first, and where the relation is now. <paramref name="Propose"/>: a host where the stay has become a long one.</summary>
-public sealed record OwnTransfersView(string Node, string NodeName, bool Registered, Transfer[] Transfers, Card[] Cards, TransferTarget? Propose, Invitation? Invitation);
+public sealed record OwnTransfersView(
+    string Node,
+    string NodeName,
+    bool Registered,
+    Transfer[] Transfers,
+    Card[] Cards,
+    TransferTarget? Propose,
+    Invitation? Invitation
+);
 
 public sealed record DeskTransfersView(Transfer[] Transfers);
 
 /// <summary>What a whole unit's transfer would do. <paramref name="Held"/>: members whom a case of their own holds, which stops it.</summary>
-public sealed record UnitPreviewView(string Source, string SourceName, string Target, string TargetName, int Members, int Registered, int Held, bool Possible);
+public sealed record UnitPreviewView(
+    string Source,
+    string SourceName,
+    string Target,
+    string TargetName,
+    int Members,
+    int Registered,
+    int Held,
+    bool Possible
+);
 
 public sealed record MovedView(IReadOnlyList<string> Names);

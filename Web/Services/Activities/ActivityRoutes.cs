@@ -12,36 +12,84 @@ public sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/activities", async (Acting by, ActivityQueries activities) => Answers.Ok(await activities.List(by)));
-        api.MapPost("/activities", async (ProposeActivity asked, Acting by, ActivityService activities) => Made(await activities.Propose(by, asked))).Creates();
-        api.MapGet("/activities/units", async (string? q, Acting by, Hosts hosts) => Answers.Ok(new HostUnitsView(await hosts.Find(by, q))));
+        api.MapGet("/activities", async (Acting by, ActivityQueries activities) =>
+            Answers.Ok(await activities.List(by))
+        );
+        api.MapPost("/activities", async (ProposeActivity asked, Acting by, ActivityService activities) =>
+                Made(await activities.Propose(by, asked))
+            )
+            .Creates();
+        api.MapGet("/activities/units", async (string? q, Acting by, Hosts hosts) =>
+            Answers.Ok(new HostUnitsView(await hosts.Find(by, q)))
+        );
 
         var one = api.MapGroup("/activities/{id}");
-        api.MapGet("/activities/{id}", async (string id, Acting by, ActivityQueries activities) => Answers.Found(await activities.View(by, id)));
-        api.MapPost("/activities/{id}", async (string id, ChangeActivity asked, Acting by, ActivityService activities) => Answers.Done(await activities.Change(by, id, asked)));
-        one.MapPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) => Answers.Done(await activities.Cancel(by, id, asked)));
-        one.MapPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) => Answers.Done(await places.Join(by, id, asked)));
-        one.MapPost("/leave", async (string id, ActivityRequest asked, Acting by, ActivityPlaces places) => Answers.Done(await places.Leave(by, id, asked)));
-        one.MapGet("/roster", async (string id, Acting by, ActivityPlaces places, Looks looks) => await Noted(await places.Roster(by, id), by, ActivityActions.Look, id, looks));
-        one.MapPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id))).Creates();
+        api.MapGet("/activities/{id}", async (string id, Acting by, ActivityQueries activities) =>
+            Answers.Found(await activities.View(by, id))
+        );
+        api.MapPost(
+            "/activities/{id}",
+            async (string id, ChangeActivity asked, Acting by, ActivityService activities) =>
+                Answers.Done(await activities.Change(by, id, asked))
+        );
+        one.MapPost("/cancel", async (string id, ReasonedRequest asked, Acting by, ActivityService activities) =>
+            Answers.Done(await activities.Cancel(by, id, asked))
+        );
+        one.MapPost("/join", async (string id, JoinActivity asked, Acting by, ActivityPlaces places) =>
+            Answers.Done(await places.Join(by, id, asked))
+        );
+        one.MapPost("/leave", async (string id, ActivityRequest asked, Acting by, ActivityPlaces places) =>
+            Answers.Done(await places.Leave(by, id, asked))
+        );
+        one.MapGet("/roster", async (string id, Acting by, ActivityPlaces places, Looks looks) =>
+            await Noted(await places.Roster(by, id), by, ActivityActions.Look, id, looks)
+        );
+        one.MapPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id)))
+            .Creates();
 
-        one.MapPost("/seek", async (string id, SeekHost asked, Acting by, HostSearch hosting) => Answers.Done(await hosting.Seek(by, id, asked)));
-        one.MapPost("/rethink", async (string id, ActivityRequest asked, Acting by, HostSearch hosting) => Answers.Done(await hosting.Rethink(by, id, asked)));
-        one.MapPost("/host", async (string id, UnitRequest asked, Acting by, HostSearch hosting) => Answers.Done(await hosting.Accept(by, id, asked)));
-        one.MapPost("/decline", async (string id, DeclineHosting asked, Acting by, HostSearch hosting) => Answers.Done(await hosting.Decline(by, id, asked)));
+        one.MapPost("/seek", async (string id, SeekHost asked, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Seek(by, id, asked))
+        );
+        one.MapPost("/rethink", async (string id, ActivityRequest asked, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Rethink(by, id, asked))
+        );
+        one.MapPost("/host", async (string id, UnitRequest asked, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Accept(by, id, asked))
+        );
+        one.MapPost("/decline", async (string id, DeclineHosting asked, Acting by, HostSearch hosting) =>
+            Answers.Done(await hosting.Decline(by, id, asked))
+        );
 
-        one.MapPost("/bid", async (string id, PlaceBid asked, Acting by, Bidding bidding) => Answers.Done(await bidding.Bid(by, id, asked)));
-        one.MapGet("/jurors", async (string id, string? q, Acting by, Jury jury) => Answers.Found(await jury.Choices(by, id, q) is { } people ? new JurorChoicesView(people) : null));
-        one.MapPost("/jury", async (string id, NameJury asked, Acting by, Jury jury) => Answers.Done(await jury.Name(by, id, asked)));
-        one.MapPost("/marks", async (string id, MarkBid asked, Acting by, Jury jury) => Answers.Done(await jury.Mark(by, id, asked)));
-        one.MapPost("/count", async (string id, ActivityRequest asked, Acting by, Jury jury) => Answers.Done(await jury.Count(by, id, asked)));
-        one.MapPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) => Answers.Done(await bidding.Award(by, id, asked)));
+        one.MapPost("/bid", async (string id, PlaceBid asked, Acting by, Bidding bidding) =>
+            Answers.Done(await bidding.Bid(by, id, asked))
+        );
+        one.MapGet("/jurors", async (string id, string? q, Acting by, Jury jury) =>
+            Answers.Found(await jury.Choices(by, id, q) is { } people ? new JurorChoicesView(people) : null)
+        );
+        one.MapPost("/jury", async (string id, NameJury asked, Acting by, Jury jury) =>
+            Answers.Done(await jury.Name(by, id, asked))
+        );
+        one.MapPost("/marks", async (string id, MarkBid asked, Acting by, Jury jury) =>
+            Answers.Done(await jury.Mark(by, id, asked))
+        );
+        one.MapPost("/count", async (string id, ActivityRequest asked, Acting by, Jury jury) =>
+            Answers.Done(await jury.Count(by, id, asked))
+        );
+        one.MapPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) =>
+            Answers.Done(await bidding.Award(by, id, asked))
+        );
     }
 
-    internal static Answer<ActivityIdView> Made(CommandOutcome outcome) => outcome.Refusal ?? Answers.Created(new ActivityIdView(outcome.Result));
+    internal static Answer<ActivityIdView> Made(CommandOutcome outcome) =>
+        outcome.Refusal ?? Answers.Created(new ActivityIdView(outcome.Result));
 
-    internal static async Task<Answer<SignUpList>> Noted(SignUpList? list, Actor by, string action, string id, Looks looks) =>
-        list is null ? Rulebook.NotFound : await looks.NoteAsync(by.Member, action, list.Node, id) ?? Answers.Ok(list);
+    internal static async Task<Answer<SignUpList>> Noted(
+        SignUpList? list,
+        Actor by,
+        string action,
+        string id,
+        Looks looks
+    ) => list is null ? Rulebook.NotFound : await looks.NoteAsync(by.Member, action, list.Node, id) ?? Answers.Ok(list);
 }
 
 /// <summary>Of the activity, project, gathering or picture that was made.</summary>

@@ -13,15 +13,40 @@ public sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/agencies", async (Acting by, AgencyDirectory directory, CancellationToken cancellation) => Answers.Ok(await directory.For(by, cancellation)));
+        api.MapGet("/agencies", async (Acting by, AgencyDirectory directory, CancellationToken cancellation) =>
+            Answers.Ok(await directory.For(by, cancellation))
+        );
         api.MapPost("/agencies", Add);
-        api.MapPost("/agencies/{id}", async (string id, ChangeAgency asked, Acting by, AgencyService agencies) => Answers.Done(await agencies.Change(by, id, asked)));
-        api.MapPost("/agencies/{id}/services", async (string id, SetAgencyService asked, Acting by, AgencyService agencies) => Answers.Done(await agencies.SetService(by, id, asked)));
-        api.MapPost("/agencies/{id}/contacts", async (string id, SetAgencyContact asked, Acting by, AgencyService agencies) => Answers.Done(await agencies.SetContact(by, id, asked)));
-        api.MapPost("/agencies/{id}/links", async (string id, LinkContact asked, Acting by, AgencyService agencies) => Answers.Done(
-            CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null ? Rulebook.Invalid : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)));
-        api.MapPost("/agency-link/replace", (ReplaceCode asked, HttpContext context, AgencyDoor door, AgencyLinks links) => door.Act(context, asked.Code, async contact =>
-            CaseCodes.SecretOf(asked.Next) is { } secret ? await links.Replace(contact, asked.RequestId, CaseCodes.SecretOf(asked.Code)!, secret) : Rulebook.Invalid)).AllowAnonymous();
+        api.MapPost("/agencies/{id}", async (string id, ChangeAgency asked, Acting by, AgencyService agencies) =>
+            Answers.Done(await agencies.Change(by, id, asked))
+        );
+        api.MapPost(
+            "/agencies/{id}/services",
+            async (string id, SetAgencyService asked, Acting by, AgencyService agencies) =>
+                Answers.Done(await agencies.SetService(by, id, asked))
+        );
+        api.MapPost(
+            "/agencies/{id}/contacts",
+            async (string id, SetAgencyContact asked, Acting by, AgencyService agencies) =>
+                Answers.Done(await agencies.SetContact(by, id, asked))
+        );
+        api.MapPost("/agencies/{id}/links", async (string id, LinkContact asked, Acting by, AgencyService agencies) =>
+            Answers.Done(
+                CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null
+                    ? Rulebook.Invalid
+                    : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)
+            )
+        );
+        api.MapPost(
+                "/agency-link/replace",
+                (ReplaceCode asked, HttpContext context, AgencyDoor door, AgencyLinks links) =>
+                    door.Act(context, asked.Code, async contact =>
+                        CaseCodes.SecretOf(asked.Next) is { } secret
+                            ? await links.Replace(contact, asked.RequestId, CaseCodes.SecretOf(asked.Code)!, secret)
+                            : Rulebook.Invalid
+                    )
+            )
+            .AllowAnonymous();
     }
 
     private static async Task<Answer<AddedAgency>> Add(AddAgency asked, Acting by, AgencyService agencies)

@@ -12,12 +12,31 @@ public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/appointments", async (Acting by, AppointmentQueries appointments) => Answers.Ok(await appointments.List(by)));
-        api.MapGet("/duty-days/{id}", async (string id, Acting by, AppointmentQueries appointments) => Answers.Found(await appointments.Day(by, id)));
-        api.MapPost("/duty-days/{id}/book", async (string id, BookSlot asked, Acting by, AppointmentService slots) => ActivityRoutes.Made(await slots.Book(by, id, asked))).Creates();
-        api.MapPost("/duty-days/{id}/wait", async (string id, WaitForSlot asked, Acting by, AppointmentService slots) => Answers.Done(await slots.Wait(by, id, asked)));
-        api.MapPost("/appointments/{id}/cancel", async (string id, ActivityRequest asked, Acting by, AppointmentService slots) => Answers.Done(await slots.Cancel(by, id, asked)));
-        api.MapPost("/appointments/{id}/papers", async (string id, TickPapers asked, Acting by, AppointmentService slots) => Answers.Done(await slots.Tick(by, id, asked)));
-        api.MapPost("/appointments/{id}/dispute", async (string id, DisputeNoShow asked, Acting by, NoShows noShows) => Answers.Done(await noShows.Dispute(by, id, asked)));
+        api.MapGet("/appointments", async (Acting by, AppointmentQueries appointments) =>
+            Answers.Ok(await appointments.List(by))
+        );
+        api.MapGet("/duty-days/{id}", async (string id, Acting by, AppointmentQueries appointments) =>
+            Answers.Found(await appointments.Day(by, id))
+        );
+        api.MapPost("/duty-days/{id}/book", async (string id, BookSlot asked, Acting by, AppointmentService slots) =>
+                ActivityRoutes.Made(await slots.Book(by, id, asked))
+            )
+            .Creates();
+        api.MapPost("/duty-days/{id}/wait", async (string id, WaitForSlot asked, Acting by, AppointmentService slots) =>
+            Answers.Done(await slots.Wait(by, id, asked))
+        );
+        api.MapPost(
+            "/appointments/{id}/cancel",
+            async (string id, ActivityRequest asked, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Cancel(by, id, asked))
+        );
+        api.MapPost(
+            "/appointments/{id}/papers",
+            async (string id, TickPapers asked, Acting by, AppointmentService slots) =>
+                Answers.Done(await slots.Tick(by, id, asked))
+        );
+        api.MapPost("/appointments/{id}/dispute", async (string id, DisputeNoShow asked, Acting by, NoShows noShows) =>
+            Answers.Done(await noShows.Dispute(by, id, asked))
+        );
     }
 }

@@ -19,29 +19,68 @@ public sealed class DutyDayRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)));
-        api.MapPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) => Answers.Done(await rota.Set(by, id, asked)));
-        api.MapPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) => Answers.Done(await days.Add(DutyCaller.Of(by), asked)));
-        api.MapPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) => Answers.Done(await days.Cancel(DutyCaller.Of(by), id, asked)));
-        api.MapPost("/duty-days/{id}/swap", async (string id, SwapDuty asked, Acting by, DutyDays days) => Answers.Done(await days.Swap(DutyCaller.Of(by), id, asked)));
-        api.MapGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) => Answers.Found(await Visitors(DutyCaller.Of(by), id, noShows, looks)));
-        api.MapPost("/appointments/{id}/no-show", async (string id, EnterNoShow asked, Acting by, NoShows noShows) => Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked)));
+        api.MapPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) =>
+            Answers.Done(await rota.Set(by, id, asked))
+        );
+        api.MapPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) =>
+            Answers.Done(await days.Add(DutyCaller.Of(by), asked))
+        );
+        api.MapPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) =>
+            Answers.Done(await days.Cancel(DutyCaller.Of(by), id, asked))
+        );
+        api.MapPost("/duty-days/{id}/swap", async (string id, SwapDuty asked, Acting by, DutyDays days) =>
+            Answers.Done(await days.Swap(DutyCaller.Of(by), id, asked))
+        );
+        api.MapGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) =>
+            Answers.Found(await Visitors(DutyCaller.Of(by), id, noShows, looks))
+        );
+        api.MapPost("/appointments/{id}/no-show", async (string id, EnterNoShow asked, Acting by, NoShows noShows) =>
+            Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked))
+        );
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
         linked.MapPost("/read", (ReadDuty asked, AgencyDoor door, RotaQueries duties, HttpContext context) =>
-            door.Read<DutyBoard>(context, asked.Code, async contact => await duties.Board(contact)));
-        linked.MapPost("/visitors", (ReadDuty asked, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
-            door.Read(context, asked.Code, contact => Visitors(DutyCaller.Of(contact), asked.Id ?? "", noShows, looks)));
-        linked.MapPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) => Act(sent, door, context, (by, _, asked) => days.Add(by, asked)));
-        linked.MapPost("/cancel", (ByLink<ReasonedRequest> sent, AgencyDoor door, DutyDays days, HttpContext context) => Act(sent, door, context, days.Cancel));
-        linked.MapPost("/swap", (ByLink<SwapDuty> sent, AgencyDoor door, DutyDays days, HttpContext context) => Act(sent, door, context, days.Swap));
-        linked.MapPost("/no-show", (ByLink<EnterNoShow> sent, AgencyDoor door, NoShows noShows, HttpContext context) => Act(sent, door, context, noShows.Enter));
+            door.Read<DutyBoard>(context, asked.Code, async contact => await duties.Board(contact))
+        );
+        linked.MapPost(
+            "/visitors",
+            (ReadDuty asked, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
+                door.Read(context, asked.Code, contact =>
+                    Visitors(DutyCaller.Of(contact), asked.Id ?? "", noShows, looks)
+                )
+        );
+        linked.MapPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+            Act(sent, door, context, (by, _, asked) => days.Add(by, asked))
+        );
+        linked.MapPost("/cancel", (ByLink<ReasonedRequest> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+            Act(sent, door, context, days.Cancel)
+        );
+        linked.MapPost("/swap", (ByLink<SwapDuty> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
+            Act(sent, door, context, days.Swap)
+        );
+        linked.MapPost("/no-show", (ByLink<EnterNoShow> sent, AgencyDoor door, NoShows noShows, HttpContext context) =>
+            Act(sent, door, context, noShows.Enter)
+        );
     }
 
-    private static Task<Answer> Act<T>(ByLink<T> sent, AgencyDoor door, HttpContext context, Func<DutyCaller, string, T, Task<Refusal?>> act) =>
-        door.Act(context, sent.Code, async contact => sent.Asked is { } asked ? await act(DutyCaller.Of(contact), sent.Id ?? "", asked) : Rulebook.Invalid);
+    private static Task<Answer> Act<T>(
+        ByLink<T> sent,
+        AgencyDoor door,
+        HttpContext context,
+        Func<DutyCaller, string, T, Task<Refusal?>> act
+    ) =>
+        door.Act(context, sent.Code, async contact =>
+            sent.Asked is { } asked ? await act(DutyCaller.Of(contact), sent.Id ?? "", asked) : Rulebook.Invalid
+        );
 
     /// <summary>No names are shown unless the look is on record.</summary>
     private static async Task<VisitorList?> Visitors(DutyCaller by, string id, NoShows noShows, Looks looks) =>
-        await noShows.Visitors(by, id) is { } list && await looks.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
-        && (by.Contact?.LinkedBy is not { } issuer || await looks.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null) ? list : null;
+        await noShows.Visitors(by, id) is { } list
+        && await looks.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
+        && (
+            by.Contact?.LinkedBy is not { } issuer
+            || await looks.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null
+        )
+            ? list
+            : null;
 }

@@ -17,34 +17,73 @@ public sealed class ProjectRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/projects", async (Acting by, ProjectQueries projects) => Answers.Ok(await projects.List(by)));
-        api.MapPost("/projects", async (OfferProject asked, Acting by, ProjectService projects) => ActivityRoutes.Made(await projects.Offer(by, asked))).Creates();
-        api.MapGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) => Answers.Found(await projects.View(by, id)));
+        api.MapPost("/projects", async (OfferProject asked, Acting by, ProjectService projects) =>
+                ActivityRoutes.Made(await projects.Offer(by, asked))
+            )
+            .Creates();
+        api.MapGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) =>
+            Answers.Found(await projects.View(by, id))
+        );
 
         var one = api.MapGroup("/projects/{id}");
-        one.MapPost("/claim", async (string id, UnitRequest asked, Acting by, ProjectService projects) => Answers.Done(await projects.Claim(by, id, asked)));
-        one.MapPost("/report", async (string id, ReportProgress asked, Acting by, ProjectService projects) => Answers.Done(await projects.Report(by, id, asked)));
-        one.MapPost("/return", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) => Answers.Done(await projects.Return(by, id, asked)));
-        one.MapPost("/decide", async (string id, DecideProject asked, Acting by, ProjectService projects) => Answers.Done(await projects.Decide(by, id, asked)));
-        one.MapPost("/withdraw", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) => Answers.Done(await projects.Withdraw(by, id, asked)));
-        one.MapPost("/join", async (string id, JoinProject asked, Acting by, ProjectService projects) => Answers.Done(await projects.Join(by, id, asked)));
+        one.MapPost("/claim", async (string id, UnitRequest asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Claim(by, id, asked))
+        );
+        one.MapPost("/report", async (string id, ReportProgress asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Report(by, id, asked))
+        );
+        one.MapPost("/return", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Return(by, id, asked))
+        );
+        one.MapPost("/decide", async (string id, DecideProject asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Decide(by, id, asked))
+        );
+        one.MapPost("/withdraw", async (string id, ReasonedRequest asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Withdraw(by, id, asked))
+        );
+        one.MapPost("/join", async (string id, JoinProject asked, Acting by, ProjectService projects) =>
+            Answers.Done(await projects.Join(by, id, asked))
+        );
         one.MapGet("/roster", async (string id, Acting by, ProjectQueries projects, Looks looks) =>
-            await ActivityRoutes.Noted(await projects.Roster(by, id), by, ProjectActions.Look, id, looks));
+            await ActivityRoutes.Noted(await projects.Roster(by, id), by, ProjectActions.Look, id, looks)
+        );
         one.MapPost("/pictures", Upload).Takes<Stream>(Bytes).Creates();
         one.MapGet("/pictures/{picture}", Download).Produces<Stream>(contentType: Bytes);
     }
 
-    private static async Task<IResult> Download(string id, string picture, Acting by, ProjectQueries projects, MediaStore media, HttpContext context) =>
+    private static async Task<IResult> Download(
+        string id,
+        string picture,
+        Acting by,
+        ProjectQueries projects,
+        MediaStore media,
+        HttpContext context
+    ) =>
         await projects.Shows(by, id, picture) && await media.FindAsync(picture, context.RequestAborted) is { } row
-            ? await MediaRoutes.Serve(row, context, media, context.RequestAborted) : Answers.Refused(Rulebook.NotFound);
+            ? await MediaRoutes.Serve(row, context, media, context.RequestAborted)
+            : Answers.Refused(Rulebook.NotFound);
 
-    private static async Task<Answer<ActivityIdView>> Upload(string id, Acting by, ProjectQueries projects, UploadAllowance allowance, Spool spool, MediaStore media, HttpContext context)
+    private static async Task<Answer<ActivityIdView>> Upload(
+        string id,
+        Acting by,
+        ProjectQueries projects,
+        UploadAllowance allowance,
+        Spool spool,
+        MediaStore media,
+        HttpContext context
+    )
     {
         if (!await projects.MayReport(by, id))
         {
             return Rulebook.NotFound;
         }
 
-        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? MediaStore.MostBytes, ownLimit: false, context.RequestAborted);
+        using var turn = await allowance.AskAsync(
+            by.Actor.Member,
+            context.Request.ContentLength ?? MediaStore.MostBytes,
+            ownLimit: false,
+            context.RequestAborted
+        );
         if (turn.Refusal is not null)
         {
             return turn.Refusal;
@@ -55,9 +94,33 @@ public sealed class ProjectRoutes : IRoutes
             size.MaxRequestBodySize = PictureUpload.BodyMost;
         }
 
-        var (taken, refusal) = await SpooledPicture.TakeAsync(spool, context.Request.Body, MediaStore.MostBytes, context.RequestAborted);
+        var (taken, refusal) = await SpooledPicture.TakeAsync(
+            spool,
+            context.Request.Body,
+            MediaStore.MostBytes,
+            context.RequestAborted
+        );
         await using var picture = taken;
-        return picture is not { Facts: var facts } ? refusal! : Answers.Created(new ActivityIdView((await media.SaveAsync(
-            new NewMedia(by.Actor.Member, id, MediaPurpose.Original, null, facts.ContentType, facts.Width, facts.Height), picture.Open(), context.RequestAborted)).Id));
+        return picture is not { Facts: var facts }
+            ? refusal!
+            : Answers.Created(
+                new ActivityIdView(
+                    (
+                        await media.SaveAsync(
+                            new NewMedia(
+                                by.Actor.Member,
+                                id,
+                                MediaPurpose.Original,
+                                null,
+                                facts.ContentType,
+                                facts.Width,
+                                facts.Height
+                            ),
+                            picture.Open(),
+                            context.RequestAborted
+                        )
+                    ).Id
+                )
+            );
     }
 }

@@ -8,37 +8,95 @@ using Web.Core;
 
 namespace Web.Services;
 
-/// <summary>办事: filing a request, brokering its parts, and an agency's answers. Its other steps are those of every case.</summary>
+/// <summary>
+/// 办事: filing a request, brokering its parts, and an agency's answers. Its other steps are those of every case.
+/// </summary>
 [Tags("Services")]
 public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost("/service-requests", async (FileServiceRequest asked, Acting by, ServiceRequests requests) =>
-            CaseRoutes.Filed(await requests.File(by, asked with { Visitor = asked.Visitor is { } visitor ? visitor with { Secret = CaseCodes.SecretOf(visitor.Code) } : null })));
+            CaseRoutes.Filed(
+                await requests.File(
+                    by,
+                    asked with
+                    {
+                        Visitor = asked.Visitor is { } visitor
+                            ? visitor with
+                            {
+                                Secret = CaseCodes.SecretOf(visitor.Code),
+                            }
+                            : null,
+                    }
+                )
+            )
+        );
         api.MapPost("/service-requests/preview", Preview);
-        api.MapGet("/service-requests/{id}", async (string id, Acting by, Brokering brokering, CancellationToken cancellation) =>
-            Answers.Found(await brokering.Read(CaseCaller.Of(by), id, cancellation)));
-        api.MapPost("/service-requests/{id}/parts", async (string id, SendParts asked, Acting by, Brokering brokering) => Answers.Done(await brokering.Send(by, id, asked)));
-        api.MapPost("/service-requests/{id}/calls", async (string id, EnterPartAnswer asked, Acting by, Brokering brokering) => Answers.Done(await brokering.Enter(by, id, asked)));
-        api.MapPost("/service-requests/{id}/drop", async (string id, DropPart asked, Acting by, Brokering brokering) => Answers.Done(await brokering.Drop(by, id, asked)));
-        api.MapPost("/service-requests/{id}/name", async (string id, NameFiler asked, Acting by, Brokering brokering) => Answers.Done(await brokering.Name(CaseCaller.Of(by), id, asked)));
+        api.MapGet(
+            "/service-requests/{id}",
+            async (string id, Acting by, Brokering brokering, CancellationToken cancellation) =>
+                Answers.Found(await brokering.Read(CaseCaller.Of(by), id, cancellation))
+        );
+        api.MapPost(
+            "/service-requests/{id}/parts",
+            async (string id, SendParts asked, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Send(by, id, asked))
+        );
+        api.MapPost(
+            "/service-requests/{id}/calls",
+            async (string id, EnterPartAnswer asked, Acting by, Brokering brokering) =>
+                Answers.Done(await brokering.Enter(by, id, asked))
+        );
+        api.MapPost("/service-requests/{id}/drop", async (string id, DropPart asked, Acting by, Brokering brokering) =>
+            Answers.Done(await brokering.Drop(by, id, asked))
+        );
+        api.MapPost("/service-requests/{id}/name", async (string id, NameFiler asked, Acting by, Brokering brokering) =>
+            Answers.Done(await brokering.Name(CaseCaller.Of(by), id, asked))
+        );
 
         api.MapPost("/case-code/service", (CaseCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
-            codes.Read(context, asked.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))).AllowAnonymous();
-        api.MapPost("/case-code/service/name", (NameByCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
-            codes.Act(context, asked.Code, (id, by) => brokering.Name(by, id, new NameFiler(asked.RequestId, asked.Named)))).AllowAnonymous();
+                codes.Read(context, asked.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
+            )
+            .AllowAnonymous();
+        api.MapPost(
+                "/case-code/service/name",
+                (NameByCode asked, HttpContext context, CaseCodes codes, Brokering brokering) =>
+                    codes.Act(context, asked.Code, (id, by) =>
+                        brokering.Name(by, id, new NameFiler(asked.RequestId, asked.Named))
+                    )
+            )
+            .AllowAnonymous();
 
         api.MapPost("/agency-link/parts", (CaseCode asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-            door.Read<AgencyPartsView>(context, asked.Code, async contact => await parts.Of(contact, context.RequestAborted))).AllowAnonymous();
-        api.MapPost("/agency-link/answers", (AnswerByLink asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-            door.Act(context, asked.Code, async contact => asked.Part is null ? Rulebook.Invalid : await parts.Answer(contact, asked.Part))).AllowAnonymous();
+                door.Read<AgencyPartsView>(context, asked.Code, async contact =>
+                    await parts.Of(contact, context.RequestAborted)
+                )
+            )
+            .AllowAnonymous();
+        api.MapPost(
+                "/agency-link/answers",
+                (AnswerByLink asked, HttpContext context, AgencyDoor door, AgencyParts parts) =>
+                    door.Act(context, asked.Code, async contact =>
+                        asked.Part is null ? Rulebook.Invalid : await parts.Answer(contact, asked.Part)
+                    )
+            )
+            .AllowAnonymous();
 
-        api.MapGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) => Answers.Ok(new PoolsView(await pools.Of(by, cancellation))));
-        api.MapPost("/service-pools/{id}/settle", async (string id, SettlePool asked, Acting by, Pools pools) => Answers.Done(await pools.Settle(by, id, asked.RequestId)));
+        api.MapGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) =>
+            Answers.Ok(new PoolsView(await pools.Of(by, cancellation)))
+        );
+        api.MapPost("/service-pools/{id}/settle", async (string id, SettlePool asked, Acting by, Pools pools) =>
+            Answers.Done(await pools.Settle(by, id, asked.RequestId))
+        );
     }
 
-    private static async Task<Answer<CaseReadership>> Preview(FileServiceRequest asked, Acting by, ServiceRequests requests, CancellationToken cancellation)
+    private static async Task<Answer<CaseReadership>> Preview(
+        FileServiceRequest asked,
+        Acting by,
+        ServiceRequests requests,
+        CancellationToken cancellation
+    )
     {
         var (refusal, readership) = await requests.Preview(by, asked, cancellation);
         return refusal ?? Answers.Ok(readership!);

@@ -15,29 +15,67 @@ public sealed class VenueRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/venues", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.List(by)));
-        api.MapPost("/venues", async (AddVenue asked, Acting by, VenueService venues) => ActivityRoutes.Made(await venues.Add(by, asked))).Creates();
-        api.MapGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) => Answers.Found(await venues.View(by, id)));
-        api.MapPost("/venues/{id}", async (string id, ChangeVenue asked, Acting by, VenueService venues) => Answers.Done(await venues.Change(by, id, asked)));
-        api.MapPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) => Answers.Done(await venues.Close(by, id, asked)));
-        api.MapPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) => ActivityRoutes.Made(await bookings.Book(by, id, asked))).Creates();
+        api.MapPost("/venues", async (AddVenue asked, Acting by, VenueService venues) =>
+                ActivityRoutes.Made(await venues.Add(by, asked))
+            )
+            .Creates();
+        api.MapGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) =>
+            Answers.Found(await venues.View(by, id))
+        );
+        api.MapPost("/venues/{id}", async (string id, ChangeVenue asked, Acting by, VenueService venues) =>
+            Answers.Done(await venues.Change(by, id, asked))
+        );
+        api.MapPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) =>
+            Answers.Done(await venues.Close(by, id, asked))
+        );
+        api.MapPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) =>
+                ActivityRoutes.Made(await bookings.Book(by, id, asked))
+            )
+            .Creates();
 
         api.MapGet("/me/centre", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.CentreOf(by)));
         api.MapGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
-        api.MapPost("/venue-bookings/{id}/decide", async (string id, DecideBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Decide(by, id, asked)));
-        api.MapPost("/venue-bookings/{id}/cancel", async (string id, CancelBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Cancel(by, id, asked)));
+        api.MapPost(
+            "/venue-bookings/{id}/decide",
+            async (string id, DecideBooking asked, Acting by, VenueBookings bookings) =>
+                Answers.Done(await bookings.Decide(by, id, asked))
+        );
+        api.MapPost(
+            "/venue-bookings/{id}/cancel",
+            async (string id, CancelBooking asked, Acting by, VenueBookings bookings) =>
+                Answers.Done(await bookings.Cancel(by, id, asked))
+        );
 
         api.MapPost("/nodes/{id}/venues", Import).TakesTable();
-        api.MapGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) => Answers.Found(await circle.View(by, id, q)));
-        api.MapPost("/nodes/{id}/registered-place", async (string id, SetRegisteredPlace asked, Acting by, Circle circle) => Answers.Done(await circle.Set(by, id, asked)));
-        api.MapPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) => Answers.Done(await circle.Set(by, asked)));
+        api.MapGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) =>
+            Answers.Found(await circle.View(by, id, q))
+        );
+        api.MapPost(
+            "/nodes/{id}/registered-place",
+            async (string id, SetRegisteredPlace asked, Acting by, Circle circle) =>
+                Answers.Done(await circle.Set(by, id, asked))
+        );
+        api.MapPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) =>
+            Answers.Done(await circle.Set(by, asked))
+        );
     }
 
     private static async Task<Answer<VenuesImported>> Import(
-        string id, string? system, string? requestId, bool? check, Acting by, VenueSheet sheet, HttpContext context)
+        string id,
+        string? system,
+        string? requestId,
+        bool? check,
+        Acting by,
+        VenueSheet sheet,
+        HttpContext context
+    )
     {
-        CoordinateSystem? named = Enum.GetValues<CoordinateSystem>().Cast<CoordinateSystem?>().FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
+        CoordinateSystem? named = Enum.GetValues<CoordinateSystem>()
+            .Cast<CoordinateSystem?>()
+            .FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
         return VenueSheet.Ask(by, id, named)
             ?? await TableUpload.Take<VenuesImported>(context, FileMost, VenueRefusals.File, async (file, choices) =>
-                Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true)));
+                Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true))
+            );
     }
 }

@@ -12,14 +12,26 @@ public sealed class VolunteeringRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/volunteering", async (int? year, Acting by, StintQueries stints) => Answers.Found(await stints.Of(by, year)));
+        api.MapGet("/volunteering", async (int? year, Acting by, StintQueries stints) =>
+            Answers.Found(await stints.Of(by, year))
+        );
 
         var all = api.MapGroup("/volunteering");
-        all.MapPost("/stints", async (ReportStint asked, Acting by, Stints stints) => Answers.Done(await stints.Report(by, asked)));
-        all.MapPost("/confirmations", async (EnterStints asked, Acting by, Stints stints) => Answers.Done(await stints.Enter(by, asked)));
-        all.MapGet("/stints/{id}", async (string id, Acting by, StintQueries stints) => Answers.Found(await stints.Certificate(by, id)));
-        all.MapPost("/stints/{id}/decide", async (string id, DecideStint asked, Acting by, Stints stints) => Answers.Done(await stints.Decide(by, id, asked)));
-        all.MapPost("/stints/{id}/withdraw", async (string id, ActivityRequest asked, Acting by, Stints stints) => Answers.Done(await stints.Withdraw(by, id, asked)));
+        all.MapPost("/stints", async (ReportStint asked, Acting by, Stints stints) =>
+            Answers.Done(await stints.Report(by, asked))
+        );
+        all.MapPost("/confirmations", async (EnterStints asked, Acting by, Stints stints) =>
+            Answers.Done(await stints.Enter(by, asked))
+        );
+        all.MapGet("/stints/{id}", async (string id, Acting by, StintQueries stints) =>
+            Answers.Found(await stints.Certificate(by, id))
+        );
+        all.MapPost("/stints/{id}/decide", async (string id, DecideStint asked, Acting by, Stints stints) =>
+            Answers.Done(await stints.Decide(by, id, asked))
+        );
+        all.MapPost("/stints/{id}/withdraw", async (string id, ActivityRequest asked, Acting by, Stints stints) =>
+            Answers.Done(await stints.Withdraw(by, id, asked))
+        );
         all.MapGet("/hosted", async (Acting by, StintQueries stints, Looks looks) =>
         {
             var hosted = await stints.Hosted(by);
@@ -28,16 +40,26 @@ public sealed class VolunteeringRoutes : IRoutes
         all.MapGet("/short", async (Acting by, StintQueries stints, Looks looks) =>
         {
             var branches = await stints.Short(by);
-            return await Note(branches.Where(static it => it.People?.Length > 0).Select(static it => it.Node), VolunteeringActions.ShortLook, by, looks)
-                ?? Answers.Ok(new ShortfallView(branches));
+            return await Note(
+                branches.Where(static it => it.People?.Length > 0).Select(static it => it.Node),
+                VolunteeringActions.ShortLook,
+                by,
+                looks
+            ) ?? Answers.Ok(new ShortfallView(branches));
         });
         all.MapGet("/quotas", async (string? q, Acting by, Quotas quotas) => Answers.Ok(await quotas.View(by, q)));
-        all.MapPost("/quotas", async (SetQuota asked, Acting by, Quotas quotas) => Answers.Done(await quotas.Set(by, asked)));
-        all.MapPost("/policy", async (SetStintPolicy asked, Acting by, Quotas quotas) => Answers.Done(await quotas.Set(by, asked)));
+        all.MapPost("/quotas", async (SetQuota asked, Acting by, Quotas quotas) =>
+            Answers.Done(await quotas.Set(by, asked))
+        );
+        all.MapPost("/policy", async (SetStintPolicy asked, Acting by, Quotas quotas) =>
+            Answers.Done(await quotas.Set(by, asked))
+        );
     }
 
     private static async Task<Refusal?> Note(IEnumerable<string> nodes, string action, Actor by, Looks looks) =>
-        (await Task.WhenAll(nodes.Select(node => looks.NoteAsync(by.Member, action, node, "")))).FirstOrDefault(static it => it is not null);
+        (await Task.WhenAll(nodes.Select(node => looks.NoteAsync(by.Member, action, node, "")))).FirstOrDefault(
+            static it => it is not null
+        );
 }
 
 public sealed record ShortfallView(ShortBranch[] Branches);

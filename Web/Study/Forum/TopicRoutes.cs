@@ -7,19 +7,50 @@ using Web.Gatherings;
 
 namespace Web.Study;
 
-/// <summary>The forum. Replies are written, taken back and judged over the live connection, as in a gathering.</summary>
+/// <summary>
+/// The forum. Replies are written, taken back and judged over the live connection, as in a gathering.
+/// </summary>
 [Tags("Forum")]
 public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/topics", async (string? after, Acting by, Topics topics, CancellationToken cancellation) => Answers.Ok(await topics.List(by, after, cancellation)));
-        api.MapPost("/topics", async (OpenTopic asked, Acting by, Topics topics) => await topics.Open(by, asked) is var (refusal, id) && refusal is null ? Answers.Ok(new OpenedTopic(id)) : refusal);
-        api.MapGet("/topics/{id}", async (string id, Acting by, Topics topics, CancellationToken cancellation) => Answers.Found(await topics.One(by, id, cancellation)));
-        api.MapGet("/topics/{id}/replies", async (string id, long? before, long? root, long? after, Acting by, Reflections threads, CancellationToken cancellation) =>
-            Answers.Found(await threads.Page(by, id, before, root, after ?? 0, cancellation)));
-        api.MapGet("/topics/{id}/flags", async (string id, string? known, Acting by, Reflections threads, FlagReader flags, CancellationToken cancellation) =>
-            await flags.Read(id, by, await threads.Officer(by, id), known, cancellation)).Produces<FlagsView>().Produces(StatusCodes.Status204NoContent, typeof(void));
+        api.MapGet("/topics", async (string? after, Acting by, Topics topics, CancellationToken cancellation) =>
+            Answers.Ok(await topics.List(by, after, cancellation))
+        );
+        api.MapPost("/topics", async (OpenTopic asked, Acting by, Topics topics) =>
+            await topics.Open(by, asked) is var (refusal, id) && refusal is null
+                ? Answers.Ok(new OpenedTopic(id))
+                : refusal
+        );
+        api.MapGet("/topics/{id}", async (string id, Acting by, Topics topics, CancellationToken cancellation) =>
+            Answers.Found(await topics.One(by, id, cancellation))
+        );
+        api.MapGet(
+            "/topics/{id}/replies",
+            async (
+                string id,
+                long? before,
+                long? root,
+                long? after,
+                Acting by,
+                Reflections threads,
+                CancellationToken cancellation
+            ) => Answers.Found(await threads.Page(by, id, before, root, after ?? 0, cancellation))
+        );
+        api.MapGet(
+                "/topics/{id}/flags",
+                async (
+                    string id,
+                    string? known,
+                    Acting by,
+                    Reflections threads,
+                    FlagReader flags,
+                    CancellationToken cancellation
+                ) => await flags.Read(id, by, await threads.Officer(by, id), known, cancellation)
+            )
+            .Produces<FlagsView>()
+            .Produces(StatusCodes.Status204NoContent, typeof(void));
     }
 }
 

@@ -13,18 +13,25 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
 {
     private const string Embedded = "embedded:";
     private const int MaxMarkdown = 5 * StudyRules.TextCodePoints;
+
     /// <summary>Unclosed tags can make a parser copy elements without end.</summary>
     private const long MaxParserBytes = 200 * 1024 * 1024;
 
     /// <summary>Where a page keeps the address of a picture until it is scrolled into view.</summary>
     private static readonly string[] LazySources = ["data-src", "data-original", "data-lazy-src", "data-actualsrc"];
 
-    private static readonly MarkdownPipeline Pipeline =
-        new MarkdownPipelineBuilder().UsePipeTables().UseFootnotes().UseYamlFrontMatter().UseCjkFriendlyEmphasis()
-            .UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough).UseSoftlineBreakAsHardlineBreak().Build();
+    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
+        .UsePipeTables()
+        .UseFootnotes()
+        .UseYamlFrontMatter()
+        .UseCjkFriendlyEmphasis()
+        .UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough)
+        .UseSoftlineBreakAsHardlineBreak()
+        .Build();
 
     private readonly List<Group> _embedded = [];
     private int _topHeading = 1;
+
     /// <summary>The page's one <c>h1</c>, if it has no other.</summary>
     private IElement? _titleHeading;
 
@@ -36,7 +43,10 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     public void ReadMarkdown(string markdown)
     {
         var text = SetPicturesAside(markdown);
-        var document = text.Length <= MaxMarkdown ? Markdown.Parse(text, Pipeline) : throw new ImportRefusedException(StudyRefusals.ImportLength);
+        var document =
+            text.Length <= MaxMarkdown
+                ? Markdown.Parse(text, Pipeline)
+                : throw new ImportRefusedException(StudyRefusals.ImportLength);
         if (document is [Markdig.Extensions.Yaml.YamlFrontMatterBlock, ..])
         {
             prose.Drop(Dropped.AuthorData);
@@ -45,40 +55,65 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
         Read(document.ToHtml(Pipeline));
     }
 
-    private static Dropped? DroppedAs(IElement element) => element.LocalName switch
-    {
-        "script" or "noscript" or "template" => Dropped.Scripts,
-        "style" or "link" => Dropped.Styles,
-        "iframe" or "frame" or "noframes" => Dropped.Frames,
-        "del" or "s" or "strike" => Dropped.DeletedText,
-        "object" or "embed" or "noembed" or "svg" or "math" or "canvas" or "video" or "audio" or "input" or "select" or "textarea" or "button" => Dropped.Objects,
-        "meta" when "author".Equals(element.GetAttribute("name"), StringComparison.OrdinalIgnoreCase) => Dropped.AuthorData,
-        // As Word puts them on the clipboard.
-        _ when element.ClassList.Contains("MsoCommentReference") || Css(element, "mso-element") == "comment-list" => Dropped.Comments,
-        _ when element.HasAttribute("hidden") || Css(element, "display") == "none" => Dropped.HiddenText,
-        _ => null,
-    };
+    private static Dropped? DroppedAs(IElement element) =>
+        element.LocalName switch
+        {
+            "script" or "noscript" or "template" => Dropped.Scripts,
+            "style" or "link" => Dropped.Styles,
+            "iframe" or "frame" or "noframes" => Dropped.Frames,
+            "del" or "s" or "strike" => Dropped.DeletedText,
+            "object"
+            or "embed"
+            or "noembed"
+            or "svg"
+            or "math"
+            or "canvas"
+            or "video"
+            or "audio"
+            or "input"
+            or "select"
+            or "textarea"
+            or "button" => Dropped.Objects,
+            "meta" when "author".Equals(element.GetAttribute("name"), StringComparison.OrdinalIgnoreCase) =>
+                Dropped.AuthorData,
+            // As Word puts them on the clipboard.
+            _ when element.ClassList.Contains("MsoCommentReference") || Css(element, "mso-element") == "comment-list" =>
+                Dropped.Comments,
+            _ when element.HasAttribute("hidden") || Css(element, "display") == "none" => Dropped.HiddenText,
+            _ => null,
+        };
 
-    private static string? Css(IElement element, string property) => element.GetAttribute("style")?.ToLowerInvariant().Split(';')
-        .Select(static rule => rule.Split([':', '!'], StringSplitOptions.TrimEntries)).LastOrDefault(rule => rule.Length > 1 && rule[0] == property)?[1];
+    private static string? Css(IElement element, string property) =>
+        element
+            .GetAttribute("style")
+            ?.ToLowerInvariant()
+            .Split(';')
+            .Select(static rule => rule.Split([':', '!'], StringSplitOptions.TrimEntries))
+            .LastOrDefault(rule => rule.Length > 1 && rule[0] == property)
+            ?[1];
 
-    private static (string Format, string End) NumberingOf(IElement list) => (Css(list, "list-style-type") ?? Css(list, "list-style") ?? list.GetAttribute("type")) switch
-    {
-        "cjk-ideographic" or "simp-chinese-informal" or "trad-chinese-informal" => ("chineseCounting", "、"),
-        "cjk-decimal" => ("ideographDigital", "、"),
-        "a" or "lower-alpha" or "lower-latin" => ("lowerLetter", "."),
-        "A" or "upper-alpha" or "upper-latin" => ("upperLetter", "."),
-        "i" or "lower-roman" => ("lowerRoman", "."),
-        "I" or "upper-roman" => ("upperRoman", "."),
-        _ => ("decimal", "."),
-    };
+    private static (string Format, string End) NumberingOf(IElement list) =>
+        (Css(list, "list-style-type") ?? Css(list, "list-style") ?? list.GetAttribute("type")) switch
+        {
+            "cjk-ideographic" or "simp-chinese-informal" or "trad-chinese-informal" => ("chineseCounting", "、"),
+            "cjk-decimal" => ("ideographDigital", "、"),
+            "a" or "lower-alpha" or "lower-latin" => ("lowerLetter", "."),
+            "A" or "upper-alpha" or "upper-latin" => ("upperLetter", "."),
+            "i" or "lower-roman" => ("lowerRoman", "."),
+            "I" or "upper-roman" => ("upperRoman", "."),
+            _ => ("decimal", "."),
+        };
 
     // Embedded pictures are most of a file, and the parsers need not see them.
-    private string SetPicturesAside(string text) => DataUri().Replace(text, match =>
-    {
-        _embedded.Add(match.Groups[1]);
-        return _embedded.Count <= StudyRules.TextCodePoints ? $"{Embedded}{_embedded.Count - 1}" : throw new ImportRefusedException(StudyRefusals.ImportLength);
-    });
+    private string SetPicturesAside(string text) =>
+        DataUri()
+            .Replace(text, match =>
+            {
+                _embedded.Add(match.Groups[1]);
+                return _embedded.Count <= StudyRules.TextCodePoints
+                    ? $"{Embedded}{_embedded.Count - 1}"
+                    : throw new ImportRefusedException(StudyRefusals.ImportLength);
+            });
 
     private void Read(string html)
     {
@@ -103,39 +138,57 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     {
         List<IElement> around = [.. text.GetAncestors().OfType<IElement>()];
         var align = Nearest(static it =>
-            Css(it, "text-align") ?? (it.LocalName == "center" ? "center" : it is IHtmlTableElement ? "" : it.GetAttribute("align")));
+            Css(it, "text-align")
+            ?? (
+                it.LocalName == "center" ? "center"
+                : it is IHtmlTableElement ? ""
+                : it.GetAttribute("align")
+            )
+        );
         // Sites centre their menus too. In a page that has a title of its own, a first line has to be part of that.
-        var isMenu = prose.IsEmpty && prose.Title.Length > 0 && !prose.Title.Contains(text.Data.Trim(), StringComparison.Ordinal);
+        var isMenu =
+            prose.IsEmpty
+            && prose.Title.Length > 0
+            && !prose.Title.Contains(text.Data.Trim(), StringComparison.Ordinal);
         return new LineLook(
             !isMenu && "center".Equals(align, StringComparison.OrdinalIgnoreCase),
             _titleHeading is not null && around.Contains(_titleHeading),
             LineLook.Red(Nearest(static it => Css(it, "color") ?? it.GetAttribute("color"))),
-            Nearest(static it => Css(it, "font-size") ?? (it is IHtmlHeadingElement ? it.LocalName : it.GetAttribute("size"))),
-            around.Find(static it => it is IHtmlHeadingElement || it.LocalName is "p" or "div" or "section" or "center"));
+            Nearest(static it =>
+                Css(it, "font-size") ?? (it is IHtmlHeadingElement ? it.LocalName : it.GetAttribute("size"))
+            ),
+            around.Find(static it => it is IHtmlHeadingElement || it.LocalName is "p" or "div" or "section" or "center")
+        );
 
-        string? Nearest(Func<IElement, string?> read) => around.Select(read).FirstOrDefault(static value => value is not null);
+        string? Nearest(Func<IElement, string?> read) =>
+            around.Select(read).FirstOrDefault(static value => value is not null);
     }
 
     private IHtmlDocument Parse(string html)
     {
         var budget = GC.GetAllocatedBytesForCurrentThread() + MaxParserBytes;
         IElement? previous = null;
-        return new HtmlParser(new HtmlParserOptions
-        {
-            // Looking for duplicates among a tag's attributes takes quadratic time.
-            ShouldEmitAttribute = (ref token, _) => token.Attributes.Count < ProseWriter.MaxDepth,
-            OnCreated = (element, _) =>
+        return new HtmlParser(
+            new HtmlParserOptions
             {
-                cancellation.ThrowIfCancellationRequested();
-                // A new element has no parent yet, so the one before it tells the depth.
-                if (previous?.GetAncestors().Count() > ProseWriter.MaxDepth || GC.GetAllocatedBytesForCurrentThread() > budget)
+                // Looking for duplicates among a tag's attributes takes quadratic time.
+                ShouldEmitAttribute = (ref token, _) => token.Attributes.Count < ProseWriter.MaxDepth,
+                OnCreated = (element, _) =>
                 {
-                    throw new ImportRefusedException(StudyRefusals.ImportLength);
-                }
+                    cancellation.ThrowIfCancellationRequested();
+                    // A new element has no parent yet, so the one before it tells the depth.
+                    if (
+                        previous?.GetAncestors().Count() > ProseWriter.MaxDepth
+                        || GC.GetAllocatedBytesForCurrentThread() > budget
+                    )
+                    {
+                        throw new ImportRefusedException(StudyRefusals.ImportLength);
+                    }
 
-                previous = element;
-            },
-        }).ParseDocument(html);
+                    previous = element;
+                },
+            }
+        ).ParseDocument(html);
     }
 
     private void Content(INode parent, RunStyle style, int depth)
@@ -159,8 +212,18 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
                     prose.Drop(Dropped.Comments);
                     break;
                 case IElement element when Keeps(element):
-                    var strong = Css(element, "font-weight") is { } weight ? weight is "bold" or "600" or "700" : style.Strong || element.LocalName is "b" or "strong";
-                    Element(element, style with { Strong = strong, Superscript = style.Superscript || element.LocalName == "sup" }, depth + 1);
+                    var strong = Css(element, "font-weight") is { } weight
+                        ? weight is "bold" or "600" or "700"
+                        : style.Strong || element.LocalName is "b" or "strong";
+                    Element(
+                        element,
+                        style with
+                        {
+                            Strong = strong,
+                            Superscript = style.Superscript || element.LocalName == "sup",
+                        },
+                        depth + 1
+                    );
                     break;
             }
         }
@@ -223,7 +286,23 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
                 Content(element, style, depth);
                 prose.BeginLine("");
                 break;
-            case "p" or "div" or "br" or "hr" or "li" or "dt" or "dd" or "pre" or "section" or "article" or "header" or "footer" or "aside" or "nav" or "center" or "figcaption" or "summary":
+            case "p"
+            or "div"
+            or "br"
+            or "hr"
+            or "li"
+            or "dt"
+            or "dd"
+            or "pre"
+            or "section"
+            or "article"
+            or "header"
+            or "footer"
+            or "aside"
+            or "nav"
+            or "center"
+            or "figcaption"
+            or "summary":
                 prose.EndLine();
                 Content(element, style, depth);
                 prose.EndLine();
@@ -238,14 +317,24 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     {
         var level = list.GetAncestors().OfType<IElement>().Count(static it => it.LocalName is "ol" or "ul");
         var (format, end) = NumberingOf(list);
-        var (step, isNotes) = (list.HasAttribute("reversed") ? -1 : 1, list.ParentElement?.ClassList.Contains("footnotes") == true);
+        var (step, isNotes) = (
+            list.HasAttribute("reversed") ? -1 : 1,
+            list.ParentElement?.ClassList.Contains("footnotes") == true
+        );
         var number = ListNumbers.Parse(list.GetAttribute("start")) ?? (step < 0 ? list.ChildElementCount : 1);
         foreach (var item in list.Children.Where(Keeps))
         {
             if (item.LocalName == "li")
             {
                 number = ListNumbers.Parse(item.GetAttribute("value")) ?? number;
-                prose.BeginLine(isNotes ? $"[^{number}]: " : ProseWriter.ListMark(level, list.LocalName == "ol" ? ListNumbers.Format(number, format) + end : null));
+                prose.BeginLine(
+                    isNotes
+                        ? $"[^{number}]: "
+                        : ProseWriter.ListMark(
+                            level,
+                            list.LocalName == "ol" ? ListNumbers.Format(number, format) + end : null
+                        )
+                );
                 number += step;
             }
 
@@ -306,11 +395,18 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
 
     private void Picture(IElement image)
     {
-        var lazy = LazySources.Select(name => image.GetAttribute(name)).FirstOrDefault(static it => !string.IsNullOrEmpty(it));
+        var lazy = LazySources
+            .Select(name => image.GetAttribute(name))
+            .FirstOrDefault(static it => !string.IsNullOrEmpty(it));
         var shown = BytesAt(image.GetAttribute("src"));
         // Until a lazy picture is loaded, a dot or a drawing keeps its place.
-        var isPlaceholder = lazy is not null && (shown is null || PictureHeader.Read(shown) is not { Width: > 2, Height: > 2 }
-            || image.ClassList.Any(static it => it.EndsWith("placeholder", StringComparison.Ordinal)));
+        var isPlaceholder =
+            lazy is not null
+            && (
+                shown is null
+                || PictureHeader.Read(shown) is not { Width: > 2, Height: > 2 }
+                || image.ClassList.Any(static it => it.EndsWith("placeholder", StringComparison.Ordinal))
+            );
         if ((isPlaceholder ? BytesAt(lazy) : shown) is { } bytes)
         {
             prose.Picture(bytes, image.GetAttribute("alt"));

@@ -16,20 +16,27 @@ public enum Dropped
     AuthorData,
     Scripts,
     Styles,
+
     /// <summary>Frames and text boxes.</summary>
     Frames,
     HeadersAndFooters,
+
     /// <summary>Charts, formulas, forms, sound and video.</summary>
     Objects,
+
     /// <summary>Pictures that the file only links to.</summary>
     LinkedPictures,
     UnreadablePictures,
+
     /// <summary>Links that are not https. Their words stay.</summary>
     Links,
+
     /// <summary>Merged cells are split and nested tables flattened. Their words stay.</summary>
     TableLayout,
+
     /// <summary>The issuer's name above an official document. The document's number stays.</summary>
     Letterhead,
+
     /// <summary>What a site shows around an article.</summary>
     PageFrame,
 }

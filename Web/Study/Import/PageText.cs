@@ -20,18 +20,22 @@ internal static partial class PageText
             return TableText.Decode(bytes).Text;
         }
 
-        var own = Meta().Match(Encoding.Latin1.GetString(bytes.AsSpan(0, Math.Min(bytes.Length, HeadBytes)))).Groups[1].Value;
+        var own = Meta()
+            .Match(Encoding.Latin1.GetString(bytes.AsSpan(0, Math.Min(bytes.Length, HeadBytes))))
+            .Groups[1]
+            .Value;
         return (Named(declared) ?? Named(own))?.GetString(bytes) ?? TableText.Decode(bytes).Text;
     }
 
     // Pages that say GB2312 hold characters of its successors, and those that say ISO-8859-1 those of Windows.
-    private static Encoding? Named(string? charset) => charset?.ToLowerInvariant() switch
-    {
-        null or "" => null,
-        "gb2312" or "gbk" or "x-gbk" => CodePagesEncodingProvider.Instance.GetEncoding("gb18030"),
-        "iso-8859-1" or "latin1" => CodePagesEncodingProvider.Instance.GetEncoding("windows-1252"),
-        var name => CodePagesEncodingProvider.Instance.GetEncoding(name),
-    };
+    private static Encoding? Named(string? charset) =>
+        charset?.ToLowerInvariant() switch
+        {
+            null or "" => null,
+            "gb2312" or "gbk" or "x-gbk" => CodePagesEncodingProvider.Instance.GetEncoding("gb18030"),
+            "iso-8859-1" or "latin1" => CodePagesEncodingProvider.Instance.GetEncoding("windows-1252"),
+            var name => CodePagesEncodingProvider.Instance.GetEncoding(name),
+        };
 
     [GeneratedRegex("""<meta[^>]{0,200}charset\s*=\s*["']?([\w-]{1,30})""", RegexOptions.IgnoreCase)]
     private static partial Regex Meta();

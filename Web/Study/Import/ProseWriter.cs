@@ -11,7 +11,6 @@ internal readonly record struct RunStyle(bool Strong = false, string? Link = nul
 /// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
 internal sealed partial class ProseWriter
 {
-
     internal static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
 
     /// <summary>Readers recurse, so they refuse documents that nest deeper.</summary>
@@ -50,12 +49,14 @@ internal sealed partial class ProseWriter
     public static string HeadingMark(int level) => level <= 1 ? "# " : "## ";
 
     /// <param name="number">Null for a bullet.</param>
-    public static string ListMark(int level, string? number) => new string(' ', 2 * Math.Min(level, MaxIndent)) + number switch
-    {
-        null => level == 0 ? "- " : "◦ ",
-        [] or [.., '、' or '）' or '．'] => number,
-        _ => number + " ",
-    };
+    public static string ListMark(int level, string? number) =>
+        new string(' ', 2 * Math.Min(level, MaxIndent))
+        + number switch
+        {
+            null => level == 0 ? "- " : "◦ ",
+            [] or [.., '、' or '）' or '．'] => number,
+            _ => number + " ",
+        };
 
     public void Drop(Dropped what) => _dropped[what] = _dropped.GetValueOrDefault(what) + 1;
 
@@ -63,7 +64,12 @@ internal sealed partial class ProseWriter
     {
         if (Prose.IsSafe(address))
         {
-            return style with { Link = new Uri(address).AbsoluteUri.Replace("(", "%28", StringComparison.Ordinal).Replace(")", "%29", StringComparison.Ordinal) };
+            return style with
+            {
+                Link = new Uri(address)
+                    .AbsoluteUri.Replace("(", "%28", StringComparison.Ordinal)
+                    .Replace(")", "%29", StringComparison.Ordinal),
+            };
         }
 
         Drop(Dropped.Links);
@@ -76,7 +82,9 @@ internal sealed partial class ProseWriter
         if (style.Superscript)
         {
             // 10³ must not become 103. A reference such as [1] reads the same on the line.
-            words = words.All(static it => it is '-' or (>= '0' and <= '9')) ? string.Concat(words.Select(static it => it == '-' ? '⁻' : "⁰¹²³⁴⁵⁶⁷⁸⁹"[it - '0'])) : words;
+            words = words.All(static it => it is '-' or (>= '0' and <= '9'))
+                ? string.Concat(words.Select(static it => it == '-' ? '⁻' : "⁰¹²³⁴⁵⁶⁷⁸⁹"[it - '0']))
+                : words;
             style = style with { Superscript = false };
         }
 
@@ -141,7 +149,9 @@ internal sealed partial class ProseWriter
         }
 
         _inline = true;
-        var table = rows.Select(row => row.Select(Cell).ToList()).Where(static row => row.Exists(static cell => cell.Length > 0)).ToList();
+        var table = rows.Select(row => row.Select(Cell).ToList())
+            .Where(static row => row.Exists(static cell => cell.Length > 0))
+            .ToList();
         _inline = false;
         if (table.Count > 0)
         {
@@ -189,12 +199,16 @@ internal sealed partial class ProseWriter
         EndLine();
         foreach (var (line, alt, picture) in _pictures)
         {
-            _lines[line] = Prose.PictureLine(new ProsePicture(await store(picture), picture.Width, picture.Height), alt);
+            _lines[line] = Prose.PictureLine(
+                new ProsePicture(await store(picture), picture.Width, picture.Height),
+                alt
+            );
         }
 
         TakeTitle();
         var body = PlainText.Clean(string.Join('\n', _lines), lines: true);
-        return PlainText.CodePoints(body) > StudyRules.TextCodePoints ? throw new ImportRefusedException(StudyRefusals.ImportLength)
+        return PlainText.CodePoints(body) > StudyRules.TextCodePoints
+            ? throw new ImportRefusedException(StudyRefusals.ImportLength)
             : new ImportedText(Title, body, [.. _dropped.Select(static it => new DroppedCount(it.Key, it.Value))]);
     }
 
@@ -219,7 +233,9 @@ internal sealed partial class ProseWriter
             Drop(Dropped.Letterhead);
         }
 
-        foreach (var index in opening.Letterhead.Concat(opening.TitleLines).Select(static it => it.Index).OrderDescending())
+        foreach (
+            var index in opening.Letterhead.Concat(opening.TitleLines).Select(static it => it.Index).OrderDescending()
+        )
         {
             _lines.RemoveAt(index);
         }
@@ -249,14 +265,16 @@ internal sealed partial class ProseWriter
 
     private string TakeRuns(bool plain)
     {
-        var line = string.Concat(_runs.Select(run =>
-        {
-            var words = run.Words.Replace('|', '｜').Replace("**", "＊＊").Replace("](", "] (").ToString();
-            return string.IsNullOrWhiteSpace(words) ? words
-                : run.Style.Link is { } link ? $"[{words.Replace('[', '［').Replace(']', '］')}]({link})"
-                : run.Style.Strong && !plain ? $"**{words.Replace('*', '＊')}**"
-                : words;
-        }));
+        var line = string.Concat(
+            _runs.Select(run =>
+            {
+                var words = run.Words.Replace('|', '｜').Replace("**", "＊＊").Replace("](", "] (").ToString();
+                return string.IsNullOrWhiteSpace(words) ? words
+                    : run.Style.Link is { } link ? $"[{words.Replace('[', '［').Replace(']', '］')}]({link})"
+                    : run.Style.Strong && !plain ? $"**{words.Replace('*', '＊')}**"
+                    : words;
+            })
+        );
         _runs.Clear();
         return Blanks().Replace(line, " ").Trim();
     }

@@ -35,15 +35,21 @@ internal static partial class SavedPage
         using var message = MimeMessage.Load(new ParserOptions { MaxMimeDepth = MaxNesting }, stream, cancellation);
         var parts = message.BodyParts.OfType<MimePart>().ToList();
         // The other pages are what its frames show.
-        var page = parts.Prepend((message.Body as MultipartRelated)?.Root as MimePart)
+        var page = parts
+            .Prepend((message.Body as MultipartRelated)?.Root as MimePart)
             .FirstOrDefault(static it => it is not null && it.ContentType.IsMimeType("text", "html"))
             ?? throw new ImportRefusedException(StudyRefusals.ImportType);
         var home = Uri.TryCreate(page.Headers[HeaderId.ContentLocation], UriKind.Absolute, out var address)
-            ? address : new Uri("thismessage:/");
-        var named = parts.SelectMany(part => NamesOf(part).Select(name => (Name: Resolved(home, name), Part: part)))
-            .DistinctBy(static it => it.Name).ToDictionary(static it => it.Name, static it => it.Part);
+            ? address
+            : new Uri("thismessage:/");
+        var named = parts
+            .SelectMany(part => NamesOf(part).Select(name => (Name: Resolved(home, name), Part: part)))
+            .DistinctBy(static it => it.Name)
+            .ToDictionary(static it => it.Name, static it => it.Part);
 
-        new HtmlReader(prose, cancellation) { Attached = Attached }.ReadHtml(PageText.Decode(BytesOf(page), page.ContentType.Charset));
+        new HtmlReader(prose, cancellation) { Attached = Attached }.ReadHtml(
+            PageText.Decode(BytesOf(page), page.ContentType.Charset)
+        );
 
         byte[]? Attached(string name) => named.TryGetValue(Resolved(home, name), out var part) ? BytesOf(part) : null;
 
@@ -56,11 +62,17 @@ internal static partial class SavedPage
     }
 
     private static IEnumerable<string> NamesOf(MimePart part) =>
-        new[] { part.Headers[HeaderId.ContentLocation], part.ContentId is { } id ? $"cid:{id}" : null }.OfType<string>();
+        new[]
+        {
+            part.Headers[HeaderId.ContentLocation],
+            part.ContentId is { } id ? $"cid:{id}" : null,
+        }.OfType<string>();
 
     // A browser saves a picture without the fragment of its address.
     private static string Resolved(Uri home, string name) =>
-        Uri.UnescapeDataString((Uri.TryCreate(home, name.Trim(), out var address) ? address.AbsoluteUri : name).Split('#')[0]);
+        Uri.UnescapeDataString(
+            (Uri.TryCreate(home, name.Trim(), out var address) ? address.AbsoluteUri : name).Split('#')[0]
+        );
 
     /// <summary>After a byte order mark and empty lines.</summary>
     private static int StartOf(byte[] file)
@@ -69,6 +81,9 @@ internal static partial class SavedPage
         return file.Length - text.TrimStart(" \t\r\n"u8).Length;
     }
 
-    [GeneratedRegex(@"\A(?:(?:[\w-]+:|[ \t])[^\n]*\n)*?Content-Type:\s*(?:multipart/|text/html)", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\A(?:(?:[\w-]+:|[ \t])[^\n]*\n)*?Content-Type:\s*(?:multipart/|text/html)",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Headers();
 }

@@ -30,10 +30,22 @@ internal static class TextImport
             }
             else
             {
-                ReadText(PageText.Decode(file), Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
+                ReadText(
+                    PageText.Decode(file),
+                    Path.GetExtension(name)?.ToLowerInvariant(),
+                    new HtmlReader(prose, cancellation)
+                );
             }
         }
-        catch (Exception fault) when (fault is InvalidDataException or IOException or XmlException or FormatException or ArgumentException or NotSupportedException)
+        catch (Exception fault)
+            when (fault
+                    is InvalidDataException
+                        or IOException
+                        or XmlException
+                        or FormatException
+                        or ArgumentException
+                        or NotSupportedException
+            )
         {
             throw new ImportRefusedException(StudyRefusals.ImportType);
         }
@@ -43,13 +55,21 @@ internal static class TextImport
 
     private static void ReadText(string text, string? extension, HtmlReader reader)
     {
-        if (string.IsNullOrWhiteSpace(text) || extension == ".docx" || text.Contains('\0', StringComparison.Ordinal)
-            || text.StartsWith("%PDF", StringComparison.Ordinal) || text.StartsWith(@"{\rtf", StringComparison.Ordinal))
+        if (
+            string.IsNullOrWhiteSpace(text)
+            || extension == ".docx"
+            || text.Contains('\0', StringComparison.Ordinal)
+            || text.StartsWith("%PDF", StringComparison.Ordinal)
+            || text.StartsWith(@"{\rtf", StringComparison.Ordinal)
+        )
         {
             throw new ImportRefusedException(StudyRefusals.ImportType);
         }
 
-        if (extension is ".html" or ".htm" || (extension is not (".md" or ".markdown") && text.AsSpan().TrimStart() is ['<', ..]))
+        if (
+            extension is ".html" or ".htm"
+            || (extension is not (".md" or ".markdown") && text.AsSpan().TrimStart() is ['<', ..])
+        )
         {
             reader.ReadHtml(text);
         }

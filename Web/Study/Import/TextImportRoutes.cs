@@ -13,13 +13,26 @@ namespace Web.Study;
 public sealed class TextImportRoutes : IRoutes
 {
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(30);
-    /// <summary>One conversion at a time, so that imports cannot take a node's memory and cores from the rooms.</summary>
+
+    /// <summary>
+    /// One conversion at a time, so that imports cannot take a node's memory and cores from the rooms.
+    /// </summary>
     private static readonly SemaphoreSlim Converter = new(1);
 
-    public void Map(IEndpointRouteBuilder api) => api.MapPost("/study/items/{id}/import", Import).Takes<Stream>("application/octet-stream");
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapPost("/study/items/{id}/import", Import).Takes<Stream>("application/octet-stream");
 
     private static async Task<Answer<ImportedText>> Import(
-        string id, string? name, HttpContext context, Acting by, StudyService study, StudyPictures pictures, UploadAllowance allowance, Spool spools, CancellationToken cancellation)
+        string id,
+        string? name,
+        HttpContext context,
+        Acting by,
+        StudyService study,
+        StudyPictures pictures,
+        UploadAllowance allowance,
+        Spool spools,
+        CancellationToken cancellation
+    )
     {
         if (await study.AskEdit(by, id, cancellation) is { } refusal)
         {
@@ -37,7 +50,12 @@ public sealed class TextImportRoutes : IRoutes
             return StudyRefusals.ImportSize;
         }
 
-        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, ownLimit: false, cancellation);
+        using var turn = await allowance.AskAsync(
+            by.Actor.Member,
+            context.Request.ContentLength ?? TextImport.MaxFileBytes,
+            ownLimit: false,
+            cancellation
+        );
         if (turn.Refusal is { } full)
         {
             return full;
@@ -52,7 +70,9 @@ public sealed class TextImportRoutes : IRoutes
         try
         {
             var prose = await Convert(spool, name, cancellation);
-            return await prose.Finish(picture => pictures.Store(by.Actor.Member, id, picture.Jpeg, picture.Width, picture.Height, cancellation));
+            return await prose.Finish(picture =>
+                pictures.Store(by.Actor.Member, id, picture.Jpeg, picture.Width, picture.Height, cancellation)
+            );
         }
         catch (ImportRefusedException refused)
         {
@@ -70,7 +90,12 @@ public sealed class TextImportRoutes : IRoutes
             spool.Position = 0;
             await spool.ReadExactlyAsync(file, cancellation);
             // On its own thread, because the pool has few.
-            return await Task.Factory.StartNew(() => TextImport.Read(file, name, limit.Token), cancellation, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            return await Task.Factory.StartNew(
+                () => TextImport.Read(file, name, limit.Token),
+                cancellation,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            );
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {

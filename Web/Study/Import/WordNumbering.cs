@@ -27,8 +27,20 @@ internal sealed partial class WordNumbering(XElement? numbering, IReadOnlyDictio
         }
 
         var level = Math.Clamp(
-            ownLevel ?? ListNumbers.Parse(definition.Children("lvl").FirstOrDefault(it => style is not null && it.Val("pStyle") == style).Attr("ilvl")) ?? 0, 0, Levels - 1);
-        var counters = _counters.TryGetValue(definition, out var known) ? known : _counters[definition] = new int?[Levels];
+            ownLevel
+                ?? ListNumbers.Parse(
+                    definition
+                        .Children("lvl")
+                        .FirstOrDefault(it => style is not null && it.Val("pStyle") == style)
+                        .Attr("ilvl")
+                )
+                ?? 0,
+            0,
+            Levels - 1
+        );
+        var counters = _counters.TryGetValue(definition, out var known)
+            ? known
+            : _counters[definition] = new int?[Levels];
         var restarts = _started.Add((listId, level)) && Override(level).Child("startOverride") is not null;
         counters[level] = restarts ? Start(level) : counters[level] + 1 ?? Start(level);
         for (var other = 0; other < Levels; other++)
@@ -44,25 +56,37 @@ internal sealed partial class WordNumbering(XElement? numbering, IReadOnlyDictio
         }
 
         var pattern = Level(level).Val("lvlText") is { Length: <= MaxPattern } text ? text : "";
-        return (level, Level(level).Val("numFmt") == "bullet" ? null : Placeholder().Replace(pattern, match =>
-        {
-            var named = match.Value[1] - '1';
-            return ListNumbers.Format(counters[named] ?? Start(named), Level(level).IsOn("isLgl") ? "decimal" : Level(named).Val("numFmt"));
-        }));
+        return (
+            level,
+            Level(level).Val("numFmt") == "bullet"
+                ? null
+                : Placeholder()
+                    .Replace(pattern, match =>
+                    {
+                        var named = match.Value[1] - '1';
+                        return ListNumbers.Format(
+                            counters[named] ?? Start(named),
+                            Level(level).IsOn("isLgl") ? "decimal" : Level(named).Val("numFmt")
+                        );
+                    })
+        );
 
         XElement? Override(int at) => AtLevel(list, "lvlOverride", at);
         XElement? Level(int at) => Override(at).Child("lvl") ?? AtLevel(definition, "lvl", at);
         int Start(int at) => Override(at).Number("startOverride") ?? Level(at).Number("start") ?? 0;
     }
 
-    private static XElement? AtLevel(XElement parent, string name, int level) => parent.Children(name).FirstOrDefault(it => ListNumbers.Parse(it.Attr("ilvl")) == level);
+    private static XElement? AtLevel(XElement parent, string name, int level) =>
+        parent.Children(name).FirstOrDefault(it => ListNumbers.Parse(it.Attr("ilvl")) == level);
 
     // A definition may only name a list style, which in turn names the list that has the levels.
     private XElement? DefinitionOf(XElement list)
     {
         var own = _definitions.GetValueOrDefault(list.Val("abstractNumId") ?? "");
         var linked = styles.GetValueOrDefault(own.Val("numStyleLink") ?? "").Child("pPr").Child("numPr").Val("numId");
-        return linked is null ? own : _definitions.GetValueOrDefault(_lists.GetValueOrDefault(linked).Val("abstractNumId") ?? "");
+        return linked is null
+            ? own
+            : _definitions.GetValueOrDefault(_lists.GetValueOrDefault(linked).Val("abstractNumId") ?? "");
     }
 
     [GeneratedRegex("%[1-9]")]

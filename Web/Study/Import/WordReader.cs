@@ -18,8 +18,10 @@ internal sealed class WordReader
     private readonly WordNumbering _numbering;
     private readonly StringBuilder _field = new();
     private readonly List<(string Kind, string Id)> _notes = [];
+
     /// <summary>Those of the part that is being read.</summary>
     private Dictionary<string, WordRelation> _relations;
+
     /// <summary>The mark that the next paragraph of a note begins with.</summary>
     private string? _noteMark;
     private string? _fieldLink;
@@ -37,7 +39,12 @@ internal sealed class WordReader
         var package = new WordPackage(zip);
         var main = PartOf(package.Relations(""), "officeDocument") ?? "word/document.xml";
         var body = package.Xml(main).Child("body") ?? throw new ImportRefusedException(StudyRefusals.ImportType);
-        if (package.Xml("docProps/core.xml")?.Elements().Any(static it => it is { Name.LocalName: "creator" or "lastModifiedBy", Value.Length: > 0 }) == true)
+        if (
+            package
+                .Xml("docProps/core.xml")
+                ?.Elements()
+                .Any(static it => it is { Name.LocalName: "creator" or "lastModifiedBy", Value.Length: > 0 }) == true
+        )
         {
             prose.Drop(Dropped.AuthorData);
         }
@@ -52,21 +59,29 @@ internal sealed class WordReader
         reader.Notes();
     }
 
-    private static string? PartOf(Dictionary<string, WordRelation> relations, string type) => relations.Values.FirstOrDefault(it => it.Type == type && !it.IsExternal)?.Target;
+    private static string? PartOf(Dictionary<string, WordRelation> relations, string type) =>
+        relations.Values.FirstOrDefault(it => it.Type == type && !it.IsExternal)?.Target;
 
-    private static Dropped? DroppedAs(XElement element) => element.Name.LocalName switch
-    {
-        "del" or "moveFrom" => Dropped.DeletedText,
-        "commentReference" => Dropped.Comments,
-        "headerReference" or "footerReference" => Dropped.HeadersAndFooters,
-        "object" or "oMath" or "altChunk" or "sym" => Dropped.Objects,
-        "color" or "highlight" or "rFonts" or "sz" or "u" or "i" or "vertAlign" => Dropped.Styles,
-        _ => null,
-    };
+    private static Dropped? DroppedAs(XElement element) =>
+        element.Name.LocalName switch
+        {
+            "del" or "moveFrom" => Dropped.DeletedText,
+            "commentReference" => Dropped.Comments,
+            "headerReference" or "footerReference" => Dropped.HeadersAndFooters,
+            "object" or "oMath" or "altChunk" or "sym" => Dropped.Objects,
+            "color" or "highlight" or "rFonts" or "sz" or "u" or "i" or "vertAlign" => Dropped.Styles,
+            _ => null,
+        };
 
     /// <summary>Rows and cells may be wrapped in content controls.</summary>
-    private static IEnumerable<XElement> Unwrapped(XElement parent, string name) => parent.Elements().SelectMany(it =>
-        it.Name.LocalName == name ? [it] : it.Name.LocalName is "sdt" or "sdtContent" or "customXml" ? Unwrapped(it, name) : []);
+    private static IEnumerable<XElement> Unwrapped(XElement parent, string name) =>
+        parent
+            .Elements()
+            .SelectMany(it =>
+                it.Name.LocalName == name ? [it]
+                : it.Name.LocalName is "sdt" or "sdtContent" or "customXml" ? Unwrapped(it, name)
+                : []
+            );
 
     private void Content(XElement parent, RunStyle style)
     {
@@ -122,7 +137,10 @@ internal sealed class WordReader
 
     private byte[]? PageOf(XElement chunk) =>
         _relations.GetValueOrDefault(chunk.Attr("id") ?? "") is { IsExternal: false } part
-        && _package.Bytes(part.Target, TextImport.MaxFileBytes) is { } bytes && SavedPage.Is(bytes) ? bytes : null;
+        && _package.Bytes(part.Target, TextImport.MaxFileBytes) is { } bytes
+        && SavedPage.Is(bytes)
+            ? bytes
+            : null;
 
     private void Run(XElement run, RunStyle style)
     {
@@ -135,7 +153,15 @@ internal sealed class WordReader
             return;
         }
 
-        Content(run, style with { Strong = IsOn("b"), Link = style.Link ?? FieldLink(run), Superscript = own.Val("vertAlign") == "superscript" });
+        Content(
+            run,
+            style with
+            {
+                Strong = IsOn("b"),
+                Link = style.Link ?? FieldLink(run),
+                Superscript = own.Val("vertAlign") == "superscript",
+            }
+        );
 
         bool IsOn(string name) => Array.Find(properties, it => it.Child(name) is not null).IsOn(name);
     }
@@ -146,8 +172,11 @@ internal sealed class WordReader
         _field.Append(run.Child("instrText")?.Value);
         if (run.Child("fldChar").Attr("fldCharType") is { } step)
         {
-            _fieldLink = step == "separate" && _field.ToString().Split('"', 3, StringSplitOptions.TrimEntries) is ["HYPERLINK", var address, _]
-                ? _prose.Link(default, address).Link : null;
+            _fieldLink =
+                step == "separate"
+                && _field.ToString().Split('"', 3, StringSplitOptions.TrimEntries) is ["HYPERLINK", var address, _]
+                    ? _prose.Link(default, address).Link
+                    : null;
             _field.Clear();
         }
 
@@ -157,7 +186,10 @@ internal sealed class WordReader
     private void Paragraph(XElement paragraph)
     {
         var own = paragraph.Child("pPr");
-        if ((own.Child("rPr").Child("del") ?? own.Child("rPr").Child("moveFrom")) is not null && paragraph.Child("r") is null)
+        if (
+            (own.Child("rPr").Child("del") ?? own.Child("rPr").Child("moveFrom")) is not null
+            && paragraph.Child("r") is null
+        )
         {
             // A deleted paragraph takes no number.
             Content(paragraph, default);
@@ -168,34 +200,63 @@ internal sealed class WordReader
         XElement?[] properties = [own, .. chain.Select(static it => it.Child("pPr"))];
         var name = (chain.FirstOrDefault().Val("name") ?? own.Val("pStyle") ?? "").ToLowerInvariant();
         var outline = ListNumbers.Parse(Inherited(static it => it.Val("outlineLvl")))
-            ?? (name.StartsWith("heading", StringComparison.Ordinal) ? ListNumbers.Parse(name["heading".Length..]) - 1 : name == "title" ? 0 : null);
+            ?? (
+                name.StartsWith("heading", StringComparison.Ordinal) ? ListNumbers.Parse(name["heading".Length..]) - 1
+                : name == "title" ? 0
+                : null
+            );
         var item = _numbering.Next(
-            Inherited(static it => it.Child("numPr").Val("numId")) ?? "", ListNumbers.Parse(Inherited(static it => it.Child("numPr").Val("ilvl"))), own.Val("pStyle"));
+            Inherited(static it => it.Child("numPr").Val("numId")) ?? "",
+            ListNumbers.Parse(Inherited(static it => it.Child("numPr").Val("ilvl"))),
+            own.Val("pStyle")
+        );
 
-        _prose.BeginLine(_noteMark
-            ?? (outline is { } level and < BodyTextLevel ? ProseWriter.HeadingMark(level + 1) + ProseWriter.ListMark(0, item?.Number ?? "")
-            : item is { } listed ? ProseWriter.ListMark(listed.Level, listed.Number)
-            : name.EndsWith("quote", StringComparison.Ordinal) ? "> " : ""));
+        _prose.BeginLine(
+            _noteMark
+                ?? (
+                    outline is { } level and < BodyTextLevel
+                        ? ProseWriter.HeadingMark(level + 1) + ProseWriter.ListMark(0, item?.Number ?? "")
+                    : item is { } listed ? ProseWriter.ListMark(listed.Level, listed.Number)
+                    : name.EndsWith("quote", StringComparison.Ordinal) ? "> "
+                    : ""
+                )
+        );
         _noteMark = null;
         // Official documents seldom use the title style: their title is centred.
-        _prose.Look = item is not null || !_prose.IsOpening ? default
-            : new LineLook(Inherited(static it => it.Val("jc")) == "center", name == "title", LineLook.Red(Letters("color")),
-                Letters("sz"), paragraph);
+        _prose.Look =
+            item is not null || !_prose.IsOpening
+                ? default
+                : new LineLook(
+                    Inherited(static it => it.Val("jc")) == "center",
+                    name == "title",
+                    LineLook.Red(Letters("color")),
+                    Letters("sz"),
+                    paragraph
+                );
         Content(paragraph, default);
         _prose.EndLine();
 
         string? Letters(string property) =>
-            paragraph.Descendants()
-                .FirstOrDefault(static it => it.Name.LocalName == "r" && !string.IsNullOrWhiteSpace(it.Child("t")?.Value))
-                .Child("rPr").Val(property)
+            paragraph
+                .Descendants()
+                .FirstOrDefault(static it =>
+                    it.Name.LocalName == "r" && !string.IsNullOrWhiteSpace(it.Child("t")?.Value)
+                )
+                .Child("rPr")
+                .Val(property)
             ?? chain.Select(it => it.Child("rPr").Val(property)).FirstOrDefault(static value => value is not null);
 
-        string? Inherited(Func<XElement?, string?> read) => properties.Select(read).FirstOrDefault(static value => value is not null);
+        string? Inherited(Func<XElement?, string?> read) =>
+            properties.Select(read).FirstOrDefault(static value => value is not null);
     }
 
     private IEnumerable<XElement> StyleChain(string? id)
     {
-        for (var step = 0; step < MaxStyleChain && id is not null && _styles.TryGetValue(id, out var style); step++, id = style.Val("basedOn"))
+        for (
+            var step = 0;
+            step < MaxStyleChain && id is not null && _styles.TryGetValue(id, out var style);
+            step++, id = style.Val("basedOn")
+        )
         {
             yield return style;
         }
@@ -209,16 +270,20 @@ internal sealed class WordReader
             return [];
         }
 
-        return Covered(row.Child("trPr").Number("gridBefore") ?? 0).Concat(Unwrapped(row, "tc").SelectMany(cell =>
-        {
-            var span = cell.Child("tcPr").Number("gridSpan") ?? 1;
-            if (span > 1 || cell.Child("tcPr").Val("vMerge") == "restart")
-            {
-                _prose.Drop(Dropped.TableLayout);
-            }
+        return Covered(row.Child("trPr").Number("gridBefore") ?? 0)
+            .Concat(
+                Unwrapped(row, "tc")
+                    .SelectMany(cell =>
+                    {
+                        var span = cell.Child("tcPr").Number("gridSpan") ?? 1;
+                        if (span > 1 || cell.Child("tcPr").Val("vMerge") == "restart")
+                        {
+                            _prose.Drop(Dropped.TableLayout);
+                        }
 
-            return Covered(span - 1).Prepend(() => Content(cell, default));
-        }));
+                        return Covered(span - 1).Prepend(() => Content(cell, default));
+                    })
+            );
 
         static IEnumerable<Action?> Covered(int cells) => new Action?[Math.Clamp(cells, 0, ProseWriter.MaxColumns)];
     }
@@ -233,7 +298,10 @@ internal sealed class WordReader
             // Authors put a picture in a text box to keep it with its caption. Several boxes are a diagram, whose pieces mean nothing alone.
             if (inside["txbxContent"].ToList() is [var box])
             {
-                box.Children("p").SelectMany(static it => it.Children("r")).Where(static it => (it.Child("drawing") ?? it.Child("pict")) is not null).ToList()
+                box.Children("p")
+                    .SelectMany(static it => it.Children("r"))
+                    .Where(static it => (it.Child("drawing") ?? it.Child("pict")) is not null)
+                    .ToList()
                     .ForEach(run => Run(run, default));
             }
 
@@ -241,10 +309,16 @@ internal sealed class WordReader
         }
 
         // Word fills in the picture's path, which names the author's account.
-        var alt = inside["docPr"].FirstOrDefault().Attr("descr") is { } text && text.AsSpan().IndexOfAny('\\', '/') < 0 ? text : null;
+        var alt =
+            inside["docPr"].FirstOrDefault().Attr("descr") is { } text && text.AsSpan().IndexOfAny('\\', '/') < 0
+                ? text
+                : null;
         foreach (var picture in pictures)
         {
-            if (_relations.GetValueOrDefault(picture.Attr("embed") ?? picture.Attr("id") ?? "") is { IsExternal: false } part)
+            if (
+                _relations.GetValueOrDefault(picture.Attr("embed") ?? picture.Attr("id") ?? "") is
+                { IsExternal: false } part
+            )
             {
                 _prose.Picture(_package.Bytes(part.Target, TextImport.MaxFileBytes), alt);
             }
@@ -257,11 +331,17 @@ internal sealed class WordReader
 
     private void Notes()
     {
-        var parts = _notes.Select(static note => note.Kind).Distinct().ToDictionary(static kind => kind, kind =>
-        {
-            var part = PartOf(_relations, kind + "s") ?? $"word/{kind}s.xml";
-            return (Notes: _package.Xml(part).Index(kind, "id"), Relations: _package.Relations(part));
-        });
+        var parts = _notes
+            .Select(static note => note.Kind)
+            .Distinct()
+            .ToDictionary(
+                static kind => kind,
+                kind =>
+                {
+                    var part = PartOf(_relations, kind + "s") ?? $"word/{kind}s.xml";
+                    return (Notes: _package.Xml(part).Index(kind, "id"), Relations: _package.Relations(part));
+                }
+            );
         // A copy, because a crafted note can refer to itself.
         foreach (var (index, (kind, id)) in _notes.ToArray().Index())
         {

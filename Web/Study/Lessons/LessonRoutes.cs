@@ -13,33 +13,103 @@ public sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/lessons", async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) => Answers.Ok(await lessons.ForMember(by, after, cancellation)));
-        api.MapGet("/me/lessons", async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) => Answers.Ok(await lessons.Own(by.Actor.Member, after, cancellation)));
-        api.MapGet("/lessons/desk", async (bool? waiting, string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
-            Answers.Ok(await lessons.ForOfficer(by, waiting ?? false, after, cancellation)));
-        api.MapGet("/lessons/overview", async (Acting by, LessonQueries lessons, LessonCalls calls, LessonScripts scripts, CancellationToken cancellation) =>
-            Answers.Ok(new LessonOverview(await calls.ForMember(by, cancellation), await lessons.Best(by, cancellation), await scripts.ForMember(by, cancellation))));
+        api.MapGet(
+            "/lessons",
+            async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
+                Answers.Ok(await lessons.ForMember(by, after, cancellation))
+        );
+        api.MapGet(
+            "/me/lessons",
+            async (string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
+                Answers.Ok(await lessons.Own(by.Actor.Member, after, cancellation))
+        );
+        api.MapGet(
+            "/lessons/desk",
+            async (bool? waiting, string? after, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
+                Answers.Ok(await lessons.ForOfficer(by, waiting ?? false, after, cancellation))
+        );
+        api.MapGet(
+            "/lessons/overview",
+            async (
+                Acting by,
+                LessonQueries lessons,
+                LessonCalls calls,
+                LessonScripts scripts,
+                CancellationToken cancellation
+            ) =>
+                Answers.Ok(
+                    new LessonOverview(
+                        await calls.ForMember(by, cancellation),
+                        await lessons.Best(by, cancellation),
+                        await scripts.ForMember(by, cancellation)
+                    )
+                )
+        );
         api.MapPost("/lessons", Send);
 
-        api.MapGet("/lessons/{id}", async Task<Answer<LessonPage>> (string id, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
-            await lessons.Page(by, id, cancellation) is { } page ? page : Rulebook.NotFound);
+        api.MapGet(
+            "/lessons/{id}",
+            async Task<Answer<LessonPage>> (
+                string id,
+                Acting by,
+                LessonQueries lessons,
+                CancellationToken cancellation
+            ) => await lessons.Page(by, id, cancellation) is { } page ? page : Rulebook.NotFound
+        );
         api.MapGet("/lessons/{id}/recording", Play).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapPost("/lessons/{id}/share", async (string id, ShareLesson asked, Acting by, LessonShares shares) => Answers.Done(await shares.Share(by, id, asked)));
-        api.MapPost("/lessons/{id}/review", async (string id, ReviewLesson asked, Acting by, LessonService lessons) => Answers.Done(await lessons.Review(by, id, asked)));
-        api.MapPost("/lessons/{id}/withdraw", async (string id, WithdrawLesson asked, Acting by, LessonService lessons) => Answers.Done(await lessons.Withdraw(by, id, asked)));
-        api.MapGet("/chats/{id}/lessons", async Task<Answer<SharedLesson[]>> (string id, Acting by, LessonQueries lessons, CancellationToken cancellation) =>
-            await lessons.SharedIn(by, id, cancellation) is { } shared ? shared : Rulebook.NotFound);
+        api.MapPost("/lessons/{id}/share", async (string id, ShareLesson asked, Acting by, LessonShares shares) =>
+            Answers.Done(await shares.Share(by, id, asked))
+        );
+        api.MapPost("/lessons/{id}/review", async (string id, ReviewLesson asked, Acting by, LessonService lessons) =>
+            Answers.Done(await lessons.Review(by, id, asked))
+        );
+        api.MapPost(
+            "/lessons/{id}/withdraw",
+            async (string id, WithdrawLesson asked, Acting by, LessonService lessons) =>
+                Answers.Done(await lessons.Withdraw(by, id, asked))
+        );
+        api.MapGet(
+            "/chats/{id}/lessons",
+            async Task<Answer<SharedLesson[]>> (
+                string id,
+                Acting by,
+                LessonQueries lessons,
+                CancellationToken cancellation
+            ) => await lessons.SharedIn(by, id, cancellation) is { } shared ? shared : Rulebook.NotFound
+        );
 
-        api.MapGet("/lesson-calls", async (Acting by, LessonCalls calls, CancellationToken cancellation) => Answers.Ok(await calls.ForOfficer(by, cancellation)));
-        api.MapPost("/lesson-calls", async (CallForLessons asked, Acting by, LessonCalls calls) => Answers.Done(await calls.Open(by, asked)));
-        api.MapDelete("/lesson-calls/{id}", async (string id, Acting by, LessonCalls calls) => Answers.Done(await calls.Cancel(by, id)));
+        api.MapGet("/lesson-calls", async (Acting by, LessonCalls calls, CancellationToken cancellation) =>
+            Answers.Ok(await calls.ForOfficer(by, cancellation))
+        );
+        api.MapPost("/lesson-calls", async (CallForLessons asked, Acting by, LessonCalls calls) =>
+            Answers.Done(await calls.Open(by, asked))
+        );
+        api.MapDelete("/lesson-calls/{id}", async (string id, Acting by, LessonCalls calls) =>
+            Answers.Done(await calls.Cancel(by, id))
+        );
 
-        api.MapGet("/study/items/{id}/script", async Task<Answer<LessonScript>> (string id, Acting by, LessonScripts scripts, CancellationToken cancellation) =>
-            await scripts.Find(by, id, cancellation) is { } script ? script : Rulebook.NotFound);
-        api.MapPost("/study/items/{id}/script", async (string id, MarkScript asked, Acting by, LessonScripts scripts) => Answers.Done(await scripts.Mark(by, id, asked)));
+        api.MapGet(
+            "/study/items/{id}/script",
+            async Task<Answer<LessonScript>> (
+                string id,
+                Acting by,
+                LessonScripts scripts,
+                CancellationToken cancellation
+            ) => await scripts.Find(by, id, cancellation) is { } script ? script : Rulebook.NotFound
+        );
+        api.MapPost("/study/items/{id}/script", async (string id, MarkScript asked, Acting by, LessonScripts scripts) =>
+            Answers.Done(await scripts.Mark(by, id, asked))
+        );
     }
 
-    private static async Task<Answer> Send(SendLesson asked, Acting by, LessonService lessons, UploadAllowance allowance, Spool spool, CancellationToken cancellation)
+    private static async Task<Answer> Send(
+        SendLesson asked,
+        Acting by,
+        LessonService lessons,
+        UploadAllowance allowance,
+        Spool spool,
+        CancellationToken cancellation
+    )
     {
         // Putting the parts together takes disk space, so it needs a turn like an upload.
         using var turn = await allowance.AskAsync(by.Actor.Member, 0, ownLimit: true, cancellation);
@@ -47,10 +117,23 @@ public sealed class LessonRoutes : IRoutes
         return Answers.Done(turn.Refusal ?? await lessons.Send(by, asked, scratch));
     }
 
-    private static async Task<IResult> Play(string id, Acting by, HttpContext context, LessonQueries lessons, MediaStore media, CancellationToken cancellation) =>
-        await lessons.Find(by, id, cancellation) is { WithdrawnAt: null } lesson && await media.FindAsync(lesson.Media, cancellation) is { } file
-            ? await MediaRoutes.Serve(file, context, media, cancellation) : Answers.Refused(Rulebook.NotFound);
+    private static async Task<IResult> Play(
+        string id,
+        Acting by,
+        HttpContext context,
+        LessonQueries lessons,
+        MediaStore media,
+        CancellationToken cancellation
+    ) =>
+        await lessons.Find(by, id, cancellation) is { WithdrawnAt: null } lesson
+        && await media.FindAsync(lesson.Media, cancellation) is { } file
+            ? await MediaRoutes.Serve(file, context, media, cancellation)
+            : Answers.Refused(Rulebook.NotFound);
 }
 
 /// <summary>Open calls for lessons, the best lessons of past months, and texts to voice.</summary>
-public sealed record LessonOverview(IReadOnlyList<LessonCall> Calls, IReadOnlyList<BestLesson> Best, LessonScript[] Scripts);
+public sealed record LessonOverview(
+    IReadOnlyList<LessonCall> Calls,
+    IReadOnlyList<BestLesson> Best,
+    LessonScript[] Scripts
+);

@@ -8,19 +8,38 @@ using Web.Core;
 
 namespace Web.Study;
 
-/// <summary>The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.</summary>
+/// <summary>
+/// The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.
+/// </summary>
 [Tags("Media")]
 public sealed class UploadRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/uploads/{id}", async Task<Answer<UploadProgress>> (string id, HttpContext context, ResumableUploads uploads, CancellationToken cancellation) =>
-            LessonRules.IsId(id) ? new UploadProgress(await uploads.Received(context.User.Member(), id, cancellation)) : Rulebook.Invalid);
+        api.MapGet(
+            "/uploads/{id}",
+            async Task<Answer<UploadProgress>> (
+                string id,
+                HttpContext context,
+                ResumableUploads uploads,
+                CancellationToken cancellation
+            ) =>
+                LessonRules.IsId(id)
+                    ? new UploadProgress(await uploads.Received(context.User.Member(), id, cancellation))
+                    : Rulebook.Invalid
+        );
         api.MapPost("/uploads/{id}", Append).Takes<Stream>("application/octet-stream");
     }
 
     private static async Task<Answer<UploadProgress>> Append(
-        string id, long offset, HttpContext context, ResumableUploads uploads, UploadAllowance allowance, Spool spool, CancellationToken cancellation)
+        string id,
+        long offset,
+        HttpContext context,
+        ResumableUploads uploads,
+        UploadAllowance allowance,
+        Spool spool,
+        CancellationToken cancellation
+    )
     {
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {

@@ -7,27 +7,71 @@ using Web.Core;
 
 namespace Web.Study;
 
-/// <summary>A member's own month; what organisations received of all, as sums; and one line for who decides a dispute about it.</summary>
+/// <summary>
+/// A member's own month; what organisations received of all, as sums; and one line for who decides a dispute about it.
+/// </summary>
 [Tags("Months")]
 public sealed class MonthRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/month", async Task<Answer<MonthLine>> (string? month, HttpContext context, MonthLines lines, CancellationToken cancellation) =>
-            lines.Shown(month) is { } shown ? await lines.Of(context.User.Member(), shown, cancellation) : Rulebook.Invalid);
-        api.MapGet("/me/month/{figure}", async Task<Answer<MonthEvents>> (
-            string figure, string? month, HttpContext context, MonthLines lines, CancellationToken cancellation) =>
-            lines.Shown(month) is { } shown && MonthLines.FigureOf(figure) is { } of
-                ? new MonthEvents(await lines.Events(context.User.Member(), shown, of, cancellation)) : Rulebook.Invalid);
-        api.MapGet("/filings", async Task<Answer<ReceivedFilings>> (Acting by, ReceivedQueries received, TimeProvider clock, CancellationToken cancellation) =>
-            DataRights.Rolls(by) is { Count: > 0 } paths
-                ? await received.Of([.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])], clock.Now(), cancellation)
-                : RightRefusals.DataFilings);
-        api.MapGet("/corrections/{id}/line", async Task<Answer<MonthLine>> (
-            string id, Acting by, CorrectionService corrections, MonthLines lines, Looks looks, CancellationToken cancellation) =>
-            await corrections.Deciding(by, id) is not { Field: CorrectionField.Figure } found ? Rulebook.NotFound
-                : await looks.NoteAsync(by.Actor.Member, MonthActions.Look, found.MemberId, found.About.Split('/')[0]) is { } refusal ? refusal
-                : await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation));
+        api.MapGet(
+            "/me/month",
+            async Task<Answer<MonthLine>> (
+                string? month,
+                HttpContext context,
+                MonthLines lines,
+                CancellationToken cancellation
+            ) =>
+                lines.Shown(month) is { } shown
+                    ? await lines.Of(context.User.Member(), shown, cancellation)
+                    : Rulebook.Invalid
+        );
+        api.MapGet(
+            "/me/month/{figure}",
+            async Task<Answer<MonthEvents>> (
+                string figure,
+                string? month,
+                HttpContext context,
+                MonthLines lines,
+                CancellationToken cancellation
+            ) =>
+                lines.Shown(month) is { } shown && MonthLines.FigureOf(figure) is { } of
+                    ? new MonthEvents(await lines.Events(context.User.Member(), shown, of, cancellation))
+                    : Rulebook.Invalid
+        );
+        api.MapGet(
+            "/filings",
+            async Task<Answer<ReceivedFilings>> (
+                Acting by,
+                ReceivedQueries received,
+                TimeProvider clock,
+                CancellationToken cancellation
+            ) =>
+                DataRights.Rolls(by) is { Count: > 0 } paths
+                    ? await received.Of(
+                        [.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])],
+                        clock.Now(),
+                        cancellation
+                    )
+                    : RightRefusals.DataFilings
+        );
+        api.MapGet(
+            "/corrections/{id}/line",
+            async Task<Answer<MonthLine>> (
+                string id,
+                Acting by,
+                CorrectionService corrections,
+                MonthLines lines,
+                Looks looks,
+                CancellationToken cancellation
+            ) =>
+                await corrections.Deciding(by, id) is not { Field: CorrectionField.Figure } found ? Rulebook.NotFound
+                : await looks.NoteAsync(by.Actor.Member, MonthActions.Look, found.MemberId, found.About.Split('/')[0])
+                    is { } refusal
+                    ? refusal
+                : await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation)
+        );
     }
 }
 

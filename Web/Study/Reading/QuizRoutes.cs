@@ -12,15 +12,41 @@ public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study/quiz/mistakes", async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
-            new QuizMistakes(await quiz.Mistakes(by, cancellation)));
-        api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, HttpContext context, IRecentActors actors, Quiz quiz, CancellationToken cancellation) =>
-            await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Open(by, asked, cancellation)));
-        api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, HttpContext context, IRecentActors actors, Quiz quiz, CancellationToken cancellation) =>
-            await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Answer(by, asked, cancellation)));
+        api.MapGet(
+            "/study/quiz/mistakes",
+            async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
+                new QuizMistakes(await quiz.Mistakes(by, cancellation))
+        );
+        api.MapPost(
+            "/study/quiz",
+            async Task<Answer<QuizView>> (
+                OpenQuiz asked,
+                HttpContext context,
+                IRecentActors actors,
+                Quiz quiz,
+                CancellationToken cancellation
+            ) =>
+                await actors.Of(context.User.Member()) is not { } by
+                    ? Rulebook.NotFound
+                    : Shown(await quiz.Open(by, asked, cancellation))
+        );
+        api.MapPost(
+            "/study/quiz/answer",
+            async Task<Answer<QuizView>> (
+                AnswerQuiz asked,
+                HttpContext context,
+                IRecentActors actors,
+                Quiz quiz,
+                CancellationToken cancellation
+            ) =>
+                await actors.Of(context.User.Member()) is not { } by
+                    ? Rulebook.NotFound
+                    : Shown(await quiz.Answer(by, asked, cancellation))
+        );
     }
 
-    private static Answer<QuizView> Shown((Refusal? Refusal, QuizView? View) answered) => answered.View is { } view ? view : answered.Refusal!;
+    private static Answer<QuizView> Shown((Refusal? Refusal, QuizView? View) answered) =>
+        answered.View is { } view ? view : answered.Refusal!;
 }
 
 /// <summary>The member's own mistakes, the next to come back first.</summary>

@@ -7,16 +7,43 @@ using Web.Gatherings;
 
 namespace Web.Study;
 
-/// <summary>Reads what stands below an item. It is written, taken back and judged over the live connection, as in a gathering.</summary>
+/// <summary>
+/// Reads what stands below an item. It is written, taken back and judged over the live connection, as in a gathering.
+/// </summary>
 [Tags("Study")]
 public sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study/items/{id}/reflections", async Task<Answer<ReflectionPage>> (
-            string id, HttpContext context, IRecentActors actors, Reflections reflections, long? before, long? root, long? after, CancellationToken cancellation) =>
-            await actors.Of(context.User.Member()) is { } by && await reflections.Page(by, id, before, root, after ?? 0, cancellation) is { } page ? page : Rulebook.NotFound);
-        api.MapGet("/study/items/{id}/flags", async (string id, Acting by, Reflections reflections, FlagReader flags, string? known, CancellationToken cancellation) =>
-            await flags.Read(id, by, await reflections.Officer(by, id), known, cancellation)).Produces<FlagsView>().Produces(StatusCodes.Status204NoContent, typeof(void));
+        api.MapGet(
+            "/study/items/{id}/reflections",
+            async Task<Answer<ReflectionPage>> (
+                string id,
+                HttpContext context,
+                IRecentActors actors,
+                Reflections reflections,
+                long? before,
+                long? root,
+                long? after,
+                CancellationToken cancellation
+            ) =>
+                await actors.Of(context.User.Member()) is { } by
+                && await reflections.Page(by, id, before, root, after ?? 0, cancellation) is { } page
+                    ? page
+                    : Rulebook.NotFound
+        );
+        api.MapGet(
+                "/study/items/{id}/flags",
+                async (
+                    string id,
+                    Acting by,
+                    Reflections reflections,
+                    FlagReader flags,
+                    string? known,
+                    CancellationToken cancellation
+                ) => await flags.Read(id, by, await reflections.Officer(by, id), known, cancellation)
+            )
+            .Produces<FlagsView>()
+            .Produces(StatusCodes.Status204NoContent, typeof(void));
     }
 }

@@ -7,44 +7,134 @@ using Web.Core;
 
 namespace Web.Study;
 
-/// <summary>What officers write and release: a node's week, and one item from the first word to its withdrawal.</summary>
+/// <summary>
+/// What officers write and release: a node's week, and one item from the first word to its withdrawal.
+/// </summary>
 [Tags("Study")]
 public sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/study", Week);
-        api.MapPost("/nodes/{id}/study/reviewers", async Task<Answer> (string id, SetReviewers asked, Acting by, StudyService study, IOrganisationStore organisation, CancellationToken cancellation) =>
-            await Seen(id, by, organisation, cancellation) is { } node ? Answers.Done(await study.Policy(by, node, asked)) : Rulebook.NotFound);
-        api.MapPost("/nodes/{id}/study/studios", async Task<Answer> (string id, FoundStudio asked, Acting by, StudyService study, IOrganisationStore organisation, CancellationToken cancellation) =>
-            await Seen(id, by, organisation, cancellation) is not null ? Answers.Done(await study.Found(by, id, asked)) : Rulebook.NotFound);
-        api.MapPost("/nodes/{id}/study/pick", async Task<Answer> (string id, PickItem asked, Acting by, StudyService study, Readership readers, IOrganisationStore organisation, CancellationToken cancellation) =>
-            await Seen(id, by, organisation, cancellation) is not null && await readers.Item(by, asked.Item ?? "", cancellation) is not null
-                ? Answers.Done(await study.Pick(by, id, asked)) : Rulebook.NotFound);
-        api.MapPost("/nodes/{id}/study/take", async Task<Answer> (string id, TakeItem asked, Acting by, StudyService study, Readership readers, IOrganisationStore organisation, CancellationToken cancellation) =>
-            await Seen(id, by, organisation, cancellation) is not null && await readers.Item(by, asked.Item ?? "", cancellation) is not null
-                ? Answers.Done(await study.Take(by, id, asked)) : Rulebook.NotFound);
+        api.MapPost(
+            "/nodes/{id}/study/reviewers",
+            async Task<Answer> (
+                string id,
+                SetReviewers asked,
+                Acting by,
+                StudyService study,
+                IOrganisationStore organisation,
+                CancellationToken cancellation
+            ) =>
+                await Seen(id, by, organisation, cancellation) is { } node
+                    ? Answers.Done(await study.Policy(by, node, asked))
+                    : Rulebook.NotFound
+        );
+        api.MapPost(
+            "/nodes/{id}/study/studios",
+            async Task<Answer> (
+                string id,
+                FoundStudio asked,
+                Acting by,
+                StudyService study,
+                IOrganisationStore organisation,
+                CancellationToken cancellation
+            ) =>
+                await Seen(id, by, organisation, cancellation) is not null
+                    ? Answers.Done(await study.Found(by, id, asked))
+                    : Rulebook.NotFound
+        );
+        api.MapPost(
+            "/nodes/{id}/study/pick",
+            async Task<Answer> (
+                string id,
+                PickItem asked,
+                Acting by,
+                StudyService study,
+                Readership readers,
+                IOrganisationStore organisation,
+                CancellationToken cancellation
+            ) =>
+                await Seen(id, by, organisation, cancellation) is not null
+                && await readers.Item(by, asked.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Pick(by, id, asked))
+                    : Rulebook.NotFound
+        );
+        api.MapPost(
+            "/nodes/{id}/study/take",
+            async Task<Answer> (
+                string id,
+                TakeItem asked,
+                Acting by,
+                StudyService study,
+                Readership readers,
+                IOrganisationStore organisation,
+                CancellationToken cancellation
+            ) =>
+                await Seen(id, by, organisation, cancellation) is not null
+                && await readers.Item(by, asked.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Take(by, id, asked))
+                    : Rulebook.NotFound
+        );
 
         const string Item = "/study/items/{id}";
         api.MapGet(Item + "/work", Read);
         api.MapPost(Item + "/work", Save);
-        api.MapGet(Item + "/audience", async Task<Answer<AudienceView>> (string id, Acting by, StudyService study, CancellationToken cancellation) =>
-            await study.Open(by, id, cancellation) is { } item ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation)) : Rulebook.NotFound);
-        api.MapPost(Item + "/submit", async (string id, StepItem asked, Acting by, StudyService study) => Answers.Done(await study.Submit(by, id, asked)));
-        api.MapPost(Item + "/release", async (string id, StepItem asked, Acting by, StudyService study) => Answers.Done(await study.Release(by, id, asked)));
-        api.MapPost(Item + "/return", async (string id, StepWhy asked, Acting by, StudyService study) => Answers.Done(await study.Return(by, id, asked)));
-        api.MapPost(Item + "/withdraw", async (string id, StepWhy asked, Acting by, StudyService study) => Answers.Done(await study.Withdraw(by, id, asked)));
-        api.MapPost(Item + "/urgent", async (string id, StepWhy asked, Acting by, StudyService study) => Answers.Done(await study.Urgent(by, id, asked)));
-        api.MapPost(Item + "/sign", async (string id, StepItem asked, Acting by, StudyService study) => Answers.Done(await study.Sign(by, id, asked)));
+        api.MapGet(
+            Item + "/audience",
+            async Task<Answer<AudienceView>> (
+                string id,
+                Acting by,
+                StudyService study,
+                CancellationToken cancellation
+            ) =>
+                await study.Open(by, id, cancellation) is { } item
+                    ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation))
+                    : Rulebook.NotFound
+        );
+        api.MapPost(Item + "/submit", async (string id, StepItem asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Submit(by, id, asked))
+        );
+        api.MapPost(Item + "/release", async (string id, StepItem asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Release(by, id, asked))
+        );
+        api.MapPost(Item + "/return", async (string id, StepWhy asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Return(by, id, asked))
+        );
+        api.MapPost(Item + "/withdraw", async (string id, StepWhy asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Withdraw(by, id, asked))
+        );
+        api.MapPost(Item + "/urgent", async (string id, StepWhy asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Urgent(by, id, asked))
+        );
+        api.MapPost(Item + "/sign", async (string id, StepItem asked, Acting by, StudyService study) =>
+            Answers.Done(await study.Sign(by, id, asked))
+        );
     }
 
     /// <summary>The node, for who publishes there or above; for all others it has no desk.</summary>
-    private static async Task<NodeRow?> Seen(string id, Actor by, IOrganisationStore organisation, CancellationToken cancellation) =>
-        await organisation.Node(id, cancellation) is { } node && StudyRules.AskOversee(by, node.Path) is null ? node : null;
+    private static async Task<NodeRow?> Seen(
+        string id,
+        Actor by,
+        IOrganisationStore organisation,
+        CancellationToken cancellation
+    ) =>
+        await organisation.Node(id, cancellation) is { } node && StudyRules.AskOversee(by, node.Path) is null
+            ? node
+            : null;
 
     private static async Task<Answer<StudyDeskView>> Week(
-        string id, Acting by, StudyService study, StudyFigures figures, Reflections reflections, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock,
-        DateOnly? week, CancellationToken cancellation)
+        string id,
+        Acting by,
+        StudyService study,
+        StudyFigures figures,
+        Reflections reflections,
+        IOrganisationStore organisation,
+        HubCalendar calendar,
+        TimeProvider clock,
+        DateOnly? week,
+        CancellationToken cancellation
+    )
     {
         if (await Seen(id, by, organisation, cancellation) is not { } node)
         {
@@ -57,14 +147,29 @@ public sealed class StudyDeskRoutes : IRoutes
         }
 
         var monday = StudyRules.MondayOf(week ?? calendar.DateOf(clock.GetUtcNow()));
-        DeskItemView[] items = [.. (await study.Week(id, monday, cancellation)).Select(DeskItemView.Of), .. (await study.Taken(id, monday)).Select(DeskItemView.Of)];
+        DeskItemView[] items =
+        [
+            .. (await study.Week(id, monday, cancellation)).Select(DeskItemView.Of),
+            .. (await study.Taken(id, monday)).Select(DeskItemView.Of),
+        ];
         string[] ids = [.. items.Select(static item => item.Id)];
         var opened = await figures.OfItems(ids, cancellation);
         var said = await reflections.Counts(ids, cancellation);
         return new StudyDeskView(
-            monday, StudyRules.NumberOf(monday), StudyRules.AskPublish(by, id) is null, await study.Reviewers(id, node.Kind), StudyRules.MayGoWithout(node.Kind),
-            await study.Studios(id, cancellation), [.. items.Select(item => item.WithFigures(opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id)))],
-            node.Name, await figures.Below(id, ids, cancellation));
+            monday,
+            StudyRules.NumberOf(monday),
+            StudyRules.AskPublish(by, id) is null,
+            await study.Reviewers(id, node.Kind),
+            StudyRules.MayGoWithout(node.Kind),
+            await study.Studios(id, cancellation),
+            [
+                .. items.Select(item =>
+                    item.WithFigures(opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id))
+                ),
+            ],
+            node.Name,
+            await figures.Below(id, ids, cancellation)
+        );
     }
 
     private static async Task<Answer<SavedView>> Save(string id, SaveItem asked, Acting by, StudyService study)
@@ -73,9 +178,20 @@ public sealed class StudyDeskRoutes : IRoutes
         return refusal is null ? new SavedView(revision) : refusal;
     }
 
-    private static async Task<Answer<WorkView>> Read(string id, Acting by, StudyService study, CancellationToken cancellation) =>
+    private static async Task<Answer<WorkView>> Read(
+        string id,
+        Acting by,
+        StudyService study,
+        CancellationToken cancellation
+    ) =>
         await study.Open(by, id, cancellation) is { } item
-            ? new WorkView(item, StudyRules.AskPublish(by, item.Node) is null, await study.MayRelease(by, item), await study.Reviewers(item.Node, item.Kind), await study.Studios(item.Node, cancellation))
+            ? new WorkView(
+                item,
+                StudyRules.AskPublish(by, item.Node) is null,
+                await study.MayRelease(by, item),
+                await study.Reviewers(item.Node, item.Kind),
+                await study.Studios(item.Node, cancellation)
+            )
             : Rulebook.NotFound;
 }
 
@@ -84,7 +200,16 @@ public sealed class StudyDeskRoutes : IRoutes
 /// <param name="Reviewers">How many have to approve before something is shown.</param>
 /// <param name="MayGoWithout">Whether that may be nobody.</param>
 public sealed record StudyDeskView(
-    DateOnly Monday, int Number, bool MayWrite, int Reviewers, bool MayGoWithout, IReadOnlyList<StudioRow> Studios, DeskItemView[] Items, string NodeName, BranchFigures[] Below);
+    DateOnly Monday,
+    int Number,
+    bool MayWrite,
+    int Reviewers,
+    bool MayGoWithout,
+    IReadOnlyList<StudioRow> Studios,
+    DeskItemView[] Items,
+    string NodeName,
+    BranchFigures[] Below
+);
 
 /// <summary>An item in the grid of a week.</summary>
 /// <param name="At">When readers see it, or are to see it; absent: no day is planned.</param>
@@ -94,24 +219,66 @@ public sealed record StudyDeskView(
 /// <param name="Article">A member sent it in.</param>
 /// <param name="From">The organisation it was taken over from; absent for the node's own items.</param>
 public sealed record DeskItemView(
-    string Id, StudyColumn Column, StudyStage Stage, string Title, DateTimeOffset? At, long Version, bool Withdrawn, bool Urgent, bool Article,
-    long? Opened = null, long? Read = null, long? Reflections = null, string? From = null)
+    string Id,
+    StudyColumn Column,
+    StudyStage Stage,
+    string Title,
+    DateTimeOffset? At,
+    long Version,
+    bool Withdrawn,
+    bool Urgent,
+    bool Article,
+    long? Opened = null,
+    long? Read = null,
+    long? Reflections = null,
+    string? From = null
+)
 {
-    internal static DeskItemView Of(WorkingItem item) => new(
-        item.Id, item.Column, item.Stage, item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body), item.At ?? item.PlanAt, item.Version, item.WithdrawnAt is not null,
-        item.UrgentAt is not null, item.MemberName is not null);
+    internal static DeskItemView Of(WorkingItem item) =>
+        new(
+            item.Id,
+            item.Column,
+            item.Stage,
+            item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
+            item.At ?? item.PlanAt,
+            item.Version,
+            item.WithdrawnAt is not null,
+            item.UrgentAt is not null,
+            item.MemberName is not null
+        );
 
-    internal static DeskItemView Of(Placed taken) => new(
-        taken.Id, taken.Column, StudyStage.Released, taken.Title.Length > 0 ? taken.Title : taken.Lead, taken.At, taken.Version,
-        Withdrawn: false, Urgent: false, Article: false, From: taken.NodeName);
+    internal static DeskItemView Of(Placed taken) =>
+        new(
+            taken.Id,
+            taken.Column,
+            StudyStage.Released,
+            taken.Title.Length > 0 ? taken.Title : taken.Lead,
+            taken.At,
+            taken.Version,
+            Withdrawn: false,
+            Urgent: false,
+            Article: false,
+            From: taken.NodeName
+        );
 
     internal DeskItemView WithFigures(ItemFigures? figures, long reflections) =>
-        this with { Opened = StudyFigures.Shown(figures?.Opened), Read = StudyFigures.Shown(figures?.Read), Reflections = StudyFigures.Shown(reflections) };
+        this with
+        {
+            Opened = StudyFigures.Shown(figures?.Opened),
+            Read = StudyFigures.Shown(figures?.Read),
+            Reflections = StudyFigures.Shown(reflections),
+        };
 }
 
 /// <param name="MayWrite">The caller may change it.</param>
 /// <param name="MayRelease">The caller may take the next step towards its readers.</param>
-public sealed record WorkView(WorkingItem Item, bool MayWrite, bool MayRelease, int Reviewers, IReadOnlyList<StudioRow> Studios);
+public sealed record WorkView(
+    WorkingItem Item,
+    bool MayWrite,
+    bool MayRelease,
+    int Reviewers,
+    IReadOnlyList<StudioRow> Studios
+);
 
 /// <summary>What was typed is stored.</summary>
 public sealed record SavedView(long Revision);

@@ -5,16 +5,22 @@ using Web.Core;
 namespace Web.Study;
 
 /// <summary>The pictures of study items, and the voice messages below them.</summary>
-public sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations) : IFeature, IMediaOwner
+public sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations)
+    : IFeature,
+        IMediaOwner
 {
     public bool Owns(MediaPlace place) => Threads.IsStudyItem(place.Gathering);
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await organisation.Actor(member, cancellation) is { } by && await reflections.Officer(by, place.Id) is not null ? null : Rulebook.NotFound;
+        await organisation.Actor(member, cancellation) is { } by && await reflections.Officer(by, place.Id) is not null
+            ? null
+            : Rulebook.NotFound;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } reader
-        && (row.Purpose == MediaPurpose.Illustration
-            ? await illustrations.MaySee(reader, row.Gathering!, row.Id, cancellation)
-            : await reflections.MayHear(reader, row.Gathering!, row.Owner, row.Id, cancellation));
+        && (
+            row.Purpose == MediaPurpose.Illustration
+                ? await illustrations.MaySee(reader, row.Gathering!, row.Id, cancellation)
+                : await reflections.MayHear(reader, row.Gathering!, row.Owner, row.Id, cancellation)
+        );
 }

@@ -6,33 +6,92 @@ using Web.Core;
 
 namespace Web.Study;
 
-/// <summary>What members read. Thousands open it in the same minutes, so their standing is believed for as long as on the live connection.</summary>
+/// <summary>
+/// What members read. Thousands open it in the same minutes, so their standing is believed for as long as on the live
+/// connection.
+/// </summary>
 [Tags("Study")]
 public sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study", async Task<Answer<StudyWeek>> (HttpContext context, IRecentActors actors, Readership readers, DateOnly? week, CancellationToken cancellation) =>
-            StudyRules.AskWeek(week) is { } refusal ? refusal
-            : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation) : Rulebook.NotFound);
-        api.MapGet("/study/items/{id}", async Task<Answer<StudyPage>> (string id, HttpContext context, IRecentActors actors, Readership readers, CancellationToken cancellation) =>
-            await actors.Of(context.User.Member()) is { } by && await readers.Item(by, id, cancellation) is { } page ? page : Rulebook.NotFound);
-        api.MapPost("/study/items/{id}/read", async Task<Answer> (string id, ReadItem asked, HttpContext context, IRecentActors actors, Readership readers) =>
-            await actors.Of(context.User.Member()) is { } by ? Answers.Done(await readers.Read(by, id, asked)) : Rulebook.NotFound);
-        api.MapGet("/study/studios/{id}", async Task<Answer<StudioPage>> (string id, Acting by, Readership readers, StudyService study, CancellationToken cancellation) =>
-            await readers.Studio(by, await study.Studio(id, cancellation), cancellation) is { } page ? page : Rulebook.NotFound);
+        api.MapGet(
+            "/study",
+            async Task<Answer<StudyWeek>> (
+                HttpContext context,
+                IRecentActors actors,
+                Readership readers,
+                DateOnly? week,
+                CancellationToken cancellation
+            ) =>
+                StudyRules.AskWeek(week) is { } refusal ? refusal
+                : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation)
+                : Rulebook.NotFound
+        );
+        api.MapGet(
+            "/study/items/{id}",
+            async Task<Answer<StudyPage>> (
+                string id,
+                HttpContext context,
+                IRecentActors actors,
+                Readership readers,
+                CancellationToken cancellation
+            ) =>
+                await actors.Of(context.User.Member()) is { } by && await readers.Item(by, id, cancellation) is { } page
+                    ? page
+                    : Rulebook.NotFound
+        );
+        api.MapPost(
+            "/study/items/{id}/read",
+            async Task<Answer> (
+                string id,
+                ReadItem asked,
+                HttpContext context,
+                IRecentActors actors,
+                Readership readers
+            ) =>
+                await actors.Of(context.User.Member()) is { } by
+                    ? Answers.Done(await readers.Read(by, id, asked))
+                    : Rulebook.NotFound
+        );
+        api.MapGet(
+            "/study/studios/{id}",
+            async Task<Answer<StudioPage>> (
+                string id,
+                Acting by,
+                Readership readers,
+                StudyService study,
+                CancellationToken cancellation
+            ) =>
+                await readers.Studio(by, await study.Studio(id, cancellation), cancellation) is { } page
+                    ? page
+                    : Rulebook.NotFound
+        );
         api.MapGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
-            Answers.Ok(await reading.Of(context.User.Member(), cancellation)));
+            Answers.Ok(await reading.Of(context.User.Member(), cancellation))
+        );
         api.MapPost("/me/reading/goal", async (SetGoal asked, HttpContext context, OwnReading reading) =>
-            Answers.Done(await reading.Aim(context.User.Member(), asked)));
-        api.MapPost("/me/reading/reminder", async (SetReminder asked, HttpContext context, ReadingReminders reminders) =>
-            Answers.Done(await reminders.Set(context.User.Member(), asked)));
+            Answers.Done(await reading.Aim(context.User.Member(), asked))
+        );
+        api.MapPost(
+            "/me/reading/reminder",
+            async (SetReminder asked, HttpContext context, ReadingReminders reminders) =>
+                Answers.Done(await reminders.Set(context.User.Member(), asked))
+        );
         api.MapPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
-            Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear()));
-        api.MapGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) => Answers.Ok(await readers.Choices(by, cancellation)));
-        api.MapPost("/study/choices", async (ChooseStudy asked, Acting by, Readership readers) => Answers.Done(await readers.Choose(by, asked)));
+            Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear())
+        );
+        api.MapGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) =>
+            Answers.Ok(await readers.Choices(by, cancellation))
+        );
+        api.MapPost("/study/choices", async (ChooseStudy asked, Acting by, Readership readers) =>
+            Answers.Done(await readers.Choose(by, asked))
+        );
         api.MapGet("/study/articles", async (HttpContext context, Readership readers, CancellationToken cancellation) =>
-            Answers.Ok(await readers.Articles(context.User.Member(), cancellation)));
-        api.MapPost("/study/articles", async (SendArticle asked, Acting by, Readership readers) => Answers.Done(await readers.Send(by, asked)));
+            Answers.Ok(await readers.Articles(context.User.Member(), cancellation))
+        );
+        api.MapPost("/study/articles", async (SendArticle asked, Acting by, Readership readers) =>
+            Answers.Done(await readers.Send(by, asked))
+        );
     }
 }

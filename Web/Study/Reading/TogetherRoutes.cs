@@ -13,13 +13,26 @@ public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study/groups", async (Acting by, StudyTogether together, CancellationToken cancellation) => Answers.Ok(await together.Groups(by, cancellation)));
+        api.MapGet("/study/groups", async (Acting by, StudyTogether together, CancellationToken cancellation) =>
+            Answers.Ok(await together.Groups(by, cancellation))
+        );
         api.MapPost("/study/items/{id}/together", Start);
-        api.MapGet("/gatherings/{id}/item", async Task<Answer<StudiedItem>> (Entrance? entrance, StudyTogether together, CancellationToken cancellation) =>
-            entrance is null ? Rulebook.NotFound : await together.ItemOf(entrance.Actor, entrance.Id, cancellation));
+        api.MapGet(
+            "/gatherings/{id}/item",
+            async Task<Answer<StudiedItem>> (
+                Entrance? entrance,
+                StudyTogether together,
+                CancellationToken cancellation
+            ) => entrance is null ? Rulebook.NotFound : await together.ItemOf(entrance.Actor, entrance.Id, cancellation)
+        );
     }
 
-    private static async Task<Answer<StartedTogether>> Start(string id, StartTogether asked, Acting by, StudyTogether together)
+    private static async Task<Answer<StartedTogether>> Start(
+        string id,
+        StartTogether asked,
+        Acting by,
+        StudyTogether together
+    )
     {
         var (refusal, gathering) = await together.Start(by, id, asked);
         return refusal is null ? new StartedTogether(gathering) : refusal;

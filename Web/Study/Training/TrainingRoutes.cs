@@ -25,70 +25,203 @@ public sealed class TrainingRoutes : IRoutes
 
     private static void MapHours(IEndpointRouteBuilder api)
     {
-        api.MapGet("/me/hours", async Task<Answer<OwnTraining>> (int? year, Acting by, Hours hours, Certificates certificates) =>
-            year is { } asked && !hours.IsYear(asked) ? Rulebook.Invalid
-                : new OwnTraining(await hours.Of(by.Actor.Member, year ?? hours.ThisYear), await certificates.OfMember(by.Actor.Member)));
-        api.MapGet("/corrections/{id}/hours", async Task<Answer<HourFigure>> (string id, Acting by, CorrectionService corrections, Hours hours, Looks looks) =>
-            await corrections.Deciding(by, id) is { Field: CorrectionField.Hours } found && hours.ParseFigure(found.About) is var (year, kind)
-                ? await Audited(await hours.Figure(found.MemberId, year, kind), looks, by, found.MemberId) : Rulebook.NotFound);
-        api.MapGet("/nodes/{id}/training/month", async Task<Answer<BranchMonth>> (string id, string? month, Acting by, MonthLines months, BranchHours branch, Looks looks) =>
-            months.Shown(month) is not { } shown ? Rulebook.Invalid : await branch.Of(by, id, shown) is { } found ? await Audited(found, looks, by, id) : Rulebook.NotFound);
-        api.MapPost("/nodes/{id}/training/offers", async (string id, OfferClass asked, Acting by, BranchHours branch) => Answers.Done(await branch.Offer(by, id, asked)));
-        api.MapPost("/nodes/{id}/training/exemptions", async (string id, ExemptMember asked, Acting by, BranchHours branch) => Answers.Done(await branch.Exempt(by, id, asked)));
-        api.MapGet("/training/policy", async (Acting by, TrainingPolicies policies) => Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AskPolicy(by) is null)));
-        api.MapPost("/training/policy", async (SetTrainingPolicy asked, Acting by, TrainingPolicies policies) => Answers.Done(await policies.Set(by, asked)));
+        api.MapGet(
+            "/me/hours",
+            async Task<Answer<OwnTraining>> (int? year, Acting by, Hours hours, Certificates certificates) =>
+                year is { } asked && !hours.IsYear(asked)
+                    ? Rulebook.Invalid
+                    : new OwnTraining(
+                        await hours.Of(by.Actor.Member, year ?? hours.ThisYear),
+                        await certificates.OfMember(by.Actor.Member)
+                    )
+        );
+        api.MapGet(
+            "/corrections/{id}/hours",
+            async Task<Answer<HourFigure>> (
+                string id,
+                Acting by,
+                CorrectionService corrections,
+                Hours hours,
+                Looks looks
+            ) =>
+                await corrections.Deciding(by, id) is { Field: CorrectionField.Hours } found
+                && hours.ParseFigure(found.About) is var (year, kind)
+                    ? await Audited(await hours.Figure(found.MemberId, year, kind), looks, by, found.MemberId)
+                    : Rulebook.NotFound
+        );
+        api.MapGet(
+            "/nodes/{id}/training/month",
+            async Task<Answer<BranchMonth>> (
+                string id,
+                string? month,
+                Acting by,
+                MonthLines months,
+                BranchHours branch,
+                Looks looks
+            ) =>
+                months.Shown(month) is not { } shown ? Rulebook.Invalid
+                : await branch.Of(by, id, shown) is { } found ? await Audited(found, looks, by, id)
+                : Rulebook.NotFound
+        );
+        api.MapPost("/nodes/{id}/training/offers", async (string id, OfferClass asked, Acting by, BranchHours branch) =>
+            Answers.Done(await branch.Offer(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/training/exemptions",
+            async (string id, ExemptMember asked, Acting by, BranchHours branch) =>
+                Answers.Done(await branch.Exempt(by, id, asked))
+        );
+        api.MapGet("/training/policy", async (Acting by, TrainingPolicies policies) =>
+            Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AskPolicy(by) is null))
+        );
+        api.MapPost("/training/policy", async (SetTrainingPolicy asked, Acting by, TrainingPolicies policies) =>
+            Answers.Done(await policies.Set(by, asked))
+        );
     }
 
     private static void MapParticipants(IEndpointRouteBuilder api)
     {
-        api.MapGet("/training", async (Acting by, ClassQueries classes, TrainingBases bases) => Answers.Ok(new TrainingCatalogue(await classes.Catalogue(by), await bases.For(by))));
-        api.MapGet("/training/classes/{id}", async (string id, Acting by, ClassQueries classes) => Found(await classes.View(by, id)));
-        api.MapPost("/training/classes/{id}/enrol", async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) => Answers.Done(await enrolments.Enrol(by, id, asked)));
-        api.MapPost("/training/classes/{id}/leave", async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) => Answers.Done(await enrolments.Leave(by, id, asked)));
-        api.MapPost("/training/classes/{id}/check-in", async (string id, CheckInByCode asked, Acting by, CheckIns checkIns) => Answers.Done(await checkIns.ByCode(by, id, asked)));
-        api.MapPost("/training/classes/{id}/exam/start", async (string id, TrainingRequest asked, Acting by, Exams exams) => Answers.Done(await exams.Start(by, id, asked)));
-        api.MapPost("/training/classes/{id}/exam/answer", async (string id, AnswerExam asked, Acting by, Exams exams) => Answers.Done(await exams.Answer(by, id, asked)));
-        api.MapPost("/training/classes/{id}/exam/hand-in", async (string id, TrainingRequest asked, Acting by, Exams exams) => Answers.Done(await exams.HandIn(by, id, asked)));
-        api.MapGet("/training/certificates/{id}", async (string id, Certificates certificates) => Found(await certificates.Verify(id))).AllowAnonymous();
+        api.MapGet("/training", async (Acting by, ClassQueries classes, TrainingBases bases) =>
+            Answers.Ok(new TrainingCatalogue(await classes.Catalogue(by), await bases.For(by)))
+        );
+        api.MapGet("/training/classes/{id}", async (string id, Acting by, ClassQueries classes) =>
+            Found(await classes.View(by, id))
+        );
+        api.MapPost(
+            "/training/classes/{id}/enrol",
+            async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Enrol(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/leave",
+            async (string id, TrainingRequest asked, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Leave(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/check-in",
+            async (string id, CheckInByCode asked, Acting by, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByCode(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/exam/start",
+            async (string id, TrainingRequest asked, Acting by, Exams exams) =>
+                Answers.Done(await exams.Start(by, id, asked))
+        );
+        api.MapPost("/training/classes/{id}/exam/answer", async (string id, AnswerExam asked, Acting by, Exams exams) =>
+            Answers.Done(await exams.Answer(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/exam/hand-in",
+            async (string id, TrainingRequest asked, Acting by, Exams exams) =>
+                Answers.Done(await exams.HandIn(by, id, asked))
+        );
+        api.MapGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
+                Found(await certificates.Verify(id))
+            )
+            .AllowAnonymous();
     }
 
     private static void MapOrganisers(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/training/classes", async Task<Answer<ClassList>> (string id, int? offset, Acting by, ClassQueries classes) =>
-            offset < 0 ? Rulebook.Invalid : Found(await classes.List(by, id, offset ?? 0)));
-        api.MapPost("/nodes/{id}/training/classes", async (string id, SaveClass asked, Acting by, Classes classes) => Created(await classes.Create(by, id, asked))).WithMetadata(PlanSize).Creates();
-        api.MapGet("/training/classes/{id}/desk", async Task<Answer<ClassDesk>> (string id, Acting by, ClassQueries classes, Looks looks) =>
-            await classes.Desk(by, id) is { } desk ? await Audited(desk, looks, by, desk.Node) : Rulebook.NotFound);
-        api.MapGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) => Found(await checkIns.Hall(by, id)));
-        api.MapPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) => Answers.Done(await classes.Save(by, id, asked))).WithMetadata(PlanSize);
-        api.MapPost("/training/classes/{id}/show-key", async (string id, TrainingRequest asked, Acting by, Classes classes) => Answers.Done(await classes.ShowKey(by, id, asked)));
-        api.MapPost("/training/classes/{id}/open", async (string id, TrainingRequest asked, Acting by, Classes classes) => Answers.Done(await classes.Open(by, id, asked)));
-        api.MapPost("/training/classes/{id}/cancel", async (string id, CancelClass asked, Acting by, Classes classes) => Answers.Done(await classes.Cancel(by, id, asked)));
-        api.MapPost("/training/classes/{id}/places", async (string id, SetClassPlaces asked, Acting by, Enrolments enrolments) => Answers.Done(await enrolments.SetPlaces(by, id, asked)));
-        api.MapPost("/training/classes/{id}/remove", async (string id, RemoveParticipant asked, Acting by, Enrolments enrolments) => Answers.Done(await enrolments.Remove(by, id, asked)));
-        api.MapPost("/training/classes/{id}/attendance", async (string id, CheckInByName asked, Acting by, CheckIns checkIns) => Answers.Done(await checkIns.ByName(by, id, asked)));
-        api.MapPost("/training/classes/{id}/revoke", async (string id, RevokeCertificate asked, Acting by, Certificates certificates) => Answers.Done(await certificates.Revoke(by, id, asked)));
+        api.MapGet(
+            "/nodes/{id}/training/classes",
+            async Task<Answer<ClassList>> (string id, int? offset, Acting by, ClassQueries classes) =>
+                offset < 0 ? Rulebook.Invalid : Found(await classes.List(by, id, offset ?? 0))
+        );
+        api.MapPost("/nodes/{id}/training/classes", async (string id, SaveClass asked, Acting by, Classes classes) =>
+                Created(await classes.Create(by, id, asked))
+            )
+            .WithMetadata(PlanSize)
+            .Creates();
+        api.MapGet(
+            "/training/classes/{id}/desk",
+            async Task<Answer<ClassDesk>> (string id, Acting by, ClassQueries classes, Looks looks) =>
+                await classes.Desk(by, id) is { } desk ? await Audited(desk, looks, by, desk.Node) : Rulebook.NotFound
+        );
+        api.MapGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) =>
+            Found(await checkIns.Hall(by, id))
+        );
+        api.MapPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) =>
+                Answers.Done(await classes.Save(by, id, asked))
+            )
+            .WithMetadata(PlanSize);
+        api.MapPost(
+            "/training/classes/{id}/show-key",
+            async (string id, TrainingRequest asked, Acting by, Classes classes) =>
+                Answers.Done(await classes.ShowKey(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/open",
+            async (string id, TrainingRequest asked, Acting by, Classes classes) =>
+                Answers.Done(await classes.Open(by, id, asked))
+        );
+        api.MapPost("/training/classes/{id}/cancel", async (string id, CancelClass asked, Acting by, Classes classes) =>
+            Answers.Done(await classes.Cancel(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/places",
+            async (string id, SetClassPlaces asked, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.SetPlaces(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/remove",
+            async (string id, RemoveParticipant asked, Acting by, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Remove(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/attendance",
+            async (string id, CheckInByName asked, Acting by, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByName(by, id, asked))
+        );
+        api.MapPost(
+            "/training/classes/{id}/revoke",
+            async (string id, RevokeCertificate asked, Acting by, Certificates certificates) =>
+                Answers.Done(await certificates.Revoke(by, id, asked))
+        );
     }
 
     private static void MapBases(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/training/bases", async (string id, Acting by, TrainingBases bases) => Found(await bases.OfNode(by, id) is { } found ? new BaseList(found) : null));
-        api.MapPost("/nodes/{id}/training/bases", async (string id, SaveBase asked, Acting by, TrainingBases bases) => Created(await bases.Create(by, id, asked))).Creates();
-        api.MapGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Looks looks) => await bases.View(by, id) is var view && view is { CanManage: true }
-            ? await Audited(view, looks, by, view.Node) : Found(view));
-        api.MapPost("/training/bases/{id}", async (string id, SaveBase asked, Acting by, TrainingBases bases) => Answers.Done(await bases.Save(by, id, asked)));
-        api.MapPost("/training/bases/{id}/visits", async (string id, AddVisit asked, Acting by, TrainingBases bases) => Created(await bases.AddVisit(by, id, asked))).Creates();
-        api.MapPost("/training/visits/{id}/book", async (string id, BookVisit asked, Acting by, TrainingBases bases) => Answers.Done(await bases.Book(by, id, asked)));
-        api.MapPost("/training/visits/{id}/cancel", async (string id, TrainingRequest asked, Acting by, TrainingBases bases) => Answers.Done(await bases.CancelVisit(by, id, asked)));
+        api.MapGet("/nodes/{id}/training/bases", async (string id, Acting by, TrainingBases bases) =>
+            Found(await bases.OfNode(by, id) is { } found ? new BaseList(found) : null)
+        );
+        api.MapPost("/nodes/{id}/training/bases", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
+                Created(await bases.Create(by, id, asked))
+            )
+            .Creates();
+        api.MapGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Looks looks) =>
+            await bases.View(by, id) is var view && view is { CanManage: true }
+                ? await Audited(view, looks, by, view.Node)
+                : Found(view)
+        );
+        api.MapPost("/training/bases/{id}", async (string id, SaveBase asked, Acting by, TrainingBases bases) =>
+            Answers.Done(await bases.Save(by, id, asked))
+        );
+        api.MapPost("/training/bases/{id}/visits", async (string id, AddVisit asked, Acting by, TrainingBases bases) =>
+                Created(await bases.AddVisit(by, id, asked))
+            )
+            .Creates();
+        api.MapPost("/training/visits/{id}/book", async (string id, BookVisit asked, Acting by, TrainingBases bases) =>
+            Answers.Done(await bases.Book(by, id, asked))
+        );
+        api.MapPost(
+            "/training/visits/{id}/cancel",
+            async (string id, TrainingRequest asked, Acting by, TrainingBases bases) =>
+                Answers.Done(await bases.CancelVisit(by, id, asked))
+        );
     }
 
-    private static Answer<T> Found<T>(T? value) where T : class => value is null ? Rulebook.NotFound : Answers.Ok(value);
+    private static Answer<T> Found<T>(T? value)
+        where T : class => value is null ? Rulebook.NotFound : Answers.Ok(value);
 
-    private static Answer<TrainingCreated> Created(CommandOutcome outcome) => outcome.Refusal is { } refusal ? refusal : Answers.Created(new TrainingCreated(outcome.Result));
+    private static Answer<TrainingCreated> Created(CommandOutcome outcome) =>
+        outcome.Refusal is { } refusal ? refusal : Answers.Created(new TrainingCreated(outcome.Result));
 
     /// <summary>Names are shown only after the look is in the audit.</summary>
     private static async Task<Answer<T>> Audited<T>(T value, Looks looks, Actor by, string subject) =>
-        await looks.NoteAsync(by.Member, TrainingActions.Look, subject, "") is { } refusal ? refusal : Answers.Ok(value);
+        await looks.NoteAsync(by.Member, TrainingActions.Look, subject, "") is { } refusal
+            ? refusal
+            : Answers.Ok(value);
 }
 
 /// <summary>The member's hours in one year, and all their certificates.</summary>

@@ -6,27 +6,86 @@ using Web.Core;
 
 namespace Web.Supervision;
 
-/// <summary>Scores for an organisation's officers and the level above, and stars for everybody. No route takes an order.</summary>
+/// <summary>
+/// Scores for an organisation's officers and the level above, and stars for everybody. No route takes an order.
+/// </summary>
 [Tags("Assessments")]
 public sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/stars", async Task<Answer<StarsView>> (string id, Acting by, Oversight oversight, StarQueries stars, CancellationToken cancellation) =>
-            await oversight.Node(id) is { } node ? new StarsView(await stars.Of(id, cancellation), Oversight.IsOrganisation(node) && Oversight.Reads(by, node.Path)) : Rulebook.NotFound);
-        api.MapGet("/nodes/{id}/assessment", async (string id, string? period, int? from, Acting by, AssessmentQueries scores, Schemes schemes, CancellationToken cancellation) =>
-            IsHalfYear(period, schemes) ? Answers.Found(await scores.Read(by, id, Period.Parse(period), from ?? 0, cancellation)) : Rulebook.Invalid);
-        api.MapPost("/nodes/{id}/assessment/judgements", async (string id, JudgeCriterion asked, Acting by, AssessmentService scores) => Answers.Done(await scores.Judge(by, id, asked)));
-        api.MapPost("/nodes/{id}/assessment/confirm", async (string id, ConfirmAssessments asked, Acting by, AssessmentService scores) => Answers.Done(await scores.Confirm(by, id, asked)));
-        api.MapPost("/nodes/{id}/assessment/decline-audit", async (string id, DeclineAudit asked, Acting by, AssessmentService scores) => Answers.Done(await scores.Decline(by, id, asked)));
-        api.MapGet("/nodes/{id}/sector-scores", async (string id, string? period, int? from, Acting by, AssessmentQueries scores, Schemes schemes, CancellationToken cancellation) =>
-            IsHalfYear(period, schemes) ? Answers.Found(await scores.ReadSector(by, id, Period.Parse(period), from ?? 0, cancellation)) : Rulebook.Invalid);
-        api.MapGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) => Answers.Found(await schemes.Read(by, sector ?? Schemes.Territorial)));
+        api.MapGet(
+            "/nodes/{id}/stars",
+            async Task<Answer<StarsView>> (
+                string id,
+                Acting by,
+                Oversight oversight,
+                StarQueries stars,
+                CancellationToken cancellation
+            ) =>
+                await oversight.Node(id) is { } node
+                    ? new StarsView(
+                        await stars.Of(id, cancellation),
+                        Oversight.IsOrganisation(node) && Oversight.Reads(by, node.Path)
+                    )
+                    : Rulebook.NotFound
+        );
+        api.MapGet(
+            "/nodes/{id}/assessment",
+            async (
+                string id,
+                string? period,
+                int? from,
+                Acting by,
+                AssessmentQueries scores,
+                Schemes schemes,
+                CancellationToken cancellation
+            ) =>
+                IsHalfYear(period, schemes)
+                    ? Answers.Found(await scores.Read(by, id, Period.Parse(period), from ?? 0, cancellation))
+                    : Rulebook.Invalid
+        );
+        api.MapPost(
+            "/nodes/{id}/assessment/judgements",
+            async (string id, JudgeCriterion asked, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Judge(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/assessment/confirm",
+            async (string id, ConfirmAssessments asked, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Confirm(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/assessment/decline-audit",
+            async (string id, DeclineAudit asked, Acting by, AssessmentService scores) =>
+                Answers.Done(await scores.Decline(by, id, asked))
+        );
+        api.MapGet(
+            "/nodes/{id}/sector-scores",
+            async (
+                string id,
+                string? period,
+                int? from,
+                Acting by,
+                AssessmentQueries scores,
+                Schemes schemes,
+                CancellationToken cancellation
+            ) =>
+                IsHalfYear(period, schemes)
+                    ? Answers.Found(await scores.ReadSector(by, id, Period.Parse(period), from ?? 0, cancellation))
+                    : Rulebook.Invalid
+        );
+        api.MapGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) =>
+            Answers.Found(await schemes.Read(by, sector ?? Schemes.Territorial))
+        );
         api.MapPost("/assessment/criteria", async (string? sector, SetScheme asked, Acting by, Schemes schemes) =>
-            Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, asked)));
+            Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, asked))
+        );
     }
 
-    private static bool IsHalfYear(string? asked, Schemes schemes) => asked is null || (Period.Parse(asked) is { Cycle: Cycle.HalfYear } period && period.First <= schemes.Running.First);
+    private static bool IsHalfYear(string? asked, Schemes schemes) =>
+        asked is null
+        || (Period.Parse(asked) is { Cycle: Cycle.HalfYear } period && period.First <= schemes.Running.First);
 }
 
 /// <param name="Stars">0 before the first assessment.</param>

@@ -12,27 +12,69 @@ public sealed class BranchAuditRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/branch-audits", async (string? node, int? from, Acting by, BranchAuditQueries audits, CancellationToken cancellation) =>
-            Answers.Found(await audits.List(by, node, Math.Max(0, from ?? 0), cancellation)));
+        api.MapGet(
+            "/branch-audits",
+            async (string? node, int? from, Acting by, BranchAuditQueries audits, CancellationToken cancellation) =>
+                Answers.Found(await audits.List(by, node, Math.Max(0, from ?? 0), cancellation))
+        );
         api.MapGet("/nodes/{id}/auditors", Auditors);
-        api.MapPost("/nodes/{id}/branch-audits", async (string id, AnnounceAudit asked, Acting by, BranchAuditService audits) => Begun.Of(await audits.Announce(by, id, asked)));
-        api.MapGet("/branch-audits/{id}", async (string id, Acting by, BranchAuditQueries audits) => Answers.Found(await audits.Read(by, id)));
-        api.MapPost("/branch-audits/{id}/auditor", async (string id, ReplaceAuditor asked, Acting by, BranchAuditService audits) => Answers.Done(await audits.Replace(by, id, asked)));
-        api.MapPost("/branch-audits/{id}/cancel", async (string id, EndAudit asked, Acting by, BranchAuditService audits) => Answers.Done(await audits.Cancel(by, id, asked)));
-        api.MapPost("/branch-audits/{id}/report", async (string id, EndAudit asked, Acting by, BranchAuditService audits) => Answers.Done(await audits.Report(by, id, asked)));
-        api.MapPost("/branch-audits/{id}/findings", async (string id, RaiseFinding asked, Acting by, BranchAuditService audits) => Answers.Done(await audits.Raise(by, id, asked)));
-        api.MapPost("/findings/{id}/steps", async (string id, StepFinding asked, Acting by, BranchAuditService audits) => Answers.Done(await audits.Step(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/branch-audits",
+            async (string id, AnnounceAudit asked, Acting by, BranchAuditService audits) =>
+                Begun.Of(await audits.Announce(by, id, asked))
+        );
+        api.MapGet("/branch-audits/{id}", async (string id, Acting by, BranchAuditQueries audits) =>
+            Answers.Found(await audits.Read(by, id))
+        );
+        api.MapPost(
+            "/branch-audits/{id}/auditor",
+            async (string id, ReplaceAuditor asked, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Replace(by, id, asked))
+        );
+        api.MapPost(
+            "/branch-audits/{id}/cancel",
+            async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Cancel(by, id, asked))
+        );
+        api.MapPost(
+            "/branch-audits/{id}/report",
+            async (string id, EndAudit asked, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Report(by, id, asked))
+        );
+        api.MapPost(
+            "/branch-audits/{id}/findings",
+            async (string id, RaiseFinding asked, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Raise(by, id, asked))
+        );
+        api.MapPost(
+            "/findings/{id}/steps",
+            async (string id, StepFinding asked, Acting by, BranchAuditService audits) =>
+                Answers.Done(await audits.Step(by, id, asked))
+        );
     }
 
     private static async Task<Answer<AuditorsView>> Auditors(
-        string id, string? name, Acting by, Oversight oversight, BranchAuditQueries audits, Looks looks, CancellationToken cancellation) =>
+        string id,
+        string? name,
+        Acting by,
+        Oversight oversight,
+        BranchAuditQueries audits,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
         await oversight.Open(by, id) is not { } node ? Rulebook.NotFound
-        : (Rights.AskSuperior(by, node.Path) ?? await looks.NoteAsync(by.Actor.Member, BranchAuditActions.Look, id, "auditors")) is { } refusal ? refusal
+        : (
+            Rights.AskSuperior(by, node.Path)
+            ?? await looks.NoteAsync(by.Actor.Member, BranchAuditActions.Look, id, "auditors")
+        )
+            is { } refusal
+            ? refusal
         : await audits.Auditors(by, node, name ?? "", cancellation);
 }
 
 /// <summary>The id of an audit or a task book that was begun.</summary>
 public sealed record Begun(string Id)
 {
-    public static Answer<Begun> Of(CommandOutcome outcome) => Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));
+    public static Answer<Begun> Of(CommandOutcome outcome) =>
+        Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));
 }

@@ -18,18 +18,46 @@ public sealed class BulletinRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/bulletins", OfNode);
-        api.MapPost("/nodes/{id}/bulletins", async (string id, DraftBulletin asked, Acting by, BulletinService bulletins) => RecordId.Of(await bulletins.Draft(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/bulletins",
+            async (string id, DraftBulletin asked, Acting by, BulletinService bulletins) =>
+                RecordId.Of(await bulletins.Draft(by, id, asked))
+        );
         api.MapGet("/bulletins", async Task<Answer<BulletinList>> (int? offset, Acting by, BulletinQueries bulletins) =>
-            offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(by, offset ?? 0));
-        api.MapGet("/me/namings", async (Acting by, BulletinQueries bulletins) => Answers.Ok(await bulletins.Namings(by.Actor.Member)));
-        api.MapGet("/bulletins/{id}", async (string id, Acting by, BulletinQueries bulletins) => Answers.Found(await bulletins.Read(by, id)));
-        api.MapPost("/bulletins/{id}", async (string id, WriteBulletin asked, Acting by, BulletinService bulletins) => Answers.Done(await bulletins.Write(by, id, asked))).WithMetadata(WordsSize);
-        api.MapPost("/bulletins/{id}/withdraw", async (string id, WithdrawBulletin asked, Acting by, BulletinService bulletins) => Answers.Done(await bulletins.Withdraw(by, id, asked)));
-        api.MapPost("/bulletins/{id}/name", async (string id, AgreeToName asked, Acting by, BulletinService bulletins) => Answers.Done(await bulletins.Agree(by, id, asked)));
+            offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(by, offset ?? 0)
+        );
+        api.MapGet("/me/namings", async (Acting by, BulletinQueries bulletins) =>
+            Answers.Ok(await bulletins.Namings(by.Actor.Member))
+        );
+        api.MapGet("/bulletins/{id}", async (string id, Acting by, BulletinQueries bulletins) =>
+            Answers.Found(await bulletins.Read(by, id))
+        );
+        api.MapPost("/bulletins/{id}", async (string id, WriteBulletin asked, Acting by, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Write(by, id, asked))
+            )
+            .WithMetadata(WordsSize);
+        api.MapPost(
+            "/bulletins/{id}/withdraw",
+            async (string id, WithdrawBulletin asked, Acting by, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Withdraw(by, id, asked))
+        );
+        api.MapPost(
+            "/bulletins/{id}/name",
+            async (string id, AgreeToName asked, Acting by, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Agree(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<BulletinList>> OfNode(string id, int? offset, Acting by, IOrganisationStore organisation, BulletinQueries bulletins, CancellationToken cancellation) =>
-        await organisation.Node(id, cancellation) is not { } node || !BulletinQueries.MayWrite(by, node.Path) ? Rulebook.NotFound
+    private static async Task<Answer<BulletinList>> OfNode(
+        string id,
+        int? offset,
+        Acting by,
+        IOrganisationStore organisation,
+        BulletinQueries bulletins,
+        CancellationToken cancellation
+    ) =>
+        await organisation.Node(id, cancellation) is not { } node || !BulletinQueries.MayWrite(by, node.Path)
+            ? Rulebook.NotFound
         : offset < 0 ? Rulebook.Invalid
         : await bulletins.OfNode(node, offset ?? 0);
 }

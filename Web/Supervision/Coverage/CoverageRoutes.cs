@@ -8,44 +8,84 @@ using Web.Organisation;
 
 namespace Web.Supervision;
 
-/// <summary>Targets of coverage and demonstration units: read by who reads the node's figures, decided by its office or the one above.</summary>
+/// <summary>
+/// Targets of coverage and demonstration units: read by who reads the node's figures, decided by its office or the one
+/// above.
+/// </summary>
 [Tags("Coverage")]
 public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/coverage/policy", Policy);
-        api.MapPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) => Answers.Done(await policies.Set(by, asked)));
+        api.MapPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) =>
+            Answers.Done(await policies.Set(by, asked))
+        );
         api.MapGet("/nodes/{id}/targets", Targets);
         api.MapPost("/nodes/{id}/targets", async (string id, SetTarget asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Set(by, id, asked)));
-        api.MapPost("/nodes/{id}/targets/drop", async (string id, DropTarget asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Drop(by, id, asked)));
+            Answers.Done(await coverage.Set(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/targets/drop",
+            async (string id, DropTarget asked, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Drop(by, id, asked))
+        );
         api.MapGet("/nodes/{id}/demonstrations", Demonstrations);
-        api.MapPost("/nodes/{id}/demonstrations", async (string id, AwardUnit asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Award(by, id, asked)));
-        api.MapPost("/nodes/{id}/demonstrations/review", async (string id, ReviewUnit asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Review(by, id, asked)));
-        api.MapPost("/nodes/{id}/demonstrations/revoke", async (string id, RevokeUnit asked, Acting by, CoverageService coverage) =>
-            Answers.Done(await coverage.Revoke(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/demonstrations",
+            async (string id, AwardUnit asked, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Award(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/demonstrations/review",
+            async (string id, ReviewUnit asked, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Review(by, id, asked))
+        );
+        api.MapPost(
+            "/nodes/{id}/demonstrations/revoke",
+            async (string id, RevokeUnit asked, Acting by, CoverageService coverage) =>
+                Answers.Done(await coverage.Revoke(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<CoveragePolicyView>> Policy(Acting by, CoverageDoor door, CoveragePolicies policies, HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Answer<CoveragePolicyView>> Policy(
+        Acting by,
+        CoverageDoor door,
+        CoveragePolicies policies,
+        HubCalendar calendar,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var (top, refusal) = await door.Figures(by, null, cancellation);
-        return top is null ? refusal! : new CoveragePolicyView(
-            (await policies.On(top.Path, calendar.DateOf(clock.Now()), cancellation)).Version, await policies.Versions(top.Path, cancellation), Rights.AskPolicy(by) is null);
+        return top is null
+            ? refusal!
+            : new CoveragePolicyView(
+                (await policies.On(top.Path, calendar.DateOf(clock.Now()), cancellation)).Version,
+                await policies.Versions(top.Path, cancellation),
+                Rights.AskPolicy(by) is null
+            );
     }
 
     private static async Task<Answer<CoverageTargets>> Targets(
-        string id, HttpContext context, StatisticsDoor door, CoverageService coverage, CancellationToken cancellation) =>
+        string id,
+        HttpContext context,
+        StatisticsDoor door,
+        CoverageService coverage,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
-            && await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets
+        && await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets
             ? targets
             : Rulebook.NotFound;
 
     private static async Task<Answer<DemonstrationList>> Demonstrations(
-        string id, HttpContext context, StatisticsDoor door, CoverageService coverage, CancellationToken cancellation) =>
+        string id,
+        HttpContext context,
+        StatisticsDoor door,
+        CoverageService coverage,
+        CancellationToken cancellation
+    ) =>
         await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await coverage.Demonstrations(place.Actor, place.Node, cancellation)
             : Rulebook.NotFound;

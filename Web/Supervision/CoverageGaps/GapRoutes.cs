@@ -16,17 +16,43 @@ public sealed class GapRoutes : IRoutes
     {
         api.MapGet("/coverage", Figures);
         api.MapGet("/gaps/enterprises", Units);
-        api.MapGet("/gaps/branches", (Acting by, CoverageDoor door, GapLists gaps, string? node, string? after, CancellationToken cancellation) =>
-            door.List(by, node, GapActions.Look, async top =>
-            {
-                var lines = await gaps.Branches(top.Path, ListMark.Parse(after), cancellation);
-                return new BranchGapsView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, it.Node)));
-            }, cancellation));
+        api.MapGet(
+            "/gaps/branches",
+            (
+                Acting by,
+                CoverageDoor door,
+                GapLists gaps,
+                string? node,
+                string? after,
+                CancellationToken cancellation
+            ) =>
+                door.List(
+                    by,
+                    node,
+                    GapActions.Look,
+                    async top =>
+                    {
+                        var lines = await gaps.Branches(top.Path, ListMark.Parse(after), cancellation);
+                        return new BranchGapsView(
+                            lines,
+                            ListMark.Next(lines, static it => new ListMark(it.Path, it.Node))
+                        );
+                    },
+                    cancellation
+                )
+        );
         api.MapGet("/gaps/members", Members);
     }
 
     private static async Task<Answer<EffectiveCoverageView>> Figures(
-        Acting by, CoverageDoor door, EffectiveCoverage coverage, GapLists gaps, TimeProvider clock, string? node, CancellationToken cancellation)
+        Acting by,
+        CoverageDoor door,
+        EffectiveCoverage coverage,
+        GapLists gaps,
+        TimeProvider clock,
+        string? node,
+        CancellationToken cancellation
+    )
     {
         var (top, refusal) = await door.Figures(by, node, cancellation);
         if (top is null)
@@ -36,40 +62,105 @@ public sealed class GapRoutes : IRoutes
 
         var tallied = await gaps.Counts(top.Path, cancellation);
         var cells = tallied.Counts.SelectMany(static it => it.Cells).ToList();
-        var effective = cells.Exists(static it => it.WithDues > 0) ? CoverageFigures.Effective : CoverageFigures.GatheringsOnly;
+        var effective = cells.Exists(static it => it.WithDues > 0)
+            ? CoverageFigures.Effective
+            : CoverageFigures.GatheringsOnly;
         return new EffectiveCoverageView(
-            top.Id, top.Name, tallied.AsOf, Rights.AskPersonnel(by, top.Path) is null, coverage.LastQuarter(clock.Now()).Id,
+            top.Id,
+            top.Name,
+            tallied.AsOf,
+            Rights.AskPersonnel(by, top.Path) is null,
+            coverage.LastQuarter(clock.Now()).Id,
             [Row(null, false), .. Enum.GetValues<UnitKind>().Select(kind => Row(kind, false)), Row(null, true)],
             new GapCounts(
-                cells.Sum(static it => it.Running - it.Covered), cells.Sum(static it => it.Running - it.Worked), cells.Sum(static it => it.Gaps),
-                tallied.Counts.Sum(static it => it.Branches), tallied.Counts.Sum(static it => it.Members)));
+                cells.Sum(static it => it.Running - it.Covered),
+                cells.Sum(static it => it.Running - it.Worked),
+                cells.Sum(static it => it.Gaps),
+                tallied.Counts.Sum(static it => it.Branches),
+                tallied.Counts.Sum(static it => it.Members)
+            )
+        );
 
         CoverageRow Row(UnitKind? kind, bool large)
         {
             var some = cells.FindAll(it => (kind is null || it.Kind == kind) && (it.Large || !large));
-            Ratio Of(Definition figure, Func<CoverageCell, int> counts) => new(figure, some.Sum(counts), some.Sum(static it => it.Running));
-            return new CoverageRow(kind, large, Of(Definitions.Covered, static it => it.Covered), Of(effective, static it => it.Effective), Of(CoverageFigures.Work, static it => it.Worked));
+            Ratio Of(Definition figure, Func<CoverageCell, int> counts) =>
+                new(figure, some.Sum(counts), some.Sum(static it => it.Running));
+            return new CoverageRow(
+                kind,
+                large,
+                Of(Definitions.Covered, static it => it.Covered),
+                Of(effective, static it => it.Effective),
+                Of(CoverageFigures.Work, static it => it.Worked)
+            );
         }
     }
 
     private static async Task<Answer<UnitGapsView>> Units(
-        Acting by, CoverageDoor door, GapLists gaps, string? node, string? list, string? kind, bool? large, string? after, CancellationToken cancellation) =>
-        !EnterpriseRoutes.Choice<UnitList>(list, out var wanted) || !EnterpriseRoutes.Choice<UnitKind>(kind, out var only) ? Rulebook.Invalid
-        : await door.List(by, node, GapActions.Look, async top =>
-        {
-            var lines = await gaps.Units(top.Path, wanted ?? UnitList.A, only, large == true, ListMark.Parse(after), cancellation);
-            return new UnitGapsView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, it.Id)));
-        }, cancellation);
+        Acting by,
+        CoverageDoor door,
+        GapLists gaps,
+        string? node,
+        string? list,
+        string? kind,
+        bool? large,
+        string? after,
+        CancellationToken cancellation
+    ) =>
+        !EnterpriseRoutes.Choice<UnitList>(list, out var wanted)
+        || !EnterpriseRoutes.Choice<UnitKind>(kind, out var only)
+            ? Rulebook.Invalid
+            : await door.List(
+                by,
+                node,
+                GapActions.Look,
+                async top =>
+                {
+                    var lines = await gaps.Units(
+                        top.Path,
+                        wanted ?? UnitList.A,
+                        only,
+                        large == true,
+                        ListMark.Parse(after),
+                        cancellation
+                    );
+                    return new UnitGapsView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, it.Id)));
+                },
+                cancellation
+            );
 
     private static Task<Answer<MemberGapsView>> Members(
-        Acting by, CoverageDoor door, GapLists gaps, WithheldNames names, string? node, string? after, CancellationToken cancellation) =>
-        door.List(by, node, GapActions.MembersLook, async top =>
-        {
-            var lines = await gaps.Members(top.Path, ListMark.Parse(after), cancellation);
-            var withheld = await names.AmongAsync(by, [.. lines.Select(static it => new Subject(it.Member!, it.Path))], cancellation);
-            return new MemberGapsView(
-                [.. lines.Select(it => withheld.Contains(it.Member!) ? it with { Member = null, Name = null } : it)], ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!)));
-        }, cancellation);
+        Acting by,
+        CoverageDoor door,
+        GapLists gaps,
+        WithheldNames names,
+        string? node,
+        string? after,
+        CancellationToken cancellation
+    ) =>
+        door.List(
+            by,
+            node,
+            GapActions.MembersLook,
+            async top =>
+            {
+                var lines = await gaps.Members(top.Path, ListMark.Parse(after), cancellation);
+                var withheld = await names.AmongAsync(
+                    by,
+                    [.. lines.Select(static it => new Subject(it.Member!, it.Path))],
+                    cancellation
+                );
+                return new MemberGapsView(
+                    [
+                        .. lines.Select(it =>
+                            withheld.Contains(it.Member!) ? it with { Member = null, Name = null } : it
+                        ),
+                    ],
+                    ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!))
+                );
+            },
+            cancellation
+        );
 }
 
 /// <summary>The coverage of one kind of unit, of those that are 规模以上, or with neither of all.</summary>
@@ -81,7 +172,15 @@ public sealed record GapCounts(long A, long B, long Enterprises, long Branches, 
 
 /// <summary>A node's coverage, without names. <c>mayName</c>: the reader may open the lists behind it.</summary>
 /// <param name="Quarter">The last whole one, such as <c>2026-Q3</c>.</param>
-public sealed record EffectiveCoverageView(string Node, string NodeName, DateTimeOffset At, bool MayName, string Quarter, CoverageRow[] Rows, GapCounts Gaps);
+public sealed record EffectiveCoverageView(
+    string Node,
+    string NodeName,
+    DateTimeOffset At,
+    bool MayName,
+    string Quarter,
+    CoverageRow[] Rows,
+    GapCounts Gaps
+);
 
 public sealed record UnitGapsView(UnitGap[] Items, string? Next);
 

@@ -15,43 +15,108 @@ public sealed class DutyRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/duty-policy", async (Acting by, DutyPolicies policies, CancellationToken cancellation) =>
-            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AskPolicy(by) is null)));
-        api.MapPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) => Answers.Done(await policies.Set(by, asked)));
-        api.MapGet("/nodes/{id}/this-month", async Task<Answer<BranchThisMonth>> (string id, Acting by, NodeDoor door, ThisMonth month, CancellationToken cancellation) =>
-            await door.OpenAsync(id, by.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path) ? await month.Of(place.Node) : Rulebook.NotFound);
+            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AskPolicy(by) is null))
+        );
+        api.MapPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) =>
+            Answers.Done(await policies.Set(by, asked))
+        );
+        api.MapGet(
+            "/nodes/{id}/this-month",
+            async Task<Answer<BranchThisMonth>> (
+                string id,
+                Acting by,
+                NodeDoor door,
+                ThisMonth month,
+                CancellationToken cancellation
+            ) =>
+                await door.OpenAsync(id, by.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
+                    ? await month.Of(place.Node)
+                    : Rulebook.NotFound
+        );
         api.MapGet("/nodes/{id}/duties", Year);
         api.MapGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
-            on.Read<DutyProposal>(async node => await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal ? proposal : DutyRefusals.NoGathering));
-        api.MapGet("/nodes/{id}/duties/branches", ([AsParameters] YearCall on, BranchTable table, string? after, CancellationToken cancellation, bool help = false) =>
-            on.Read<BranchStandings>(async node => await table.Below(node, help, after, cancellation)));
+            on.Read<DutyProposal>(async node =>
+                await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal
+                    ? proposal
+                    : DutyRefusals.NoGathering
+            )
+        );
+        api.MapGet(
+            "/nodes/{id}/duties/branches",
+            (
+                [AsParameters] YearCall on,
+                BranchTable table,
+                string? after,
+                CancellationToken cancellation,
+                bool help = false
+            ) => on.Read<BranchStandings>(async node => await table.Below(node, help, after, cancellation))
+        );
         api.MapGet("/nodes/{id}/duties/people", People);
-        api.MapPost("/nodes/{id}/duties/reason", async ([AsParameters] YearCall on, ExplainMissed asked, DutyYears years) => Answers.Done(await on.Do(node => years.Explain(on.By, node, asked))));
-        api.MapPost("/nodes/{id}/talks", async ([AsParameters] YearCall on, RecordTalk asked, PersonalDuties duties) => Answers.Done(await on.Do(node => duties.Talk(on.By, node, asked))));
-        api.MapPost("/nodes/{id}/activist-reviews", async ([AsParameters] YearCall on, ReviewActivist asked, PersonalDuties duties) =>
-            Answers.Done(await on.Do(node => duties.Review(on.By, node, asked))));
-        api.MapPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) => Answers.Done(await duties.Deny(by, id, asked)));
+        api.MapPost(
+            "/nodes/{id}/duties/reason",
+            async ([AsParameters] YearCall on, ExplainMissed asked, DutyYears years) =>
+                Answers.Done(await on.Do(node => years.Explain(on.By, node, asked)))
+        );
+        api.MapPost("/nodes/{id}/talks", async ([AsParameters] YearCall on, RecordTalk asked, PersonalDuties duties) =>
+            Answers.Done(await on.Do(node => duties.Talk(on.By, node, asked)))
+        );
+        api.MapPost(
+            "/nodes/{id}/activist-reviews",
+            async ([AsParameters] YearCall on, ReviewActivist asked, PersonalDuties duties) =>
+                Answers.Done(await on.Do(node => duties.Review(on.By, node, asked)))
+        );
+        api.MapPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) =>
+            Answers.Done(await duties.Deny(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<DutyYear>> Year([AsParameters] YearCall on, DutyYears years, StatisticsDoor figures, int? year)
+    private static async Task<Answer<DutyYear>> Year(
+        [AsParameters] YearCall on,
+        DutyYears years,
+        StatisticsDoor figures,
+        int? year
+    )
     {
-        return await figures.OpenAsync(on.Id, on.By.Actor.Member, Line.Sector, default) is { Officer: true, Names: false } sector
-            ? await Read(sector.Node) : await on.Read(Read);
+        return
+            await figures.OpenAsync(on.Id, on.By.Actor.Member, Line.Sector, default)
+                is { Officer: true, Names: false } sector
+            ? await Read(sector.Node)
+            : await on.Read(Read);
 
-        async Task<Answer<DutyYear>> Read(NodeRow node) => await years.Read(on.By, node, year) is { } view ? view : Rulebook.Invalid;
+        async Task<Answer<DutyYear>> Read(NodeRow node) =>
+            await years.Read(on.By, node, year) is { } view ? view : Rulebook.Invalid;
     }
 
-    private static Task<Answer<DutyPerson[]>> People([AsParameters] YearCall on, PersonalDuties duties, WithheldNames names, Looks looks, string? duty) =>
+    private static Task<Answer<DutyPerson[]>> People(
+        [AsParameters] YearCall on,
+        PersonalDuties duties,
+        WithheldNames names,
+        Looks looks,
+        string? duty
+    ) =>
         on.Read<DutyPerson[]>(async node =>
         {
-            if ((Rights.AskPersonnel(on.By, node.Path) ?? (duty is null or DutyIds.Talks or DutyIds.Reviews ? null : Rulebook.Invalid)
-                ?? await looks.NoteAsync(on.By.Actor.Member, DutyActions.Look, node.Id, duty ?? DutyIds.Talks)) is { } refusal)
+            if (
+                (
+                    Rights.AskPersonnel(on.By, node.Path)
+                    ?? (duty is null or DutyIds.Talks or DutyIds.Reviews ? null : Rulebook.Invalid)
+                    ?? await looks.NoteAsync(on.By.Actor.Member, DutyActions.Look, node.Id, duty ?? DutyIds.Talks)
+                ) is
+                { } refusal
+            )
             {
                 return refusal;
             }
 
             var people = await duties.Of(node, duty ?? DutyIds.Talks);
-            var withheld = await names.AmongAsync(on.By, [.. people.Select(it => new Subject(it.Member, node.Path))], default);
-            return Array.ConvertAll(people, it => withheld.Contains(it.Member) ? new DutyPerson("", "", it.Day, []) : it);
+            var withheld = await names.AmongAsync(
+                on.By,
+                [.. people.Select(it => new Subject(it.Member, node.Path))],
+                default
+            );
+            return Array.ConvertAll(people, it =>
+                withheld.Contains(it.Member) ? new DutyPerson("", "", it.Day, []) : it
+            );
         });
 }
 
@@ -72,8 +137,9 @@ public sealed record YearCall(string Id, Acting By, NodeDoor Door)
     }
 
     private async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
-        await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path) ? (Rulebook.NotFound, null)
-        : (Rights.IsOfficerOf(By, node.Path) ? null : RightRefusals.OfficerOnly, node);
+        await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path)
+            ? (Rulebook.NotFound, null)
+            : (Rights.IsOfficerOf(By, node.Path) ? null : RightRefusals.OfficerOnly, node);
 }
 
 /// <summary>Every version of the list of duties, the oldest first.</summary>

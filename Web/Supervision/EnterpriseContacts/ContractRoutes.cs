@@ -13,17 +13,39 @@ public sealed class ContractRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/contract-filings", List);
-        api.MapPost("/contract-filings", async (FileOwnContract asked, Acting by, ContractService contracts) => Answers.Done(await contracts.File(by, asked)));
-        api.MapPost("/contract-filings/{id}/answer", async (string id, AnswerContract asked, Acting by, ContractService contracts) => Answers.Done(await contracts.Answer(by, id, asked)));
-        api.MapPost("/enterprise-contact/filings", async (FileContract asked, ContractService contracts) => Answers.Done(await contracts.File(asked))).AllowAnonymous();
+        api.MapPost("/contract-filings", async (FileOwnContract asked, Acting by, ContractService contracts) =>
+            Answers.Done(await contracts.File(by, asked))
+        );
+        api.MapPost(
+            "/contract-filings/{id}/answer",
+            async (string id, AnswerContract asked, Acting by, ContractService contracts) =>
+                Answers.Done(await contracts.Answer(by, id, asked))
+        );
+        api.MapPost("/enterprise-contact/filings", async (FileContract asked, ContractService contracts) =>
+                Answers.Done(await contracts.File(asked))
+            )
+            .AllowAnonymous();
     }
 
-    private static async Task<Answer<ContractsView>> List(int? skip, Acting by, ContractService contracts, Looks looks, CancellationToken cancellation)
+    private static async Task<Answer<ContractsView>> List(
+        int? skip,
+        Acting by,
+        ContractService contracts,
+        Looks looks,
+        CancellationToken cancellation
+    )
     {
         var lines = await contracts.Of(by, skip ?? 0, cancellation);
-        var noted = await Task.WhenAll(lines.Where(static it => !it.IsOwn).Select(static it => it.Member ?? it.Filing.Id).Distinct()
-            .Select(subject => looks.NoteAsync(by.Actor.Member, ContractActions.Look, subject, "")));
-        return noted.OfType<Refusal>().FirstOrDefault() is { } refusal ? refusal : new ContractsView(lines, ContractService.OwnPost(by) is not null);
+        var noted = await Task.WhenAll(
+            lines
+                .Where(static it => !it.IsOwn)
+                .Select(static it => it.Member ?? it.Filing.Id)
+                .Distinct()
+                .Select(subject => looks.NoteAsync(by.Actor.Member, ContractActions.Look, subject, ""))
+        );
+        return noted.OfType<Refusal>().FirstOrDefault() is { } refusal
+            ? refusal
+            : new ContractsView(lines, ContractService.OwnPost(by) is not null);
     }
 }
 

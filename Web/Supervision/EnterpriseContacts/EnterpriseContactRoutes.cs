@@ -14,16 +14,41 @@ public sealed class EnterpriseContactRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/enterprises/{id}/contact", Read);
-        api.MapPost("/enterprises/{id}/contact", async (string id, GiveContactLink asked, Acting by, ContactService contacts) => Answers.Done(await contacts.Give(by, id, asked)));
-        api.MapPost("/enterprises/{id}/contact/revoke", async (string id, RevokeContactLink asked, Acting by, ContactService contacts) => Answers.Done(await contacts.Revoke(by, id, asked)));
+        api.MapPost(
+            "/enterprises/{id}/contact",
+            async (string id, GiveContactLink asked, Acting by, ContactService contacts) =>
+                Answers.Done(await contacts.Give(by, id, asked))
+        );
+        api.MapPost(
+            "/enterprises/{id}/contact/revoke",
+            async (string id, RevokeContactLink asked, Acting by, ContactService contacts) =>
+                Answers.Done(await contacts.Revoke(by, id, asked))
+        );
         api.MapPost("/enterprise-contact", Page).AllowAnonymous();
         api.MapGet("/enterprise-contact/policy", async (Acting by, ContactPolicies policies, TimeProvider clock) =>
-            Answers.Ok(new ContactPolicyView(await policies.At(clock.Now()), await policies.Versions(), Rights.AskPolicy(by) is null)));
-        api.MapPost("/enterprise-contact/policy", async (SetContactPolicy asked, Acting by, ContactPolicies policies) => Answers.Done(await policies.Set(by, asked)));
+            Answers.Ok(
+                new ContactPolicyView(
+                    await policies.At(clock.Now()),
+                    await policies.Versions(),
+                    Rights.AskPolicy(by) is null
+                )
+            )
+        );
+        api.MapPost("/enterprise-contact/policy", async (SetContactPolicy asked, Acting by, ContactPolicies policies) =>
+            Answers.Done(await policies.Set(by, asked))
+        );
     }
 
     private static async Task<Answer<EnterpriseContactView>> Read(
-        string id, Acting by, ContactService contacts, EnterpriseRegistry registry, AttestationQueries attestations, Parties parties, Looks looks, TimeProvider clock)
+        string id,
+        Acting by,
+        ContactService contacts,
+        EnterpriseRegistry registry,
+        AttestationQueries attestations,
+        Parties parties,
+        Looks looks,
+        TimeProvider clock
+    )
     {
         if (await contacts.Of(by, id) is not { } links || await registry.One(id) is not { } enterprise)
         {
@@ -31,24 +56,58 @@ public sealed class EnterpriseContactRoutes : IRoutes
         }
 
         var isRunning = enterprise.State == EnterpriseState.Active;
-        var attests = isRunning && (await parties.Secretaries(enterprise.NodePath, clock.Now())).Contains(by.Actor.Member);
-        return links.Count > 0 && await looks.NoteAsync(by.Actor.Member, ContactActions.Look, id, "") is { } refusal ? refusal : new EnterpriseContactView(
-            links, isRunning, isRunning && SelectionService.HasOrganisation(enterprise) && Parties.IsAbove(by, enterprise.NodePath), attests ? await attestations.Facts(id) : null);
+        var attests =
+            isRunning && (await parties.Secretaries(enterprise.NodePath, clock.Now())).Contains(by.Actor.Member);
+        return links.Count > 0 && await looks.NoteAsync(by.Actor.Member, ContactActions.Look, id, "") is { } refusal
+            ? refusal
+            : new EnterpriseContactView(
+                links,
+                isRunning,
+                isRunning && SelectionService.HasOrganisation(enterprise) && Parties.IsAbove(by, enterprise.NodePath),
+                attests ? await attestations.Facts(id) : null
+            );
     }
 
     private static async Task<Answer<ContactPage>> Page(
-        ByLink asked, ContactService contacts, ContractService contracts, SelectionQueries selections, AttestationQueries attestations, CancellationToken cancellation) =>
-        await contacts.Holder(asked.Link, cancellation) is not { } it ? ContactRefusals.LinkInvalid : new ContactPage(
-            it.Name, it.EnterpriseName, it.NodeName, it.Until, await contracts.Of(it, cancellation), await selections.Of(it), await attestations.Of(it));
+        ByLink asked,
+        ContactService contacts,
+        ContractService contracts,
+        SelectionQueries selections,
+        AttestationQueries attestations,
+        CancellationToken cancellation
+    ) =>
+        await contacts.Holder(asked.Link, cancellation) is not { } it
+            ? ContactRefusals.LinkInvalid
+            : new ContactPage(
+                it.Name,
+                it.EnterpriseName,
+                it.NodeName,
+                it.Until,
+                await contracts.Of(it, cancellation),
+                await selections.Of(it),
+                await attestations.Of(it)
+            );
 }
 
 /// <summary>The links that an enterprise was given, the latest first.</summary>
 /// <param name="Facts">What an attestation would say, where the reader may ask for one.</param>
-public sealed record EnterpriseContactView(IReadOnlyList<GivenLink> Links, bool MayGive, bool MaySelect, AttestedFacts? Facts);
+public sealed record EnterpriseContactView(
+    IReadOnlyList<GivenLink> Links,
+    bool MayGive,
+    bool MaySelect,
+    AttestedFacts? Facts
+);
 
 /// <summary>All that a contact reads. An open page asks twice a second, because it has no session for the live hub.</summary>
 public sealed record ContactPage(
-    string Name, string Enterprise, string Organisation, DateTimeOffset Until, ContractFiling[] Filings, Shortlisted[] Candidates, AttestationLine[] Attestations);
+    string Name,
+    string Enterprise,
+    string Organisation,
+    DateTimeOffset Until,
+    ContractFiling[] Filings,
+    Shortlisted[] Candidates,
+    AttestationLine[] Attestations
+);
 
 /// <param name="Versions">The latest first.</param>
 public sealed record ContactPolicyView(ContactPolicy Current, ContactPolicy[] Versions, bool CanChange);

@@ -15,11 +15,21 @@ public sealed class EnterprisePageRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/enterprises/{id}", Read);
 
     private static async Task<Answer<EnterprisePageView>> Read(
-        string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, MassOrganisations masses, Looks looks, IOptions<UnitPolicy> policy, CancellationToken cancellation)
+        string id,
+        Acting by,
+        EnterpriseRegistry enterprises,
+        TieQueries ties,
+        MassOrganisations masses,
+        Looks looks,
+        IOptions<UnitPolicy> policy,
+        CancellationToken cancellation
+    )
     {
         var tied = await ties.OfEnterprises([id], cancellation);
-        if (await enterprises.One(id, cancellation) is not { } enterprise
-            || !(Rights.IsOfficerOf(by, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == by.Actor.Member)))
+        if (
+            await enterprises.One(id, cancellation) is not { } enterprise
+            || !(Rights.IsOfficerOf(by, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == by.Actor.Member))
+        )
         {
             return Rulebook.NotFound;
         }
@@ -30,18 +40,36 @@ public sealed class EnterprisePageRoutes : IRoutes
         }
 
         // Instructors see their enterprises, not the members.
-        var named = Rights.IsOfficerOf(by.Actor with { Offices = Array.FindAll(by.Actor.Offices, static it => it.Role != Role.Instructor) }, enterprise.NodePath);
+        var named = Rights.IsOfficerOf(
+            by.Actor with
+            {
+                Offices = Array.FindAll(by.Actor.Offices, static it => it.Role != Role.Instructor),
+            },
+            enterprise.NodePath
+        );
         return new EnterprisePageView(
             enterprise,
             named ? await enterprises.Declared(id, cancellation) : [],
             UnitSuggestion.For(await enterprises.Facts(enterprise, cancellation), policy.Value),
             await enterprises.Changes(id, cancellation),
             enterprise.State == EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null,
-            named, tied, await ties.Visits(id, cancellation), await masses.Of(id, cancellation));
+            named,
+            tied,
+            await ties.Visits(id, cancellation),
+            await masses.Of(id, cancellation)
+        );
     }
 }
 
 /// <summary>An enterprise with its declared people, what the rules suggest, and what happened to it.</summary>
 public sealed record EnterprisePageView(
-    Enterprise Enterprise, IReadOnlyList<DeclaredMember> Declared, UnitSuggestion Suggestion, IReadOnlyList<EnterpriseChange> Changes, bool MayChange,
-    bool MayName, IReadOnlyList<Tie> Ties, IReadOnlyList<EnterpriseVisit> Visits, IReadOnlyList<MassOrganisation> MassOrganisations);
+    Enterprise Enterprise,
+    IReadOnlyList<DeclaredMember> Declared,
+    UnitSuggestion Suggestion,
+    IReadOnlyList<EnterpriseChange> Changes,
+    bool MayChange,
+    bool MayName,
+    IReadOnlyList<Tie> Ties,
+    IReadOnlyList<EnterpriseVisit> Visits,
+    IReadOnlyList<MassOrganisation> MassOrganisations
+);

@@ -15,33 +15,107 @@ public sealed class InstructorRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/instructors", Figures);
-        api.MapGet("/instructors/people", (Acting by, CoverageDoor door, TieQueries ties, string? node, bool? missing, string? after, CancellationToken cancellation) =>
-            door.List(by, node, InstructorActions.Look, async top =>
-            {
-                var lines = await ties.Holders(top.Path, missing == true, ListMark.Parse(after), cancellation);
-                return new TieHoldersView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, $"{it.Member}{it.Kind}")));
-            }, cancellation));
-        api.MapGet("/instructors/workers", (Acting by, CoverageDoor door, Staffing staffing, string? node, string? after, CancellationToken cancellation) =>
-            door.List(by, node, InstructorActions.Look, async top =>
-            {
-                var lines = await staffing.Workers(top.Path, ListMark.Parse(after), cancellation);
-                return new PartyWorkersView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, it.Member)));
-            }, cancellation));
-        api.MapGet("/instructors/handovers", (Acting by, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
-            door.List(by, node, InstructorActions.Look, top => ties.Handovers(top.Path, cancellation), cancellation));
-        api.MapGet("/instructors/ties", (Acting by, CoverageDoor door, TieQueries ties, string? node, string? member, CancellationToken cancellation) =>
-            door.List(by, node, InstructorActions.Look, async _ => Array.FindAll(
-                await ties.OfMember(member ?? "", cancellation), it => Rights.AskPersonnel(by, it.Path) is null || Rights.AskPersonnel(by, it.EnterprisePath) is null), cancellation));
-        api.MapPost("/nodes/{id}/workers", async (string id, SetWorker asked, Acting by, Staffing staffing) => Answers.Done(await staffing.Set(by, id, asked)));
+        api.MapGet(
+            "/instructors/people",
+            (
+                Acting by,
+                CoverageDoor door,
+                TieQueries ties,
+                string? node,
+                bool? missing,
+                string? after,
+                CancellationToken cancellation
+            ) =>
+                door.List(
+                    by,
+                    node,
+                    InstructorActions.Look,
+                    async top =>
+                    {
+                        var lines = await ties.Holders(top.Path, missing == true, ListMark.Parse(after), cancellation);
+                        return new TieHoldersView(
+                            lines,
+                            ListMark.Next(lines, static it => new ListMark(it.Path, $"{it.Member}{it.Kind}"))
+                        );
+                    },
+                    cancellation
+                )
+        );
+        api.MapGet(
+            "/instructors/workers",
+            (
+                Acting by,
+                CoverageDoor door,
+                Staffing staffing,
+                string? node,
+                string? after,
+                CancellationToken cancellation
+            ) =>
+                door.List(
+                    by,
+                    node,
+                    InstructorActions.Look,
+                    async top =>
+                    {
+                        var lines = await staffing.Workers(top.Path, ListMark.Parse(after), cancellation);
+                        return new PartyWorkersView(
+                            lines,
+                            ListMark.Next(lines, static it => new ListMark(it.Path, it.Member))
+                        );
+                    },
+                    cancellation
+                )
+        );
+        api.MapGet(
+            "/instructors/handovers",
+            (Acting by, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
+                door.List(by, node, InstructorActions.Look, top => ties.Handovers(top.Path, cancellation), cancellation)
+        );
+        api.MapGet(
+            "/instructors/ties",
+            (
+                Acting by,
+                CoverageDoor door,
+                TieQueries ties,
+                string? node,
+                string? member,
+                CancellationToken cancellation
+            ) =>
+                door.List(
+                    by,
+                    node,
+                    InstructorActions.Look,
+                    async _ =>
+                        Array.FindAll(await ties.OfMember(member ?? "", cancellation), it =>
+                            Rights.AskPersonnel(by, it.Path) is null
+                            || Rights.AskPersonnel(by, it.EnterprisePath) is null
+                        ),
+                    cancellation
+                )
+        );
+        api.MapPost("/nodes/{id}/workers", async (string id, SetWorker asked, Acting by, Staffing staffing) =>
+            Answers.Done(await staffing.Set(by, id, asked))
+        );
         api.MapGet("/me/enterprises", Own);
         api.MapGet("/enterprises/{id}/holders", Near);
         api.MapPost("/enterprises/{id}/ties", Tie);
-        api.MapPost("/enterprises/{id}/visits", async (string id, RecordVisit asked, Acting by, TieService ties) => Answers.Done(await ties.Visit(by, id, asked)));
-        api.MapPost("/ties/{id}/end", async (string id, EndTie asked, Acting by, TieService ties) => Answers.Done(await ties.End(by, id, asked)));
+        api.MapPost("/enterprises/{id}/visits", async (string id, RecordVisit asked, Acting by, TieService ties) =>
+            Answers.Done(await ties.Visit(by, id, asked))
+        );
+        api.MapPost("/ties/{id}/end", async (string id, EndTie asked, Acting by, TieService ties) =>
+            Answers.Done(await ties.End(by, id, asked))
+        );
     }
 
     private static async Task<Answer<StaffingView>> Figures(
-        Acting by, CoverageDoor door, Staffing staffing, TieQueries ties, TimeProvider clock, string? node, CancellationToken cancellation)
+        Acting by,
+        CoverageDoor door,
+        Staffing staffing,
+        TieQueries ties,
+        TimeProvider clock,
+        string? node,
+        CancellationToken cancellation
+    )
     {
         var (top, refusal) = await door.Figures(by, node, cancellation);
         if (top is null)
@@ -49,23 +123,66 @@ public sealed class InstructorRoutes : IRoutes
             return refusal!;
         }
 
-        var (places, round, tied) = (await staffing.Places(top.Path, clock.Now(), cancellation), await ties.Round(top.Path, cancellation), await ties.Counts(top.Path, cancellation));
+        var (places, round, tied) = (
+            await staffing.Places(top.Path, clock.Now(), cancellation),
+            await ties.Round(top.Path, cancellation),
+            await ties.Counts(top.Path, cancellation)
+        );
         return new StaffingView(
-            top.Id, top.Name, tied.AsOf, Rights.AskPersonnel(by, top.Path) is null, round.Id, places, places.Sum(static it => it.Shortfall),
-            new Ratio(CoverageFigures.Workers, places.Sum(static it => it.Needed - it.Shortfall), places.Sum(static it => it.Needed)),
-            new Ratio(CoverageFigures.Visited, tied.Counts.Sum(static it => it.Visited), tied.Counts.Sum(static it => it.Assigned)), TieTally.Counts(tied.Counts));
+            top.Id,
+            top.Name,
+            tied.AsOf,
+            Rights.AskPersonnel(by, top.Path) is null,
+            round.Id,
+            places,
+            places.Sum(static it => it.Shortfall),
+            new Ratio(
+                CoverageFigures.Workers,
+                places.Sum(static it => it.Needed - it.Shortfall),
+                places.Sum(static it => it.Needed)
+            ),
+            new Ratio(
+                CoverageFigures.Visited,
+                tied.Counts.Sum(static it => it.Visited),
+                tied.Counts.Sum(static it => it.Assigned)
+            ),
+            TieTally.Counts(tied.Counts)
+        );
     }
 
-    private static async Task<Answer<OwnEnterprisesView>> Own(Acting by, TieQueries ties, HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Answer<OwnEnterprisesView>> Own(
+        Acting by,
+        TieQueries ties,
+        HubCalendar calendar,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var round = await ties.Round(by.Actor.Path, cancellation);
-        return new OwnEnterprisesView(calendar.DateOf(clock.Now()), round.First, round.Last, await ties.OfMember(by.Actor.Member, cancellation), await ties.OfferedTo(by, cancellation));
+        return new OwnEnterprisesView(
+            calendar.DateOf(clock.Now()),
+            round.First,
+            round.Last,
+            await ties.OfMember(by.Actor.Member, cancellation),
+            await ties.OfferedTo(by, cancellation)
+        );
     }
 
-    private static async Task<Answer<TieHolder[]>> Near(string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, Looks looks, CancellationToken cancellation) =>
-        await enterprises.One(id, cancellation) is not { } enterprise || Rights.AskPersonnel(by, enterprise.NodePath) is not null ? Rulebook.NotFound
+    private static async Task<Answer<TieHolder[]>> Near(
+        string id,
+        Acting by,
+        EnterpriseRegistry enterprises,
+        TieQueries ties,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
+        await enterprises.One(id, cancellation) is not { } enterprise
+        || Rights.AskPersonnel(by, enterprise.NodePath) is not null
+            ? Rulebook.NotFound
         : await looks.NoteAsync(by.Actor.Member, InstructorActions.Look, enterprise.Node, "") is { } refusal ? refusal
-        : Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it => Rights.AskPersonnel(by, it.Path) is null);
+        : Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it =>
+            Rights.AskPersonnel(by, it.Path) is null
+        );
 
     private static async Task<Answer<TiedView>> Tie(string id, TieEnterprise asked, Acting by, TieService ties)
     {
@@ -77,7 +194,17 @@ public sealed class InstructorRoutes : IRoutes
 /// <summary>A node's workers and visits, without names. <c>mayName</c>: the reader may open the lists behind them.</summary>
 /// <param name="Period">In which each enterprise is to be visited, such as <c>2026-Q4</c>.</param>
 public sealed record StaffingView(
-    string Node, string NodeName, DateTimeOffset At, bool MayName, string Period, WorkPlace[] Places, int Shortfall, Ratio Workers, Ratio Visited, IReadOnlyList<TieCount> Ties);
+    string Node,
+    string NodeName,
+    DateTimeOffset At,
+    bool MayName,
+    string Period,
+    WorkPlace[] Places,
+    int Shortfall,
+    Ratio Workers,
+    Ratio Visited,
+    IReadOnlyList<TieCount> Ties
+);
 
 public sealed record TieHoldersView(TieHolder[] Items, string? Next);
 

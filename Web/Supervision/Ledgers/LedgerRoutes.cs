@@ -16,11 +16,20 @@ public sealed class LedgerRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/ledger", async (string id, string? year, Acting by, LedgerReader reader) => Answers.Either(await reader.Read(by, id, year, LedgerActions.Look)));
+        api.MapGet("/nodes/{id}/ledger", async (string id, string? year, Acting by, LedgerReader reader) =>
+            Answers.Either(await reader.Read(by, id, year, LedgerActions.Look))
+        );
         api.MapGet("/nodes/{id}/ledger.xlsx", Export);
     }
 
-    private static async Task<IResult> Export(string id, string? year, Acting by, LedgerReader reader, HubCalendar calendar, HttpContext context)
+    private static async Task<IResult> Export(
+        string id,
+        string? year,
+        Acting by,
+        LedgerReader reader,
+        HubCalendar calendar,
+        HttpContext context
+    )
     {
         var (refusal, ledger) = await reader.Read(by, id, year, LedgerActions.Export);
         if (ledger is null)
@@ -31,12 +40,22 @@ public sealed class LedgerRoutes : IRoutes
         context.Response.Headers.CacheControl = "private, no-store";
         return new Download(
             TypedResults.File(new LedgerWorkbook(ledger, calendar).Write(), Workbook.ContentType),
-            $"{Workbook.Name}-{ledger.Year}-{id}.{Workbook.Ending}", ledger.Name, $"{ledger.Year}年台账");
+            $"{Workbook.Name}-{ledger.Year}-{id}.{Workbook.Ending}",
+            ledger.Name,
+            $"{ledger.Year}年台账"
+        );
     }
 }
 
 /// <summary>The ledger as one reader may see it. It names people, so each look is on record.</summary>
-public sealed class LedgerReader(IOrganisationStore organisation, LedgerQueries ledgers, WithheldNames names, Looks looks, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class LedgerReader(
+    IOrganisationStore organisation,
+    LedgerQueries ledgers,
+    WithheldNames names,
+    Looks looks,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     public async Task<(Refusal? Refusal, YearLedger? Ledger)> Read(Actor by, string id, string? year, string action)
     {
@@ -45,7 +64,10 @@ public sealed class LedgerReader(IOrganisationStore organisation, LedgerQueries 
             return (Rulebook.NotFound, null);
         }
 
-        if ((year is null ? Period.Of(Cycle.Year, calendar.DateOf(clock.Now())) : Period.Parse(year)) is not { Cycle: Cycle.Year } period)
+        if (
+            (year is null ? Period.Of(Cycle.Year, calendar.DateOf(clock.Now())) : Period.Parse(year))
+            is not { Cycle: Cycle.Year } period
+        )
         {
             return (Rulebook.Invalid, null);
         }
@@ -57,13 +79,39 @@ public sealed class LedgerReader(IOrganisationStore organisation, LedgerQueries 
 
         var ledger = await ledgers.Read(by, node, period);
         // Who left since is still known to the branch's officers as one of its people.
-        var withheld = await names.AmongAsync(by, [.. ledger.Development.Select(static it => it.Member).Concat(ledger.Transfers.Select(static it => it.Member))
-            .Concat(ledger.Results.SelectMany(static it => it.People).Select(static it => it.Member)).Select(member => new Subject(member, node.Path))], default);
-        return (null, ledger with
-        {
-            Development = [.. ledger.Development.Select(it => withheld.Contains(it.Member) ? it with { Name = "" } : it)],
-            Transfers = [.. ledger.Transfers.Select(it => withheld.Contains(it.Member) ? it with { Name = "" } : it)],
-            Results = [.. ledger.Results.Select(line => line with { People = [.. line.People.Where(it => !withheld.Contains(it.Member))] })],
-        });
+        var withheld = await names.AmongAsync(
+            by,
+            [
+                .. ledger
+                    .Development.Select(static it => it.Member)
+                    .Concat(ledger.Transfers.Select(static it => it.Member))
+                    .Concat(ledger.Results.SelectMany(static it => it.People).Select(static it => it.Member))
+                    .Select(member => new Subject(member, node.Path)),
+            ],
+            default
+        );
+        return (
+            null,
+            ledger with
+            {
+                Development =
+                [
+                    .. ledger.Development.Select(it => withheld.Contains(it.Member) ? it with { Name = "" } : it),
+                ],
+                Transfers =
+                [
+                    .. ledger.Transfers.Select(it => withheld.Contains(it.Member) ? it with { Name = "" } : it),
+                ],
+                Results =
+                [
+                    .. ledger.Results.Select(line =>
+                        line with
+                        {
+                            People = [.. line.People.Where(it => !withheld.Contains(it.Member))],
+                        }
+                    ),
+                ],
+            }
+        );
     }
 }

@@ -8,7 +8,18 @@ namespace Web.Supervision;
 /// <summary>The ledger as XLSX, a sheet for each part.</summary>
 internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
 {
-    private static readonly object[] GatheringHead = ["日期", "类型", "主题", "召集", "实到", "应到", "状态", "事后录入", "决议"];
+    private static readonly object[] GatheringHead =
+    [
+        "日期",
+        "类型",
+        "主题",
+        "召集",
+        "实到",
+        "应到",
+        "状态",
+        "事后录入",
+        "决议",
+    ];
 
     public byte[] Write()
     {
@@ -19,21 +30,76 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
             book.Row(["年度", ledger.Year]);
             book.Row(["截至", $"{Day(ledger.AsOf)} {calendar.TimeOf(ledger.AsOf)}"]);
             Sheet("组织生活", GatheringHead, ledger.Gatherings.Select(Row));
-            Sheet("任务", ["任务", "周期", "状态", "已有", "应有", "完成日期", "原因"], ledger.Duties.Select(it =>
-                new object[] { it.Zh, it.Period, NameOf(it.State), it.Needs > 0 ? it.Have : "", it.Needs > 0 ? it.Needs : "", it.At is { } at ? Day(at) : "", NameOf(it.Reason) }));
+            Sheet(
+                "任务",
+                ["任务", "周期", "状态", "已有", "应有", "完成日期", "原因"],
+                ledger.Duties.Select(it =>
+                    new object[]
+                    {
+                        it.Zh,
+                        it.Period,
+                        NameOf(it.State),
+                        it.Needs > 0 ? it.Have : "",
+                        it.Needs > 0 ? it.Needs : "",
+                        it.At is { } at ? Day(at) : "",
+                        NameOf(it.Reason),
+                    }
+                )
+            );
             Sheet("党课", GatheringHead, ledger.Lessons.Select(Row));
-            Sheet("党费", ["月份", "已结清", "应交人数", "金额（元）", "备注"], ledger.Dues.Select(static it => new object[]
-            {
-                it.Month, it.Settled, it.Members, it.Fen is { } fen ? (fen / 100m).ToString("F2", CultureInfo.InvariantCulture) : "—", it.Rounded ? "取整到百元" : "",
-            }));
-            Sheet("发展党员", ["日期", "姓名", "环节"], ledger.Development.Select(static it => new object[] { Day(it.Day), it.Name, NameOf(it.Step) }));
-            Sheet("关系转接", ["日期", "姓名", "方向", "转出", "转入"], ledger.Transfers.Select(it => new object[] { Day(it.At), it.Name, it.Came ? "转入" : "转出", it.From, it.To }));
-            Sheet("审核", ["日期", "审核员", "结论", "严重不符合", "一般不符合", "已关闭"], ledger.Audits.Select(static it =>
-                new object[] { Day(it.Day), it.Auditor, it.Summary, it.Major, it.Minor, it.Closed }));
-            Sheet("成果", ["日期", "成果", "参与的同志", "链接"], ledger.Results.Select(static it =>
-                new object[] { Day(it.Day), it.Title, string.Join('、', it.People.Select(static one => one.Name)), it.Link }));
-            Sheet("成果数", ["组织", "年度", "成果数"], ledger.ResultCounts.Select(it => new object[] { it.Name, ledger.Year, it.Count })
-                .Append(["合计", ledger.Year, ledger.ResultCounts.Sum(static it => it.Count)]));
+            Sheet(
+                "党费",
+                ["月份", "已结清", "应交人数", "金额（元）", "备注"],
+                ledger.Dues.Select(static it =>
+                    new object[]
+                    {
+                        it.Month,
+                        it.Settled,
+                        it.Members,
+                        it.Fen is { } fen ? (fen / 100m).ToString("F2", CultureInfo.InvariantCulture) : "—",
+                        it.Rounded ? "取整到百元" : "",
+                    }
+                )
+            );
+            Sheet(
+                "发展党员",
+                ["日期", "姓名", "环节"],
+                ledger.Development.Select(static it => new object[] { Day(it.Day), it.Name, NameOf(it.Step) })
+            );
+            Sheet(
+                "关系转接",
+                ["日期", "姓名", "方向", "转出", "转入"],
+                ledger.Transfers.Select(it =>
+                    new object[] { Day(it.At), it.Name, it.Came ? "转入" : "转出", it.From, it.To }
+                )
+            );
+            Sheet(
+                "审核",
+                ["日期", "审核员", "结论", "严重不符合", "一般不符合", "已关闭"],
+                ledger.Audits.Select(static it =>
+                    new object[] { Day(it.Day), it.Auditor, it.Summary, it.Major, it.Minor, it.Closed }
+                )
+            );
+            Sheet(
+                "成果",
+                ["日期", "成果", "参与的同志", "链接"],
+                ledger.Results.Select(static it =>
+                    new object[]
+                    {
+                        Day(it.Day),
+                        it.Title,
+                        string.Join('、', it.People.Select(static one => one.Name)),
+                        it.Link,
+                    }
+                )
+            );
+            Sheet(
+                "成果数",
+                ["组织", "年度", "成果数"],
+                ledger
+                    .ResultCounts.Select(it => new object[] { it.Name, ledger.Year, it.Count })
+                    .Append(["合计", ledger.Year, ledger.ResultCounts.Sum(static it => it.Count)])
+            );
 
             void Sheet(string name, object[] head, IEnumerable<object[]> rows)
             {
@@ -49,40 +115,55 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
     }
 
     private object[] Row(LedgerGathering it) =>
-        [Day(it.At), it.Kind.Word(), it.Topic, it.Host, it.Present, it.Expected, !it.Signed ? "待签署" : it.Valid ? "有效" : "已签署", it.EnteredLate ? "是" : "", string.Join('；', it.Decisions)];
+        [
+            Day(it.At),
+            it.Kind.Word(),
+            it.Topic,
+            it.Host,
+            it.Present,
+            it.Expected,
+            !it.Signed ? "待签署"
+            : it.Valid ? "有效"
+            : "已签署",
+            it.EnteredLate ? "是" : "",
+            string.Join('；', it.Decisions),
+        ];
 
     private string Day(DateTimeOffset at) => Day(calendar.DateOf(at));
 
     private static string Day(DateOnly day) => day.ToString("O", CultureInfo.InvariantCulture);
 
-    private static string NameOf(DutyState state) => state switch
-    {
-        DutyState.Done => "已完成",
-        DutyState.ToSign => "待签署",
-        DutyState.Missed => "未完成",
-        DutyState.Unmeasured => "未计量",
-        _ => "未到期",
-    };
+    private static string NameOf(DutyState state) =>
+        state switch
+        {
+            DutyState.Done => "已完成",
+            DutyState.ToSign => "待签署",
+            DutyState.Missed => "未完成",
+            DutyState.Unmeasured => "未计量",
+            _ => "未到期",
+        };
 
-    private static string NameOf(MissedReason? reason) => reason switch
-    {
-        MissedReason.Busy => "生产任务紧",
-        MissedReason.Away => "多数人在外",
-        MissedReason.NoOfficer => "负责人空缺",
-        MissedReason.TooFew => "到会人数不够",
-        MissedReason.Overlooked => "疏忽了",
-        _ => "",
-    };
+    private static string NameOf(MissedReason? reason) =>
+        reason switch
+        {
+            MissedReason.Busy => "生产任务紧",
+            MissedReason.Away => "多数人在外",
+            MissedReason.NoOfficer => "负责人空缺",
+            MissedReason.TooFew => "到会人数不够",
+            MissedReason.Overlooked => "疏忽了",
+            _ => "",
+        };
 
-    private static string NameOf(DevelopmentStep step) => step switch
-    {
-        DevelopmentStep.Applied => "递交入党申请书",
-        DevelopmentStep.Activist => "确定为入党积极分子",
-        DevelopmentStep.Candidate => "列为发展对象",
-        DevelopmentStep.Admitted => "接收为预备党员",
-        DevelopmentStep.Extended => "延长预备期",
-        DevelopmentStep.Converted => "转正",
-        DevelopmentStep.SteppedBack => "退回上一阶段",
-        _ => "终止",
-    };
+    private static string NameOf(DevelopmentStep step) =>
+        step switch
+        {
+            DevelopmentStep.Applied => "递交入党申请书",
+            DevelopmentStep.Activist => "确定为入党积极分子",
+            DevelopmentStep.Candidate => "列为发展对象",
+            DevelopmentStep.Admitted => "接收为预备党员",
+            DevelopmentStep.Extended => "延长预备期",
+            DevelopmentStep.Converted => "转正",
+            DevelopmentStep.SteppedBack => "退回上一阶段",
+            _ => "终止",
+        };
 }

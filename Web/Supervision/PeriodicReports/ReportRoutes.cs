@@ -12,20 +12,46 @@ public sealed class ReportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/nodes/{id}/forms", async Task<Answer<FormList>> (string id, int? offset, Acting by, FormService forms, CancellationToken cancellation) =>
-            offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(by, id, offset ?? 0, cancellation)));
-        api.MapPost("/nodes/{id}/forms", async (string id, IssueForm asked, Acting by, FormService forms) => RecordId.Of(await forms.Issue(by, id, asked)));
-        api.MapGet("/forms/{id}", async Task<Answer<FormView>> (string id, int? offset, Acting by, FormService forms, CancellationToken cancellation) =>
-            offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(by, id, offset ?? 0, cancellation)));
-        api.MapPost("/forms/{id}/withdraw", async (string id, WithdrawForm asked, Acting by, FormService forms) => Answers.Done(await forms.Withdraw(by, id, asked)));
-        api.MapGet("/forms/{id}/reports/{branch}", async (string id, string branch, Acting by, ReportService reports) => Answers.Found(await reports.Read(by, id, branch)));
-        api.MapPost("/forms/{id}/reports/{branch}", async (string id, string branch, SendReport asked, Acting by, ReportService reports) =>
-            Answers.Done(await reports.Send(by, id, branch, asked)));
+        api.MapGet(
+            "/nodes/{id}/forms",
+            async Task<Answer<FormList>> (
+                string id,
+                int? offset,
+                Acting by,
+                FormService forms,
+                CancellationToken cancellation
+            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(by, id, offset ?? 0, cancellation))
+        );
+        api.MapPost("/nodes/{id}/forms", async (string id, IssueForm asked, Acting by, FormService forms) =>
+            RecordId.Of(await forms.Issue(by, id, asked))
+        );
+        api.MapGet(
+            "/forms/{id}",
+            async Task<Answer<FormView>> (
+                string id,
+                int? offset,
+                Acting by,
+                FormService forms,
+                CancellationToken cancellation
+            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(by, id, offset ?? 0, cancellation))
+        );
+        api.MapPost("/forms/{id}/withdraw", async (string id, WithdrawForm asked, Acting by, FormService forms) =>
+            Answers.Done(await forms.Withdraw(by, id, asked))
+        );
+        api.MapGet("/forms/{id}/reports/{branch}", async (string id, string branch, Acting by, ReportService reports) =>
+            Answers.Found(await reports.Read(by, id, branch))
+        );
+        api.MapPost(
+            "/forms/{id}/reports/{branch}",
+            async (string id, string branch, SendReport asked, Acting by, ReportService reports) =>
+                Answers.Done(await reports.Send(by, id, branch, asked))
+        );
     }
 }
 
 /// <summary>The form, bulletin or result that a command made.</summary>
 public sealed record RecordId(string Id)
 {
-    internal static Answer<RecordId> Of(CommandOutcome outcome) => outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));
+    internal static Answer<RecordId> Of(CommandOutcome outcome) =>
+        outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));
 }

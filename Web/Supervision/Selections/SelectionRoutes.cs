@@ -13,37 +13,95 @@ public sealed class SelectionRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         var open = api.MapGroup("").AllowAnonymous();
-        open.MapGet("/vacancies", async (int? skip, SelectionQueries selections) => Answers.Ok(await selections.Posts(skip ?? 0)));
-        open.MapGet("/vacancies/{id}", async (string id, SelectionQueries selections) => Answers.Found(await selections.Post(id)));
-        open.MapPost("/vacancies/{id}/apply", async Task<Answer> (string id, EnterSelection asked, HttpContext context, DeclarationThrottle throttle, Candidates candidates) =>
-            throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait) : Answers.Done(await candidates.Apply(null, id, asked)));
-        open.MapPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) => await selections.Own(asked) is { } own ? own : ContactRefusals.LinkInvalid);
-        open.MapPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) => Answers.Done(await candidates.Take(null, asked)));
-        open.MapPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) => Answers.Done(await selections.Choose(asked)));
+        open.MapGet("/vacancies", async (int? skip, SelectionQueries selections) =>
+            Answers.Ok(await selections.Posts(skip ?? 0))
+        );
+        open.MapGet("/vacancies/{id}", async (string id, SelectionQueries selections) =>
+            Answers.Found(await selections.Post(id))
+        );
+        open.MapPost(
+            "/vacancies/{id}/apply",
+            async Task<Answer> (
+                string id,
+                EnterSelection asked,
+                HttpContext context,
+                DeclarationThrottle throttle,
+                Candidates candidates
+            ) =>
+                throttle.Count(Throttle.AddressOf(context)) is { } wait
+                    ? Answers.Refused(Rulebook.TooMany, wait)
+                    : Answers.Done(await candidates.Apply(null, id, asked))
+        );
+        open.MapPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) =>
+            await selections.Own(asked) is { } own ? own : ContactRefusals.LinkInvalid
+        );
+        open.MapPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) =>
+            Answers.Done(await candidates.Take(null, asked))
+        );
+        open.MapPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) =>
+            Answers.Done(await selections.Choose(asked))
+        );
 
-        api.MapGet("/me/selections", async (Acting by, SelectionQueries selections) => Answers.Ok(await selections.Own(by.Actor.Member)));
-        api.MapPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) => Answers.Done(await candidates.Take(by, asked with { Link = null })));
+        api.MapGet("/me/selections", async (Acting by, SelectionQueries selections) =>
+            Answers.Ok(await selections.Own(by.Actor.Member))
+        );
+        api.MapPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Take(by, asked with { Link = null }))
+        );
 
-        api.MapGet("/selections", async Task<Answer<SelectionPost[]>> (int? skip, Acting by, SelectionQueries selections) =>
-            DeskScope.PathsOf(by).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(by, skip ?? 0));
-        api.MapPost("/selections", async Task<Answer<SelectionOpened>> (OpenSelection asked, Acting by, SelectionService selections) =>
-            await selections.Open(by, asked) is var opened && opened.Refusal is { } refusal ? refusal : new SelectionOpened(opened.Result));
+        api.MapGet(
+            "/selections",
+            async Task<Answer<SelectionPost[]>> (int? skip, Acting by, SelectionQueries selections) =>
+                DeskScope.PathsOf(by).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(by, skip ?? 0)
+        );
+        api.MapPost(
+            "/selections",
+            async Task<Answer<SelectionOpened>> (OpenSelection asked, Acting by, SelectionService selections) =>
+                await selections.Open(by, asked) is var opened && opened.Refusal is { } refusal
+                    ? refusal
+                    : new SelectionOpened(opened.Result)
+        );
         api.MapGet("/selections/{id}", Read);
         var one = api.MapGroup("/selections/{id}");
-        one.MapPost("/apply", async (string id, EnterSelection asked, Acting by, Candidates candidates) => Answers.Done(await candidates.Apply(by, id, asked)));
-        one.MapPost("/recommend", async (string id, EnterSelection asked, Acting by, Candidates candidates) => Answers.Done(await candidates.Recommend(by, id, asked)));
-        one.MapPost("/examiner", async (string id, NameExaminer asked, Acting by, SelectionService selections) => Answers.Done(await selections.Name(by, id, asked)));
-        one.MapPost("/mark", async (string id, GiveScore asked, Acting by, SelectionService selections) => Answers.Done(await selections.Mark(by, id, asked)));
-        one.MapPost("/examine", async (string id, GiveScore asked, Acting by, SelectionService selections) => Answers.Done(await selections.Examine(by, id, asked)));
-        one.MapPost("/dispute", async (string id, AnswerScoreDispute asked, Acting by, SelectionService selections) => Answers.Done(await selections.Answer(by, id, asked)));
-        one.MapPost("/decide", async (string id, DecideCandidate asked, Acting by, SelectionService selections) => Answers.Done(await selections.Decide(by, id, asked)));
-        one.MapPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) => Answers.Done(await selections.End(by, id, asked)));
-        one.MapPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) => Answers.Done(await selections.Install(by, id, asked)));
+        one.MapPost("/apply", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Apply(by, id, asked))
+        );
+        one.MapPost("/recommend", async (string id, EnterSelection asked, Acting by, Candidates candidates) =>
+            Answers.Done(await candidates.Recommend(by, id, asked))
+        );
+        one.MapPost("/examiner", async (string id, NameExaminer asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Name(by, id, asked))
+        );
+        one.MapPost("/mark", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Mark(by, id, asked))
+        );
+        one.MapPost("/examine", async (string id, GiveScore asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Examine(by, id, asked))
+        );
+        one.MapPost("/dispute", async (string id, AnswerScoreDispute asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Answer(by, id, asked))
+        );
+        one.MapPost("/decide", async (string id, DecideCandidate asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Decide(by, id, asked))
+        );
+        one.MapPost("/end", async (string id, EndSelection asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.End(by, id, asked))
+        );
+        one.MapPost("/install", async (string id, InstallChosen asked, Acting by, SelectionService selections) =>
+            Answers.Done(await selections.Install(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<SelectionDesk>> Read(string id, Acting by, SelectionQueries selections, Looks looks) =>
+    private static async Task<Answer<SelectionDesk>> Read(
+        string id,
+        Acting by,
+        SelectionQueries selections,
+        Looks looks
+    ) =>
         await selections.Desk(by, id) is not { } desk ? Rulebook.NotFound
-        : desk.Candidates.Length > 0 && await looks.NoteAsync(by.Actor.Member, SelectionActions.Look, id, "") is { } refusal ? refusal
+        : desk.Candidates.Length > 0
+        && await looks.NoteAsync(by.Actor.Member, SelectionActions.Look, id, "") is { } refusal
+            ? refusal
         : desk;
 }
 

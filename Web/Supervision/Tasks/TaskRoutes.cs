@@ -16,21 +16,39 @@ public sealed class TaskRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) => Answers.Ok(await tasks.List(by, Math.Max(0, from ?? 0), cancellation)));
+        api.MapGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
+            Answers.Ok(await tasks.List(by, Math.Max(0, from ?? 0), cancellation))
+        );
         api.MapGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
         api.MapGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
-        api.MapPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) => Begun.Of(await tasks.Open(by, id, asked)));
+        api.MapPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) =>
+            Begun.Of(await tasks.Open(by, id, asked))
+        );
         api.MapGet("/task-books/{id}", Read);
-        api.MapGet("/task-books/{id}/nodes", async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
-            Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation)));
-        api.MapPost("/task-books/{id}/measures", async (string id, AddMeasures asked, Acting by, TaskService tasks) => Answers.Done((await tasks.Add(by, id, asked)).Refusal));
+        api.MapGet(
+            "/task-books/{id}/nodes",
+            async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
+                Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation))
+        );
+        api.MapPost("/task-books/{id}/measures", async (string id, AddMeasures asked, Acting by, TaskService tasks) =>
+            Answers.Done((await tasks.Add(by, id, asked)).Refusal)
+        );
         api.MapPost("/task-books/{id}/import", Import).TakesTable();
-        api.MapPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) => Answers.Done(await tasks.Step(by, id, asked)));
+        api.MapPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) =>
+            Answers.Done(await tasks.Step(by, id, asked))
+        );
     }
 
-    private static async Task<Answer<TaskBookView>> Read(string id, Acting by, TaskQueries tasks, Looks looks, CancellationToken cancellation) =>
+    private static async Task<Answer<TaskBookView>> Read(
+        string id,
+        Acting by,
+        TaskQueries tasks,
+        Looks looks,
+        CancellationToken cancellation
+    ) =>
         await tasks.Read(by, id, cancellation) is not { } view ? Rulebook.NotFound
-        : await looks.NoteAsync(by.Actor.Member, TaskActions.Look, view.Book.Node, id) is { } refusal ? refusal : view;
+        : await looks.NoteAsync(by.Actor.Member, TaskActions.Look, view.Book.Node, id) is { } refusal ? refusal
+        : view;
 
     private static Download Template(TaskSheet sheet)
     {
@@ -52,10 +70,19 @@ public sealed class TaskRoutes : IRoutes
     }
 
     private static async Task<Answer<TaskImport>> Import(
-        string id, string? requestId, bool? check, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
+        string id,
+        string? requestId,
+        bool? check,
+        Acting by,
+        TaskService tasks,
+        TaskSheet sheet,
+        HttpContext context
+    )
     {
         var (refusal, book) = await tasks.Issued(by, id);
-        return refusal ?? await TableUpload.Take<TaskImport>(context, FileMost, TaskRefusals.File, async (file, choices) =>
-            Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true)));
+        return refusal
+            ?? await TableUpload.Take<TaskImport>(context, FileMost, TaskRefusals.File, async (file, choices) =>
+                Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true))
+            );
     }
 }

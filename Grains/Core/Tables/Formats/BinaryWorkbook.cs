@@ -5,21 +5,27 @@ using ExcelDataReader.Exceptions;
 
 namespace Grains.Core;
 
-/// <summary>XLS of Excel 97 to 2003 and older, and WPS's ET, which has the same records in the same container.</summary>
+/// <summary>
+/// XLS of Excel 97 to 2003 and older, and WPS's ET, which has the same records in the same container.
+/// </summary>
 internal static class BinaryWorkbook
 {
     /// <summary>A sheet has at most 65,536 rows, and the library's time grows with the square of the size.</summary>
     private const long BytesMost = 32L << 20;
+
     /// <summary>Cells that are looked at, empty ones too.</summary>
     private const long CellsMost = 50_000_000;
 
     static BinaryWorkbook() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
-    /// <summary>The record Date1904, switched on, and the head of CalcPrecision that follows it (MS-XLS, 2.1.7.20.3).</summary>
+    /// <summary>
+    /// The record Date1904, switched on, and the head of CalcPrecision that follows it (MS-XLS, 2.1.7.20.3).
+    /// </summary>
     private static ReadOnlySpan<byte> From1904 => [0x22, 0, 2, 0, 1, 0, 0x0E, 0, 2, 0];
 
     /// <summary>A compound file, or the bare records that some programs write.</summary>
-    public static bool Begins(ReadOnlySpan<byte> head) => head is [0xD0, 0xCF, 0x11, 0xE0, ..] or [0x09, 0 or 2 or 4 or 8, _, 0, ..];
+    public static bool Begins(ReadOnlySpan<byte> head) =>
+        head is [0xD0, 0xCF, 0x11, 0xE0, ..] or [0x09, 0 or 2 or 4 or 8, _, 0, ..];
 
     /// <exception cref="TableException">It is locked, damaged, or no workbook.</exception>
     public static List<Table> Read(byte[] bytes)
@@ -32,33 +38,45 @@ internal static class BinaryWorkbook
         try
         {
             using var reader = ExcelReaderFactory.CreateBinaryReader(
-                new MemoryStream(bytes), new ExcelReaderConfiguration { FallbackEncoding = Encoding.GetEncoding(936) });
+                new MemoryStream(bytes),
+                new ExcelReaderConfiguration { FallbackEncoding = Encoding.GetEncoding(936) }
+            );
             var (tables, cells, from1904) = (new List<Table>(), 0L, bytes.AsSpan().IndexOf(From1904) >= 0);
             do
             {
                 cells += (long)reader.RowCount * reader.FieldCount;
-                tables.Add(cells > CellsMost ? throw TableException.Swollen(BytesMost)
-                    : tables.Count < TableFile.SheetsMost ? Sheet(reader, from1904) : throw TableException.TooManySheets(TableFile.SheetsMost));
-            }
-            while (reader.NextResult());
+                tables.Add(
+                    cells > CellsMost ? throw TableException.Swollen(BytesMost)
+                    : tables.Count < TableFile.SheetsMost ? Sheet(reader, from1904)
+                    : throw TableException.TooManySheets(TableFile.SheetsMost)
+                );
+            } while (reader.NextResult());
             return tables;
         }
         catch (Exception fault) when (fault is not TableException)
         {
             // A damaged file makes the library throw whatever its next step runs into.
             throw fault is InvalidPasswordException || Holds(bytes, "EncryptedPackage") ? TableException.Locked()
-                : Holds(bytes, "WordDocument") ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
-                : TableException.Broken(inner: fault);
+            : Holds(bytes, "WordDocument") ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
+            : TableException.Broken(inner: fault);
         }
     }
 
-    private static bool Holds(byte[] bytes, string stream) => bytes.AsSpan().IndexOf(Encoding.Unicode.GetBytes(stream)) >= 0;
+    private static bool Holds(byte[] bytes, string stream) =>
+        bytes.AsSpan().IndexOf(Encoding.Unicode.GetBytes(stream)) >= 0;
 
     private static Table Sheet(IExcelDataReader reader, bool from1904)
     {
         var (rows, row, formats) = (new List<TableRow>(), new RowBuilder(), new Dictionary<int, CellFormat>());
         // The library reads the number of a row with a sign.
-        MergedCell[] merged = [.. (reader.MergeCells ?? []).Select(static it => new MergedCell(it.FromColumn, (ushort)it.FromRow + 1, (ushort)it.ToRow + 1))];
+        MergedCell[] merged =
+        [
+            .. (reader.MergeCells ?? []).Select(static it => new MergedCell(
+                it.FromColumn,
+                (ushort)it.FromRow + 1,
+                (ushort)it.ToRow + 1
+            )),
+        ];
         while (reader.Read())
         {
             row.Line++;
@@ -73,7 +91,12 @@ internal static class BinaryWorkbook
                         row.Put(column, Format(column).Show(moment));
                         break;
                     case (double or int or bool) and var number:
-                        row.Number(column, Convert.ToDouble(number, CultureInfo.InvariantCulture), Format(column), from1904);
+                        row.Number(
+                            column,
+                            Convert.ToDouble(number, CultureInfo.InvariantCulture),
+                            Format(column),
+                            from1904
+                        );
                         break;
                     case TimeSpan time:
                         row.Put(column, time.ToString("c", CultureInfo.InvariantCulture));
@@ -84,9 +107,14 @@ internal static class BinaryWorkbook
             rows.AddRange(row.End(isHidden: reader.RowHeight == 0) is { } filled ? [filled] : []);
         }
 
-        return new Table(reader.Name ?? "", rows.Count, MergedCell.Fill(rows, merged)) { IsHidden = reader.VisibleState is "hidden" or "veryhidden" };
+        return new Table(reader.Name ?? "", rows.Count, MergedCell.Fill(rows, merged))
+        {
+            IsHidden = reader.VisibleState is "hidden" or "veryhidden",
+        };
 
-        CellFormat Format(int column) => reader.GetNumberFormatIndex(column) is var id && formats.TryGetValue(id, out var known) ? known
-            : formats[id] = CellFormat.Of(id, reader.GetNumberFormatString(column));
+        CellFormat Format(int column) =>
+            reader.GetNumberFormatIndex(column) is var id && formats.TryGetValue(id, out var known)
+                ? known
+                : formats[id] = CellFormat.Of(id, reader.GetNumberFormatString(column));
     }
 }

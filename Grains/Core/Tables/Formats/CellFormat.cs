@@ -12,8 +12,10 @@ internal sealed partial class CellFormat
 {
     /// <summary>Excel's own limit.</summary>
     private const int CodeMost = 255;
+
     /// <summary>A spreadsheet keeps so many digits of a number.</summary>
     private const double WholeMost = 1e15;
+
     /// <summary>The serial of 1 January 10000.</summary>
     private const double SerialEnd = 2_958_466;
     private const int DaysTo1904 = 1_462;
@@ -24,16 +26,26 @@ internal sealed partial class CellFormat
     private CellFormat(string code)
     {
         var signs = Literal().Replace(code, "").ToUpperInvariant();
-        if (code.Length > CodeMost || signs.Contains("GENERAL", StringComparison.Ordinal) || signs.Contains("E+", StringComparison.Ordinal))
+        if (
+            code.Length > CodeMost
+            || signs.Contains("GENERAL", StringComparison.Ordinal)
+            || signs.Contains("E+", StringComparison.Ordinal)
+        )
         {
             return;
         }
 
         if (signs.AsSpan().ContainsAny('Y', 'D'))
         {
-            _date = signs.Contains('D', StringComparison.Ordinal) ? "yyyy-MM-dd" : signs.Contains('M', StringComparison.Ordinal) ? "yyyy-MM" : "yyyy";
+            _date =
+                signs.Contains('D', StringComparison.Ordinal) ? "yyyy-MM-dd"
+                : signs.Contains('M', StringComparison.Ordinal) ? "yyyy-MM"
+                : "yyyy";
         }
-        else if (signs.AsSpan().ContainsAny('0', '#') && new NumberFormat(code) is { IsValid: true, IsDateTimeFormat: false, IsTimeSpanFormat: false } number)
+        else if (
+            signs.AsSpan().ContainsAny('0', '#')
+            && new NumberFormat(code) is { IsValid: true, IsDateTimeFormat: false, IsTimeSpanFormat: false } number
+        )
         {
             _number = number;
         }
@@ -41,22 +53,31 @@ internal sealed partial class CellFormat
 
     public static CellFormat General { get; } = new("General");
 
-    /// <param name="code">Null for a format that is built in (ECMA-376, 18.8.30, with the ids of a Chinese Excel).</param>
-    public static CellFormat Of(int id, string? code) => new(code ?? id switch
-    {
-        1 => "0",
-        2 => "0.00",
-        3 or 5 or 6 or 37 or 38 or 41 or 42 => "#,##0",
-        4 or 7 or 8 or 39 or 40 or 43 or 44 => "#,##0.00",
-        9 => "0%",
-        10 => "0.00%",
-        17 or 27 or 36 or 50 or 52 or 57 => "yyyy-mm",
-        14 or 15 or 16 or 22 or (>= 28 and <= 31) or 51 or 53 or 54 or 58 => "yyyy-mm-dd",
-        _ => "General",
-    });
+    /// <param name="code">
+    /// Null for a format that is built in (ECMA-376, 18.8.30, with the ids of a Chinese Excel).
+    /// </param>
+    public static CellFormat Of(int id, string? code) =>
+        new(
+            code
+                ?? id switch
+                {
+                    1 => "0",
+                    2 => "0.00",
+                    3 or 5 or 6 or 37 or 38 or 41 or 42 => "#,##0",
+                    4 or 7 or 8 or 39 or 40 or 43 or 44 => "#,##0.00",
+                    9 => "0%",
+                    10 => "0.00%",
+                    17 or 27 or 36 or 50 or 52 or 57 => "yyyy-mm",
+                    14 or 15 or 16 or 22 or (>= 28 and <= 31) or 51 or 53 or 54 or 58 => "yyyy-mm-dd",
+                    _ => "General",
+                }
+        );
 
-    /// <summary>All digits of a number. Beyond fifteen a spreadsheet has rounded, and the check has to see that.</summary>
-    public static string Exact(double number) => Math.Abs(number) >= WholeMost ? number.ToString("0.#####E+00", CultureInfo.InvariantCulture)
+    /// <summary>
+    /// All digits of a number. Beyond fifteen a spreadsheet has rounded, and the check has to see that.
+    /// </summary>
+    public static string Exact(double number) =>
+        Math.Abs(number) >= WholeMost ? number.ToString("0.#####E+00", CultureInfo.InvariantCulture)
         : number == Math.Floor(number) ? number.ToString("F0", CultureInfo.InvariantCulture)
         : number.ToString("G15", CultureInfo.InvariantCulture);
 
@@ -69,7 +90,9 @@ internal sealed partial class CellFormat
             return Show(DateTime.FromOADate(Math.Floor(serial)));
         }
 
-        return _number is null || !(Math.Abs(number) < WholeMost) ? Exact(number) : _number.Format(number, CultureInfo.InvariantCulture).Trim();
+        return _number is null || !(Math.Abs(number) < WholeMost)
+            ? Exact(number)
+            : _number.Format(number, CultureInfo.InvariantCulture).Trim();
     }
 
     /// <summary>Whether it may show fewer digits than the number has.</summary>

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Grains.Core;
 
-/// <summary>Delimited text, RFC 4180: quotes double inside quotes, and quoted cells may hold separators and line ends.</summary>
+/// <summary>
+/// Delimited text, RFC 4180: quotes double inside quotes, and quoted cells may hold separators and line ends.
+/// </summary>
 public static class DelimitedText
 {
     /// <summary>Of two that are as common, the earlier separates.</summary>
@@ -14,10 +16,15 @@ public static class DelimitedText
         // Excel's own way to name the separator, in a line above the table.
         var told = text is ['s', 'e', 'p', '=', var named, '\r' or '\n', ..] ? named : (char?)null;
         var separator = told ?? Separator(text);
-        return new Table("", Count(text, separator), Read(text, separator).Skip(told is null ? 0 : 1)) { IsDelimited = true };
+        return new Table("", Count(text, separator), Read(text, separator).Skip(told is null ? 0 : 1))
+        {
+            IsDelimited = true,
+        };
     }
 
-    /// <summary>The sign that most of the first lines hold outside of quotes. Titles above the headings may hold none.</summary>
+    /// <summary>
+    /// The sign that most of the first lines hold outside of quotes. Titles above the headings may hold none.
+    /// </summary>
     public static char Separator(string text)
     {
         var (lines, times, last) = (new int[Separators.Length], new int[Separators.Length], new int[Separators.Length]);
@@ -25,7 +32,10 @@ public static class DelimitedText
         for (var at = 0; at < text.Length && line <= TableHeadings.Depth; at++)
         {
             isQuoted ^= text[at] == '"';
-            line += !isQuoted && (text[at] == '\n' || (text[at] == '\r' && text.ElementAtOrDefault(at + 1) != '\n')) ? 1 : 0;
+            line +=
+                !isQuoted && (text[at] == '\n' || (text[at] == '\r' && text.ElementAtOrDefault(at + 1) != '\n'))
+                    ? 1
+                    : 0;
             // A tab at the start of a cell only keeps a spreadsheet from reading it as a number.
             var isGuard = text[at] == '\t' && at > 0 && text[at - 1] is ',' or ';';
             if (!isQuoted && !isGuard && Array.IndexOf(Separators, text[at]) is var which and >= 0)
@@ -46,7 +56,8 @@ public static class DelimitedText
     {
         var cells = new List<string>(12);
         var cell = new StringBuilder(64);
-        int line = 1, position = 0;
+        int line = 1,
+            position = 0;
         while (position < text.Length)
         {
             var start = line;
@@ -60,7 +71,9 @@ public static class DelimitedText
                     position = Quoted(text, text.Length - inside.Length, cell, ref line);
                 }
 
-                end = text.AsSpan(position).IndexOfAny(separator, '\r', '\n') is var rest and >= 0 ? position + rest : text.Length;
+                end = text.AsSpan(position).IndexOfAny(separator, '\r', '\n') is var rest and >= 0
+                    ? position + rest
+                    : text.Length;
                 cell.Append(text, position, end - position);
                 if (cells.Count < Core.Table.ColumnsMost)
                 {
@@ -72,8 +85,7 @@ public static class DelimitedText
                 }
 
                 position = end + 1;
-            }
-            while (end < text.Length && text[end] == separator);
+            } while (end < text.Length && text[end] == separator);
 
             position += text.AsSpan(end).StartsWith("\r\n") ? 1 : 0;
             line++;

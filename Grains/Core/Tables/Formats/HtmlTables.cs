@@ -19,6 +19,7 @@ internal sealed class HtmlTables
     private readonly List<MergedCell> _merged = [];
     private readonly RowBuilder _row = new() { Line = 1 };
     private readonly StringBuilder _text = new();
+
     /// <summary>For each column, the last line that a cell from above reaches into.</summary>
     private readonly int[] _covered = new int[Table.ColumnsMost];
     private int _column;
@@ -26,11 +27,16 @@ internal sealed class HtmlTables
     private bool _isInRow;
     private string? _unseen;
 
-    public static bool Is(string text) => text.AsSpan().TrimStart() is ['<', ..] markup
-        && (markup.Contains("<table", StringComparison.OrdinalIgnoreCase) || markup.Contains("<html", StringComparison.OrdinalIgnoreCase));
+    public static bool Is(string text) =>
+        text.AsSpan().TrimStart() is ['<', ..] markup
+        && (
+            markup.Contains("<table", StringComparison.OrdinalIgnoreCase)
+            || markup.Contains("<html", StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>Excel's "single file web page".</summary>
-    public static bool IsArchive(string text) => text.AsSpan(0, Math.Min(text.Length, HeadLength)) is var head
+    public static bool IsArchive(string text) =>
+        text.AsSpan(0, Math.Min(text.Length, HeadLength)) is var head
         && head.TrimStart().StartsWith("MIME-Version:", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>A sheet for each page of it that has a table.</summary>
@@ -39,13 +45,22 @@ internal sealed class HtmlTables
         try
         {
             using var message = MimeMessage.Load(new MemoryStream(bytes));
-            var pages = message.BodyParts.OfType<TextPart>().Where(static it => it.IsHtml && it.Content is not null).Select(static part =>
-            {
-                using var decoded = new MemoryStream();
-                part.Content!.DecodeTo(decoded);
-                return Read(TableText.Decode(decoded.ToArray()).Text);
-            });
-            return [.. pages.Where(static it => it.Count > 0).Take(TableFile.SheetsMost).Select(static (it, nth) => it with { Sheet = $"{nth + 1}" })];
+            var pages = message
+                .BodyParts.OfType<TextPart>()
+                .Where(static it => it.IsHtml && it.Content is not null)
+                .Select(static part =>
+                {
+                    using var decoded = new MemoryStream();
+                    part.Content!.DecodeTo(decoded);
+                    return Read(TableText.Decode(decoded.ToArray()).Text);
+                });
+            return
+            [
+                .. pages
+                    .Where(static it => it.Count > 0)
+                    .Take(TableFile.SheetsMost)
+                    .Select(static (it, nth) => it with { Sheet = $"{nth + 1}" }),
+            ];
         }
         catch (FormatException fault) when (fault is not TableException)
         {
@@ -56,7 +71,10 @@ internal sealed class HtmlTables
     public static Table Read(string html)
     {
         // The sheets of a workbook that Excel saved as a web page lie in a folder beside it.
-        if (html.Contains("<x:WorksheetSource", StringComparison.OrdinalIgnoreCase) && html.Contains("<frameset", StringComparison.OrdinalIgnoreCase))
+        if (
+            html.Contains("<x:WorksheetSource", StringComparison.OrdinalIgnoreCase)
+            && html.Contains("<frameset", StringComparison.OrdinalIgnoreCase)
+        )
         {
             return new Table("", 0, []);
         }
@@ -141,5 +159,7 @@ internal sealed class HtmlTables
     }
 
     private static int Span(HtmlTagToken tag, string name) =>
-        int.TryParse(tag.GetAttribute(name), CultureInfo.InvariantCulture, out var span) ? Math.Clamp(span, 1, ushort.MaxValue) : 1;
+        int.TryParse(tag.GetAttribute(name), CultureInfo.InvariantCulture, out var span)
+            ? Math.Clamp(span, 1, ushort.MaxValue)
+            : 1;
 }

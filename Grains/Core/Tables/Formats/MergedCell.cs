@@ -5,7 +5,12 @@ internal readonly record struct MergedCell(int Column, int FirstLine, int LastLi
 {
     /// <summary>Repeats each merged cell in all its rows.</summary>
     public static IEnumerable<TableRow> Fill(IEnumerable<TableRow> rows, IReadOnlyCollection<MergedCell> merged) =>
-        merged.Count == 0 ? rows : Fill(rows, merged.Where(static it => it.Column is >= 0 and < Table.ColumnsMost).ToLookup(static it => it.FirstLine));
+        merged.Count == 0
+            ? rows
+            : Fill(
+                rows,
+                merged.Where(static it => it.Column is >= 0 and < Table.ColumnsMost).ToLookup(static it => it.FirstLine)
+            );
 
     private static IEnumerable<TableRow> Fill(IEnumerable<TableRow> rows, ILookup<int, MergedCell> merged)
     {
@@ -24,7 +29,12 @@ internal readonly record struct MergedCell(int Column, int FirstLine, int LastLi
                 // What a merged cell covers is not shown, even where the file still holds it.
                 string[] cells = [.. row.Cells, .. Enumerable.Repeat("", Math.Max(0, column + 1 - row.Cells.Length))];
                 cells[column] = text;
-                row = row with { Cells = cells, Merged = row.Merged.With(column), Texts = isText ? row.Texts.With(column) : row.Texts };
+                row = row with
+                {
+                    Cells = cells,
+                    Merged = row.Merged.With(column),
+                    Texts = isText ? row.Texts.With(column) : row.Texts,
+                };
             }
 
             foreach (var cell in merged[row.Line].Where(it => row[it.Column].Length is > 0 and <= Table.CellMost))

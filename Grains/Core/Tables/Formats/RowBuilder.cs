@@ -54,7 +54,15 @@ internal sealed class RowBuilder
     /// <summary>Ends the row; null where it is blank.</summary>
     public TableRow? End(bool isHidden = false)
     {
-        TableRow? row = _cells.Count == 0 ? null : new TableRow(Line, [.. _cells]) { IsHidden = isHidden, Texts = _texts, Unrounded = _unrounded };
+        TableRow? row =
+            _cells.Count == 0
+                ? null
+                : new TableRow(Line, [.. _cells])
+                {
+                    IsHidden = isHidden,
+                    Texts = _texts,
+                    Unrounded = _unrounded,
+                };
         _cells.Clear();
         (_texts, _unrounded) = (default, null);
         return row;

@@ -7,7 +7,12 @@ using System.Xml;
 namespace Grains.Core;
 
 /// <summary>One sheet of an XLSX file, unpacked again each time it is read.</summary>
-internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> shared, IReadOnlyList<CellFormat> styles, bool from1904)
+internal sealed partial class WorkbookSheet(
+    ZipArchiveEntry part,
+    List<string> shared,
+    IReadOnlyList<CellFormat> styles,
+    bool from1904
+)
 {
     /// <summary>
     /// Characters of all cells together: a few bytes of a sheet name a shared text again and again. In a roster they are
@@ -15,6 +20,7 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
     /// </summary>
     private const long TextMost = 256L << 20;
     private const int TextPerSign = 4;
+
     /// <summary>A small sheet may still hold some long notes.</summary>
     private const long TextLeast = 1L << 20;
     private const int ScanBytes = 1 << 16;
@@ -26,23 +32,40 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
         return new Table(name, count, MergedCell.Fill(Rows(), merged));
     }
 
-    /// <summary>Text as a workbook stores it, where <c>_x000D_</c> stands for a character that XML would lose.</summary>
-    public static string Unescaped(string text) => !text.Contains("_x", StringComparison.Ordinal) ? text
-        : Escape().Replace(text, static it => $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}");
+    /// <summary>
+    /// Text as a workbook stores it, where <c>_x000D_</c> stands for a character that XML would lose.
+    /// </summary>
+    public static string Unescaped(string text) =>
+        !text.Contains("_x", StringComparison.Ordinal)
+            ? text
+            : Escape()
+                .Replace(text, static it =>
+                    $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}"
+                );
 
     // Merged cells are listed after the last row, and the number of rows nowhere. Searching the bytes for both takes a
     // tenth of the time that parsing them would.
     private (int Count, List<MergedCell> Merged) Scan()
     {
         using var stream = part.Open();
-        var (buffer, merged) = (new byte[Math.Min(ScanBytes, Math.Max(1_024, part.Length + 1))], new List<MergedCell>());
+        var (buffer, merged) = (
+            new byte[Math.Min(ScanBytes, Math.Max(1_024, part.Length + 1))],
+            new List<MergedCell>()
+        );
         var (count, kept, isFilled, unpacked) = (0, 0, false, 0L);
-        for (int read; unpacked <= part.Length && (read = stream.ReadAtLeast(buffer.AsSpan(kept), buffer.Length - kept, false)) > 0; unpacked += read)
+        for (
+            int read;
+            unpacked <= part.Length
+                && (read = stream.ReadAtLeast(buffer.AsSpan(kept), buffer.Length - kept, false)) > 0;
+            unpacked += read
+        )
         {
             // A tag that the buffer cuts is kept for the next round.
             var all = buffer.AsSpan(0, kept + read);
-            var whole = all[..(all.LastIndexOf((byte)'<') is var open and > 0 && all.Length == buffer.Length ? open : all.Length)];
-            for (var rest = whole; !rest.IsEmpty;)
+            var whole = all[
+                ..(all.LastIndexOf((byte)'<') is var open and > 0 && all.Length == buffer.Length ? open : all.Length)
+            ];
+            for (var rest = whole; !rest.IsEmpty; )
             {
                 var end = rest.IndexOf("row>"u8);
                 var row = end < 0 ? rest : rest[..end];
@@ -53,9 +76,16 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
 
             if (whole.IndexOf("mergeCell"u8) >= 0)
             {
-                merged.AddRange(Merge().Matches(Encoding.Latin1.GetString(whole))
-                    .Select(static it => new MergedCell(Column(it.Groups[1].Value), Line(it.Groups[2]), Line(it.Groups[3])))
-                    .Where(static it => it.LastLine > it.FirstLine));
+                merged.AddRange(
+                    Merge()
+                        .Matches(Encoding.Latin1.GetString(whole))
+                        .Select(static it => new MergedCell(
+                            Column(it.Groups[1].Value),
+                            Line(it.Groups[2]),
+                            Line(it.Groups[3])
+                        ))
+                        .Where(static it => it.LastLine > it.FirstLine)
+                );
             }
 
             kept = all.Length - whole.Length;
@@ -101,7 +131,10 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
                     continue;
                 }
 
-                row.Line = int.TryParse(xml.Own("r"), CultureInfo.InvariantCulture, out var told) && told > row.Line ? told : row.Line + 1;
+                row.Line =
+                    int.TryParse(xml.Own("r"), CultureInfo.InvariantCulture, out var told) && told > row.Line
+                        ? told
+                        : row.Line + 1;
                 var (isHidden, depth, column) = (xml.Own("hidden") is "1" or "true", xml.Depth, -1);
                 while (xml.Next(depth))
                 {
@@ -129,7 +162,7 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
     private void Cell(WorkbookXml xml, RowBuilder row, int column)
     {
         var (kind, style, text, formula) = (xml.Own("t"), xml.Own("s"), "", "");
-        for (var depth = xml.Depth; xml.Next(depth);)
+        for (var depth = xml.Depth; xml.Next(depth); )
         {
             if (xml.Is("v") || xml.Is("is"))
             {
@@ -143,15 +176,26 @@ internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> s
 
         if (kind == "s")
         {
-            row.Text(column, int.TryParse(text, CultureInfo.InvariantCulture, out var at) && at >= 0 && at < shared.Count ? shared[at] : "");
+            row.Text(
+                column,
+                int.TryParse(text, CultureInfo.InvariantCulture, out var at) && at >= 0 && at < shared.Count
+                    ? shared[at]
+                    : ""
+            );
         }
         else if (kind is "inlineStr" or "str")
         {
             row.Text(column, Unescaped(text));
         }
-        else if (kind is null or "n" && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        else if (
+            kind is null or "n"
+            && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+        )
         {
-            var format = int.TryParse(style, CultureInfo.InvariantCulture, out var nth) && nth >= 0 && nth < styles.Count ? styles[nth] : null;
+            var format =
+                int.TryParse(style, CultureInfo.InvariantCulture, out var nth) && nth >= 0 && nth < styles.Count
+                    ? styles[nth]
+                    : null;
             row.Number(column, number, format ?? CellFormat.General, from1904);
         }
         else

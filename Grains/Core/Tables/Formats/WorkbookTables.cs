@@ -14,12 +14,18 @@ internal sealed class WorkbookTables : IDisposable
 {
     /// <summary>Unpacked size of all sheets together: a million people are some 400 MB.</summary>
     private const long SheetsSizeMost = 512L << 20;
+
     /// <summary>Unpacked size of the shared texts, of which all are held.</summary>
     private const long SharedMost = 128L << 20;
+
     /// <summary>Unpacked size of any other part, and of any part at all whatever its packed size.</summary>
     private const long SmallMost = 16L << 20;
-    /// <summary>Beyond that a part unpacks to at most so many times its packed size; office files stay below twenty.</summary>
+
+    /// <summary>
+    /// Beyond that a part unpacks to at most so many times its packed size; office files stay below twenty.
+    /// </summary>
     private const int RatioMost = 50;
+
     /// <summary>Excel itself takes no more.</summary>
     private const int StylesMost = 65_536;
 
@@ -29,7 +35,8 @@ internal sealed class WorkbookTables : IDisposable
     private WorkbookTables(ZipArchive package)
     {
         _package = package;
-        _parts = package.Entries.DistinctBy(static entry => entry.FullName, StringComparer.OrdinalIgnoreCase)
+        _parts = package
+            .Entries.DistinctBy(static entry => entry.FullName, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(static entry => entry.FullName, StringComparer.OrdinalIgnoreCase);
         Tables = Read();
     }
@@ -45,7 +52,14 @@ internal sealed class WorkbookTables : IDisposable
             package = new ZipArchive(stream, ZipArchiveMode.Read, leaveOpen: true);
             return new WorkbookTables(package);
         }
-        catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or FormatException or NotSupportedException)
+        catch (Exception fault)
+            when (fault
+                    is InvalidDataException
+                        or XmlException
+                        or IOException
+                        or FormatException
+                        or NotSupportedException
+            )
         {
             package?.Dispose();
             throw fault as TableException ?? TableException.Broken(inner: fault);
@@ -54,7 +68,9 @@ internal sealed class WorkbookTables : IDisposable
 
     public void Dispose() => _package.Dispose();
 
-    /// <summary>Opens a part that may unpack to so much; what unpacks to more than the package says ends the reading.</summary>
+    /// <summary>
+    /// Opens a part that may unpack to so much; what unpacks to more than the package says ends the reading.
+    /// </summary>
     internal static WorkbookXml Xml(ZipArchiveEntry part, long most)
     {
         Check(part.Length, part.CompressedLength, most);
@@ -73,12 +89,17 @@ internal sealed class WorkbookTables : IDisposable
     private List<Table> Read()
     {
         var name = Links("").Values.FirstOrDefault(static link => link.Type == "officeDocument").Part ?? "";
-        if (!_parts.TryGetValue(name, out var book) || name.StartsWith("word/", StringComparison.Ordinal) || name.EndsWith(".bin", StringComparison.Ordinal))
+        if (
+            !_parts.TryGetValue(name, out var book)
+            || name.StartsWith("word/", StringComparison.Ordinal)
+            || name.EndsWith(".bin", StringComparison.Ordinal)
+        )
         {
-            throw name.StartsWith("word/", StringComparison.Ordinal) ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
-                : name.EndsWith(".bin", StringComparison.Ordinal) ? TableException.Other(" XLSB 文件", "an XLSB file")
-                : _parts.ContainsKey("content.xml") ? TableException.Other(" OpenDocument 文件", "an OpenDocument file")
-                : TableException.Other("压缩包，里面不是工作簿", "an archive that is no workbook");
+            throw name.StartsWith("word/", StringComparison.Ordinal)
+                ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
+            : name.EndsWith(".bin", StringComparison.Ordinal) ? TableException.Other(" XLSB 文件", "an XLSB file")
+            : _parts.ContainsKey("content.xml") ? TableException.Other(" OpenDocument 文件", "an OpenDocument file")
+            : TableException.Other("压缩包，里面不是工作簿", "an archive that is no workbook");
         }
 
         var links = Links(name);
@@ -89,7 +110,11 @@ internal sealed class WorkbookTables : IDisposable
         var (size, packed) = (0L, 0L);
         foreach (var (title, id, isHidden) in sheets)
         {
-            if (links.TryGetValue(id, out var link) && link.Type == "worksheet" && _parts.TryGetValue(link.Part, out var part))
+            if (
+                links.TryGetValue(id, out var link)
+                && link.Type == "worksheet"
+                && _parts.TryGetValue(link.Part, out var part)
+            )
             {
                 (size, packed) = (size + part.Length, packed + part.CompressedLength);
                 Check(size, packed, SheetsSizeMost);
@@ -99,13 +124,18 @@ internal sealed class WorkbookTables : IDisposable
 
         return tables;
 
-        ZipArchiveEntry? Of(string type) => links.Values.FirstOrDefault(link => link.Type == type).Part is { } part ? _parts.GetValueOrDefault(part) : null;
+        ZipArchiveEntry? Of(string type) =>
+            links.Values.FirstOrDefault(link => link.Type == type).Part is { } part
+                ? _parts.GetValueOrDefault(part)
+                : null;
     }
 
     /// <summary>What a part refers to, by id: the last word of the kind, and the other part's name.</summary>
     private Dictionary<string, (string Type, string Part)> Links(string part)
     {
-        var (folder, file) = part.LastIndexOf('/') is var cut and >= 0 ? (part[..(cut + 1)], part[(cut + 1)..]) : ("", part);
+        var (folder, file) = part.LastIndexOf('/') is var cut and >= 0
+            ? (part[..(cut + 1)], part[(cut + 1)..])
+            : ("", part);
         var links = new Dictionary<string, (string, string)>(StringComparer.Ordinal);
         if (!_parts.TryGetValue($"{folder}_rels/{file}.rels", out var entry))
         {
@@ -116,9 +146,18 @@ internal sealed class WorkbookTables : IDisposable
         var from = new Uri("part:///" + folder);
         while (xml.Next())
         {
-            if (xml.Is("Relationship") && xml["TargetMode"] != "External" && xml["Id"] is { } id && xml["Target"] is { } target && xml["Type"] is { } type)
+            if (
+                xml.Is("Relationship")
+                && xml["TargetMode"] != "External"
+                && xml["Id"] is { } id
+                && xml["Target"] is { } target
+                && xml["Type"] is { } type
+            )
             {
-                links[id] = (type[(type.LastIndexOf('/') + 1)..], Uri.UnescapeDataString(new Uri(from, target).AbsolutePath).TrimStart('/'));
+                links[id] = (
+                    type[(type.LastIndexOf('/') + 1)..],
+                    Uri.UnescapeDataString(new Uri(from, target).AbsolutePath).TrimStart('/')
+                );
             }
         }
 
@@ -167,7 +206,11 @@ internal sealed class WorkbookTables : IDisposable
     /// <summary>The format of each style, by the number with which cells name it.</summary>
     private static List<CellFormat> Styles(ZipArchiveEntry part)
     {
-        var (codes, formats, styles) = (new Dictionary<int, string?>(), new Dictionary<int, CellFormat>(), new List<CellFormat>());
+        var (codes, formats, styles) = (
+            new Dictionary<int, string?>(),
+            new Dictionary<int, CellFormat>(),
+            new List<CellFormat>()
+        );
         using var xml = Xml(part, long.MaxValue);
         while (xml.Next())
         {
@@ -177,11 +220,15 @@ internal sealed class WorkbookTables : IDisposable
             }
             else if (xml.Is("cellXfs"))
             {
-                for (var depth = xml.Depth; xml.Next(depth);)
+                for (var depth = xml.Depth; xml.Next(depth); )
                 {
                     if (xml.Is("xf") && styles.Count < StylesMost && Id(xml) is var id)
                     {
-                        styles.Add(formats.TryGetValue(id, out var known) ? known : formats[id] = CellFormat.Of(id, codes.GetValueOrDefault(id)));
+                        styles.Add(
+                            formats.TryGetValue(id, out var known)
+                                ? known
+                                : formats[id] = CellFormat.Of(id, codes.GetValueOrDefault(id))
+                        );
                     }
                 }
             }
@@ -189,6 +236,7 @@ internal sealed class WorkbookTables : IDisposable
 
         return styles;
 
-        static int Id(WorkbookXml xml) => int.TryParse(xml["numFmtId"], CultureInfo.InvariantCulture, out var id) ? id : 0;
+        static int Id(WorkbookXml xml) =>
+            int.TryParse(xml["numFmtId"], CultureInfo.InvariantCulture, out var id) ? id : 0;
     }
 }

@@ -11,10 +11,13 @@ internal sealed class WorkbookXml : IDisposable
 {
     /// <summary>Characters of one text or tag: a cell holds 32,767, of which each may be written as eight.</summary>
     private const int PieceMost = 300_000;
+
     /// <summary>Levels of elements: a cell stands on the sixth.</summary>
     private const int DepthMost = 32;
+
     /// <summary>Different names of elements and attributes; the reader keeps each.</summary>
     private const int NamesMost = 4_096;
+
     /// <summary>Characters of a cell that are kept, as many as office software takes.</summary>
     private const int TextMost = 32_767;
 
@@ -31,7 +34,9 @@ internal sealed class WorkbookXml : IDisposable
     private readonly XmlReader _reader;
 
     /// <param name="most">Characters that the part may have.</param>
-    /// <param name="mayHaveSections">CDATA is read. Only for text that is in memory already: a section has no limit of its own.</param>
+    /// <param name="mayHaveSections">
+    /// CDATA is read. Only for text that is in memory already: a section has no limit of its own.
+    /// </param>
     public WorkbookXml(TextReader text, long most, bool mayHaveSections = false)
     {
         var settings = Settings.Clone();
@@ -44,7 +49,9 @@ internal sealed class WorkbookXml : IDisposable
     /// <summary>Goes on to the next element; false at the end of the part.</summary>
     public bool Next() => Next(-1);
 
-    /// <summary>Goes on to the next element inside the one of this depth; false, and stands on its end, where there is none.</summary>
+    /// <summary>
+    /// Goes on to the next element inside the one of this depth; false, and stands on its end, where there is none.
+    /// </summary>
     public bool Next(int depth)
     {
         if (_reader is { NodeType: XmlNodeType.Element, IsEmptyElement: true } && _reader.Depth == depth)
@@ -86,7 +93,9 @@ internal sealed class WorkbookXml : IDisposable
         }
     }
 
-    /// <summary>The text of the element on which it stands (its runs joined, readings left out); ends on its end.</summary>
+    /// <summary>
+    /// The text of the element on which it stands (its runs joined, readings left out); ends on its end.
+    /// </summary>
     public string Text()
     {
         if (_reader.IsEmptyElement)
@@ -103,7 +112,7 @@ internal sealed class WorkbookXml : IDisposable
             }
             else if (_reader.NodeType is XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.SignificantWhitespace)
             {
-                for (int read; (read = _reader.ReadValueChunk(_chunk, 0, _chunk.Length)) > 0;)
+                for (int read; (read = _reader.ReadValueChunk(_chunk, 0, _chunk.Length)) > 0; )
                 {
                     if (first.Length == 0 && rest is null)
                     {
@@ -127,9 +136,7 @@ internal sealed class WorkbookXml : IDisposable
     private void Skip()
     {
         var depth = _reader.Depth;
-        while (!_reader.IsEmptyElement && Read() && _reader.Depth > depth)
-        {
-        }
+        while (!_reader.IsEmptyElement && Read() && _reader.Depth > depth) { }
     }
 
     private bool Read() => _reader.Read() && (_reader.Depth <= DepthMost ? true : throw new XmlException("too deep"));
@@ -179,7 +186,8 @@ internal sealed class WorkbookXml : IDisposable
     {
         private int _names;
 
-        public override string Add(char[] key, int start, int len) => Get(key, start, len) ?? Count(base.Add(key, start, len));
+        public override string Add(char[] key, int start, int len) =>
+            Get(key, start, len) ?? Count(base.Add(key, start, len));
 
         public override string Add(string key) => Get(key) ?? Count(base.Add(key));
 

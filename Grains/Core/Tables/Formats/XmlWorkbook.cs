@@ -9,8 +9,10 @@ internal static class XmlWorkbook
     private const string Namespace = "urn:schemas-microsoft-com:office:spreadsheet";
     private const int HeadLength = 4_096;
 
-    public static bool Is(string text) => text.AsSpan(0, Math.Min(text.Length, HeadLength)).TrimStart() is ['<', ..] head
-        && head.Contains(Namespace, StringComparison.Ordinal) && !head.Contains("<html", StringComparison.OrdinalIgnoreCase);
+    public static bool Is(string text) =>
+        text.AsSpan(0, Math.Min(text.Length, HeadLength)).TrimStart() is ['<', ..] head
+        && head.Contains(Namespace, StringComparison.Ordinal)
+        && !head.Contains("<html", StringComparison.OrdinalIgnoreCase);
 
     /// <exception cref="TableException">It is not well-formed.</exception>
     public static List<Table> Read(string text)
@@ -19,7 +21,7 @@ internal static class XmlWorkbook
         try
         {
             using var xml = new WorkbookXml(new StringReader(text.TrimStart()), text.Length, mayHaveSections: true);
-            for (var style = ""; xml.Next();)
+            for (var style = ""; xml.Next(); )
             {
                 if (xml.Is("Style"))
                 {
@@ -31,7 +33,11 @@ internal static class XmlWorkbook
                 }
                 else if (xml.Is("Worksheet"))
                 {
-                    tables.Add(tables.Count < TableFile.SheetsMost ? Sheet(xml, formats) : throw TableException.TooManySheets(TableFile.SheetsMost));
+                    tables.Add(
+                        tables.Count < TableFile.SheetsMost
+                            ? Sheet(xml, formats)
+                            : throw TableException.TooManySheets(TableFile.SheetsMost)
+                    );
                 }
             }
 
@@ -43,20 +49,30 @@ internal static class XmlWorkbook
         }
     }
 
-    private static CellFormat Format(string? name) => CellFormat.Of(0, name switch
-    {
-        "Fixed" => "0.00",
-        "Standard" or "Currency" => "#,##0.00",
-        "Percent" => "0.00%",
-        "Short Date" or "Medium Date" or "Long Date" or "General Date" => "yyyy-mm-dd",
-        "Scientific" or "Yes/No" => null,
-        _ => name,
-    });
+    private static CellFormat Format(string? name) =>
+        CellFormat.Of(
+            0,
+            name switch
+            {
+                "Fixed" => "0.00",
+                "Standard" or "Currency" => "#,##0.00",
+                "Percent" => "0.00%",
+                "Short Date" or "Medium Date" or "Long Date" or "General Date" => "yyyy-mm-dd",
+                "Scientific" or "Yes/No" => null,
+                _ => name,
+            }
+        );
 
     private static Table Sheet(WorkbookXml xml, Dictionary<string, CellFormat> formats)
     {
-        var (name, isHidden, rows, merged, row) = (xml["Name"] ?? "", false, new List<TableRow>(), new List<MergedCell>(), new RowBuilder());
-        for (var depth = xml.Depth; xml.Next(depth);)
+        var (name, isHidden, rows, merged, row) = (
+            xml["Name"] ?? "",
+            false,
+            new List<TableRow>(),
+            new List<MergedCell>(),
+            new RowBuilder()
+        );
+        for (var depth = xml.Depth; xml.Next(depth); )
         {
             if (xml.Is("Visible"))
             {
@@ -74,7 +90,12 @@ internal static class XmlWorkbook
         return new Table(name, rows.Count, MergedCell.Fill(rows, merged)) { IsHidden = isHidden };
     }
 
-    private static void Cells(WorkbookXml xml, RowBuilder row, List<MergedCell> merged, Dictionary<string, CellFormat> formats)
+    private static void Cells(
+        WorkbookXml xml,
+        RowBuilder row,
+        List<MergedCell> merged,
+        Dictionary<string, CellFormat> formats
+    )
     {
         var (depth, column, next, format) = (xml.Depth, 0, 0, CellFormat.General);
         while (xml.Next(depth))
@@ -84,13 +105,20 @@ internal static class XmlWorkbook
                 column = Math.Min(Math.Max(next, Number(xml["Index"]) - 1), Table.ColumnsMost);
                 next = column + 1 + Number(xml["MergeAcross"]);
                 format = formats.GetValueOrDefault(xml["StyleID"] ?? "", CellFormat.General);
-                merged.AddRange(Number(xml["MergeDown"]) is var down and > 0 ? [new MergedCell(column, row.Line, row.Line + down)] : []);
+                merged.AddRange(
+                    Number(xml["MergeDown"]) is var down and > 0
+                        ? [new MergedCell(column, row.Line, row.Line + down)]
+                        : []
+                );
             }
             // A comment has a Data of its own, one level further down.
             else if (xml.Is("Data") && xml.Depth == depth + 2)
             {
                 var (type, text) = (xml["Type"], xml.Text());
-                if (type == "Number" && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+                if (
+                    type == "Number"
+                    && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+                )
                 {
                     row.Number(column, number, format);
                 }
@@ -106,5 +134,6 @@ internal static class XmlWorkbook
         }
     }
 
-    private static int Number(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 0, 1 << 21) : 0;
+    private static int Number(string? text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 0, 1 << 21) : 0;
 }
