@@ -1,5 +1,6 @@
 # Building in Release where sources changed, shared by hub and .ci/test. Needs root, artifacts and say.
 # shellcheck shell=bash
+: "${root:?}" "${artifacts:?}"
 
 # True where a file below $1 is newer than the stamp $2; with $3 folders count too, so that a removed file is seen.
 # What a build makes does not count.

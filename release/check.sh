@@ -78,7 +78,8 @@ summon() { # process, file with codes
   [[ $(awk '/^Uid/ { print $2 }' "/proc/$1/status") == "$user" ]] || fail "the hub does not run as $user"
   awk '$5 == "/" && $6 ~ /^ro/ { found = 1 } END { exit !found }' "/proc/$1/mountinfo" || fail 'its root can be written'
   page=$(call /)
-  script=$(grep -om1 '/assets/[^"]*\.js' <<<"$page") && call "$script" >/dev/null || fail 'the client is not served'
+  script=$(grep -om1 '/assets/[^"]*\.js' <<<"$page") || fail 'the start page names no script'
+  call "$script" >/dev/null || fail 'the client is not served'
   IFS=, read -r number _ code < <(sed -n 2p "$2" | tr -d '"\t\r')
   call /api/sign-in "{\"number\":\"$number\",\"password\":\"$code\"}" >/dev/null
   call /api/password "{\"current\":\"$code\",\"next\":\"$password\"}" >/dev/null
@@ -183,7 +184,7 @@ manifests() {
   await 'kube-apiserver' "${kubectl[@]}" create namespace hub
   "${kubectl[@]}" label namespace hub pod-security.kubernetes.io/warn=restricted >/dev/null
   "${kubectl[@]}" apply --validate=strict --warnings-as-errors -f "$root/deploy/kubernetes.yaml" >&2
-  kill -KILL $! && wait $! 2>/dev/null || true
+  { kill -KILL $! && wait $!; } 2>/dev/null || true
   POSTGRES_IMAGE=postgres HUB_PASSWORD=bench docker-compose -f "$root/deploy/compose.yaml" config --quiet
   sed 's:/opt/hub/hub:/bin/true:' "$root/deploy/hub.service" >"$work/hub.service"
   systemd-analyze verify "$work/hub.service" 2>&1 | grep . >&2 && fail 'systemd does not take hub.service'
