@@ -85,6 +85,23 @@ public sealed class LookAlikeTests(HubServer hub)
         Assert.Equal(nothing.ToString(), foreign.ToString());
     }
 
+    // A virtual branch's card is public, so the matrix has no row for it here. What goes on inside is not.
+    [Fact]
+    public async Task S10_the_inside_of_a_foreign_virtual_branch_and_of_none_get_the_same_answer()
+    {
+        var branch = await hub.FoundAsync();
+        using var founder = await hub.CallAsync(Tenant.NonRegistered);
+        using var stranger = await hub.CallAsync(Tenant.OffRoster);
+        foreach (var page in new[] { "", "/online" })
+        {
+            (await founder.GetAsync($"/api/nodes/{branch}{page}")).Expect(HttpStatusCode.OK);
+            var foreign = await stranger.GetAsync($"/api/nodes/{branch}{page}");
+            var nothing = await stranger.GetAsync($"/api/nodes/{Virtuals.NewId()}{page}");
+            Assert.Equal(HttpStatusCode.NotFound, foreign.Status);
+            Assert.Equal(Look(nothing), Look(foreign));
+        }
+    }
+
     private static string Look(Reply reply) =>
         string.Join(
             '\n',

@@ -159,7 +159,10 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
                 ).ToUnixTimeMilliseconds()}},"minutes":60,"present":[{{present}}]}
                 """
             )
-        ).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
+        )
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("id")
+            .GetString();
         (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":""}""")).Expect(
             HttpStatusCode.OK
         );

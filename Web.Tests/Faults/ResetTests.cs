@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
+using System.Text;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -28,13 +29,25 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         // What the kernel says to a send once the other side is gone.
         accepted.Shutdown(SocketShutdown.Send);
 
+        var (otherClient, otherAccepted) = await ConnectAsync();
+        using var bystander = WebSocket.CreateFromStream(
+            new NetworkStream(otherClient, ownsSocket: true),
+            new WebSocketCreationOptions()
+        );
+        var other = Over(otherAccepted, new DefaultConnectionContext());
+        await other.Transport.Output.WriteAsync("{}"u8.ToArray());
+        Assert.Equal("{}", await NextMessageAsync(bystander));
+
         for (var second = 0; second < 60; second++)
         {
             connection.Beat();
+            other.Beat();
         }
 
+        Assert.Equal("{\"type\":6}\u001e", await NextMessageAsync(bystander));
         client.Dispose();
         accepted.Dispose();
+        otherAccepted.Dispose();
     }
 
     [Fact]
@@ -50,7 +63,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         await connection.CloseAsync(Task.CompletedTask, TimeSpan.Zero);
         await context.DisposeAsync();
 
-        connection.Abort();
+        Assert.Null(Record.Exception(connection.Abort));
     }
 
     [Fact]
@@ -208,6 +221,14 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         await client.ConnectAsync(listener.LocalEndpoint);
         return (client, await listener.AcceptSocketAsync());
+    }
+
+    private static async Task<string> NextMessageAsync(WebSocket socket)
+    {
+        using var patience = new CancellationTokenSource(Patience);
+        var buffer = new byte[64];
+        var received = await socket.ReceiveAsync(buffer, patience.Token);
+        return Encoding.UTF8.GetString(buffer, 0, received.Count);
     }
 
     private static SocketConnection Over(Socket accepted, ConnectionContext context)

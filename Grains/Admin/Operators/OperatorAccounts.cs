@@ -29,10 +29,8 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
     public Task<Refusal?> Add(string name, Duty[] duties, string hash) =>
         !Name().IsMatch(Plain(name))
             ? Task.FromResult<Refusal?>(OperatorRefusals.Name)
-            : Change(OperatorActions.Add, Plain(name), Text(duties), async transaction => await MayHold(
-                    transaction,
-                    duties
-                )
+            : Change(OperatorActions.Add, Plain(name), Text(duties), async transaction =>
+                await MayHold(transaction, duties)
                 ?? (
                     await transaction.Execute(
                         $"""
@@ -47,7 +45,8 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
                     ) == 0
                         ? OperatorRefusals.Taken
                         : null
-                ));
+                )
+            );
 
     /// <summary>Replaces the password and the second factor with a new code, and ends the sessions.</summary>
     public Task<Refusal?> Reset(string name, string hash) =>

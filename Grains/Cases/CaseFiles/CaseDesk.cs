@@ -58,7 +58,8 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         var now = clock.Now();
         var (files, next) = await Page(officer, done, after, Paging.Default, now, cancellation);
         // All are counted in an index, without reading a row. The few that the officer takes part in are taken off.
-        var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path => database.Query<long>(
+        var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path =>
+            database.Query<long>(
                 $"""
                 select (select count(*) from node n cross join case_file c where {LateBelow(path)}) - (
                     select count(distinct c.id) from case_party p cross join case_file c cross join node n where p.member = {officer.Member} and c.id = p.file and {LateBelow(
@@ -66,7 +67,8 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
                 )})
                 """,
                 cancellation
-            ));
+            )
+        );
         return new CaseDeskView([.. files.Select(CaseSummary.Of)], next, late.Sum());
 
         Sql LateBelow(string path) =>

@@ -135,7 +135,9 @@ public sealed class SuggestionQueries(HubDatabase database, CaseService cases, C
                 order by length(n.path) desc, case when f.role = {Role.Secretary} then 0 else 1 end, m.name, m.id
                 """
             )
-        ).Where(it => !text.Contains(it.Name, StringComparison.Ordinal)).ToList();
+        )
+            .Where(it => !text.Contains(it.Name, StringComparison.Ordinal))
+            .ToList();
         var own = place ?? officers.FirstOrDefault().Node;
         var nearest = officers.Find(it => it.Node != own).Node;
         return

@@ -280,7 +280,9 @@ public sealed class DuesService(
                         order by at
                 """
             )
-        ).Where(static it => it.Covers.Extra >= DuesBill.CentreLeast).ToList();
+        )
+            .Where(static it => it.Covers.Extra >= DuesBill.CentreLeast)
+            .ToList();
         return await RecordLook(by, large.Select(static it => it.Member), clock.Now()) is { } refusal
             ? (refusal, null)
             : (

@@ -200,7 +200,9 @@ public sealed class SearchQueries(
                 """,
                 cancellation
             )
-        ).Where(it => it.Mine || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, by)).ToDictionary(static it => it.Id, static it => it.Topic);
+        )
+            .Where(it => it.Mine || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, by))
+            .ToDictionary(static it => it.Id, static it => it.Topic);
         var entries = (await Entries($"m.seq = t.seq", ids, cancellation)).ToDictionary(static row =>
             (row.Place, row.Seq)
         );

@@ -193,7 +193,9 @@ public sealed partial class Dispatcher(
                 where not (channel in {Ways.Employers}) or chosen = 1 or silent = 0
                 """
             )
-        ).Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn).ToLookup(static contact => contact.Member);
+        )
+            .Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn)
+            .ToLookup(static contact => contact.Member);
         var first = Carry(
             grains,
             now,
@@ -406,7 +408,9 @@ public sealed partial class Dispatcher(
                         and r.event in {lines.Select(static line => line.Event).Distinct().ToArray()}
                     """
                 )
-            ).Select(static it => (it.Event, Sms.Read(it.Phone))).ToHashSet();
+            )
+                .Select(static it => (it.Event, Sms.Read(it.Phone)))
+                .ToHashSet();
             var people = lines
                 .GroupBy(static line => line.Member)
                 .Where(person => phones.GetValueOrDefault(person.Key) is not null)

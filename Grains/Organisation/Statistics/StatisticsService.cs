@@ -200,7 +200,11 @@ public sealed class StatisticsService(
                 """,
                 cancellation
             )
-        ).Select(static day => (Date: DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(day.Day)), day.Came, day.Gone)).ToList();
+        )
+            .Select(static day =>
+                (Date: DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(day.Day)), day.Came, day.Gone)
+            )
+            .ToList();
         var total = days.Where(day => day.Date < first).Sum(static day => day.Came - day.Gone);
         var shown = new List<RosterMonth>();
         for (var month = first; month <= today; month = month.AddMonths(1))

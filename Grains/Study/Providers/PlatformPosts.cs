@@ -48,7 +48,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
 
     /// <summary>Changes nothing while an earlier post may still be there.</summary>
     public Task<Refusal?> Post(Actor by, string id, OnPlatform asked) =>
-        Run(by, id, asked, StudyActions.Post, async (item, platform, now) => await AskPost(by, item) is { } refusal
+        Run(by, id, asked, StudyActions.Post, async (item, platform, now) =>
+            await AskPost(by, item) is { } refusal
                 ? refusal
                 : new Changes()
                     .May(
@@ -61,7 +62,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                         )}, {PostState.Pending}, {now}, {now})
                         on conflict do nothing
                         """
-                    ));
+                    )
+        );
 
     public Task<Refusal?> ConfirmRemoved(Actor by, string id, OnPlatform asked) =>
         Run(by, id, asked, StudyActions.PostRemoved, async (_, platform, now) =>

@@ -213,7 +213,8 @@ public sealed class CoverageService(
         });
 
     public Task<Refusal?> Review(Actor by, string node, ReviewUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
+        Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) =>
+            (
                 await AskRunning(node, asked.Id, asked.Review, now)
                 ?? AskUntil(asked.Until, now)
                 ?? await demonstrations.AskMerit(node)
@@ -228,7 +229,8 @@ public sealed class CoverageService(
                         review = {PlainText.Clean(asked.Review)}, version = version + 1
                     where id = {asked.Id} and ended_at is null and until > {now}
                     """
-                ));
+                )
+        );
 
     public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>

@@ -397,7 +397,9 @@ public sealed class TieQueries(
                 """,
                 cancellation
             )
-        ).Select(it => it with { Overloaded = it.Enterprises > policy.TiesMost }).ToList();
+        )
+            .Select(it => it with { Overloaded = it.Enterprises > policy.TiesMost })
+            .ToList();
     }
 
     private Sql Load(Sql member, Sql which) =>

@@ -82,13 +82,15 @@ public sealed class FormService(
             return questions
                 .DistinctBy(static it => QuestionRules.GistOf(it.Text))
                 .Index()
-                .Aggregate(changes.Audit(ReportActions.Issue, id, form).Answer(form), (all, it) => all.Must(
+                .Aggregate(changes.Audit(ReportActions.Issue, id, form).Answer(form), (all, it) =>
+                    all.Must(
                         $"""
                         insert into report_question (series, place, text, gist, kind) values ({form}, {it.Index}, {it.Item.Text}, {QuestionRules.GistOf(
                             it.Item.Text
                         )}, {it.Item.Kind})
                         """
-                    ));
+                    )
+                );
         });
 
     /// <summary>Ends the series. What was sent stays.</summary>

@@ -58,7 +58,9 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
             );
         Sql near = $"o.node in ({DeskScope.Near(DeskScope.NodesOf(by))})";
         var since = clock.Now().AddYears(-2);
-        return [.. (
+        return
+        [
+            .. (
                 await database.Query<FileTerm>(
                     $"""
                     {Select} and coalesce(o.ended_at, {long.MaxValue}) > {since} and (m.name like {Like.Word(
@@ -69,7 +71,11 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
                     """,
                     cancellation
                 )
-            ).Where(it => it.Member == by.Member || it.IsUnder(by)).Skip(from).Take(Paging.Default)];
+            )
+                .Where(it => it.Member == by.Member || it.IsUnder(by))
+                .Skip(from)
+                .Take(Paging.Default),
+        ];
     }
 
     /// <summary>Whoever may read them: the caller decides that.</summary>

@@ -272,14 +272,15 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
         {
             for (var length = 0; length <= whole.Length; length++)
             {
-                PictureHeader.Read(whole.AsSpan(0, length));
+                var read = PictureHeader.Read(whole.AsSpan(0, length));
+                Assert.True(read is { Width: 9, Height: 9 } || (read is null && length < whole.Length));
             }
 
             for (var round = 0; round < 2_000; round++)
             {
                 var broken = whole.ToArray();
                 broken[random.Next(broken.Length)] = (byte)random.Next(256);
-                PictureHeader.Read(broken);
+                Assert.Null(Record.Exception(() => PictureHeader.Read(broken)));
             }
         }
     }

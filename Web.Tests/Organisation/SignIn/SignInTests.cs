@@ -42,6 +42,7 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
     {
         using var caller = hub.Anonymous();
         await caller.SignInAsync(string.Format(null, shape, _member.Number), Person.Password);
+        Assert.Contains(_member.Id, (await caller.GetAsync("/api/me")).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,6 +53,7 @@ public sealed class SignInTests(HubServer hub) : IAsyncLifetime
         );
         using var caller = hub.Anonymous();
         await caller.SignInAsync(typed, Person.Password);
+        Assert.Contains(_member.Id, (await caller.GetAsync("/api/me")).Text, StringComparison.Ordinal);
     }
 
     [Fact]
