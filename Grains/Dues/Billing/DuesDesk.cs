@@ -163,9 +163,9 @@ public sealed class DuesDesk(
         {
             if (rights.Map.FirstMonth is null)
             {
-                var checks = (await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []))).Where(
-                    it => DuesRequests.MayDecide(rights, it)
-                );
+                var checks = (
+                    await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []), cancellation)
+                ).Where(it => DuesRequests.MayDecide(rights, it));
                 matters.AddRange(checks.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)));
                 continue;
             }
