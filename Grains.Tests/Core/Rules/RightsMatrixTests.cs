@@ -153,6 +153,7 @@ public sealed class RightsMatrixTests
         .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
+        .. Of("reads only one's own notices", typeof(NoticeRequest)),
         .. Of("the 记录人, else Lead", typeof(WriteGist)),
         .. Of("the node's secretary", typeof(NameStandIn)),
         .. Of("Personnel", typeof(NameCentre)),

@@ -68,7 +68,7 @@ public sealed partial class SqlTextTests
 
     // Interpolated text, or text with something added that begins in lower case: a constant begins in upper case.
     [GeneratedRegex(
-        "(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"\"\".*?\"\"\"|(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"(?!\"\").*?\"|\"[^\"\n]*\"\\s*\\+\\s*[a-z_]\\w*",
+        "(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"\"\".*?\"\"\"|(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"(?!\"\").*?\"|\"[^\"\n]*\"\\s*\\+\\s*[a-z_]\\w*",
         RegexOptions.Singleline
     )]
     private static partial Regex Interpolated();

@@ -49,7 +49,7 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
         await town.MemberAsync(relation: Relation.Registered);
         await town.MemberAsync(relation: Relation.ActivityCard);
         await town.MemberAsync(relation: Relation.Pocket, category: Category.Applicant);
-        await town.MemberAsync(town.To, Relation.Pocket);
+        await SinceAsync(await town.MemberAsync(town.To, Relation.Pocket), now.ToUnixTimeMilliseconds());
 
         var paged = new List<string>();
         for (string? after = null; ; )

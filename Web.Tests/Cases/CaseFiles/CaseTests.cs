@@ -10,9 +10,8 @@ using Web.Tests.Support;
 namespace Web.Tests.Cases;
 
 /// <summary>Cases over HTTP: what is on record of them, and for whom.</summary>
-[Collection(PagesServer.Name)]
 [Trait("Database", "Both")]
-public sealed class CaseTests(HubServer hub)
+public sealed class CaseTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
     public async Task An_appeal_is_on_record_above_and_nowhere_for_the_secretary_it_is_against()

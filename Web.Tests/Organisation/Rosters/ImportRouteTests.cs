@@ -299,6 +299,10 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     public async Task What_is_exported_gives_the_same_organisations_and_people_in_an_empty_hub()
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
+        var sheet = Encoding.UTF8.GetBytes("组织路径,企业名称,行业\n集团党委,导出物流,物流\n");
+        var report = (await SendAsync(officer, "/api/imports/check", sheet))[^1].GetProperty("report");
+        var checkedFile = $"hash={report.GetProperty("hash")}&tree={report.GetProperty("tree")}";
+        await SendAsync(officer, $"/api/imports?requestId=r-export&{checkedFile}", sheet);
         using var folder = new TemporaryFolder();
         foreach (
             var (name, files) in new (string, string[])[]
