@@ -43,6 +43,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         (Settings.Base, Settings.Secret) = (new Uri(_app.Urls.First()), "a-secret");
         hub.Services.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new Uri(hub.Origin);
         At("12:00");
+        // Some tests reset passwords. Each test begins with those that the first one found.
+        await Database.Execute($"create table if not exists first_credential as select * from credential");
+        await Database.Execute($"delete from credential where member in (select member from first_credential)");
+        await Database.Execute($"insert into credential select * from first_credential");
         await Database.Execute($"delete from inbox");
         await Database.Execute($"delete from reach");
         await Database.Execute($"delete from contact");
