@@ -14,11 +14,18 @@ namespace Web.Tests.Faults;
 /// <summary>
 /// Connections that are reset at any moment: whatever breaks with one of them reaches neither another nor the process.
 /// </summary>
-public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
+public sealed class ResetTests : IAsyncLifetime
 {
     private const int Pinged = 200;
     private const int Members = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    // One for each test: a connection of an earlier test that is still closing would spoil the count.
+    private readonly HubServer _server = new();
+
+    public Task InitializeAsync() => _server.InitializeAsync();
+
+    public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task A_ping_to_a_client_that_has_gone_harms_nobody_else()
@@ -69,10 +76,10 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     [Fact]
     public async Task R27_two_hundred_idle_sockets_reset_when_they_are_pinged_harm_nobody_else()
     {
-        var gathering = await server.OpenAsync();
-        await using var bystander = await RoomClient.EnterAsync(server, Tenant.Officer, gathering);
-        using var open = new OpenConnections(server);
-        var sockets = server.Services.GetRequiredService<LiveSockets>();
+        var gathering = await _server.OpenAsync();
+        await using var bystander = await RoomClient.EnterAsync(_server, Tenant.Officer, gathering);
+        using var open = new OpenConnections(_server);
+        var sockets = _server.Services.GetRequiredService<LiveSockets>();
         using var patience = new CancellationTokenSource(Patience);
         for (var done = 0; done < Pinged; )
         {
@@ -109,11 +116,11 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
 
     private async Task ResetAsync(int resets)
     {
-        var gathering = await server.OpenAsync();
-        await using var bystander = await RoomClient.EnterAsync(server, Tenant.Officer, gathering);
-        using var open = new OpenConnections(server);
-        var sockets = server.Services.GetRequiredService<LiveSockets>();
-        var connections = server.Services.GetRequiredService<HubConnections>();
+        var gathering = await _server.OpenAsync();
+        await using var bystander = await RoomClient.EnterAsync(_server, Tenant.Officer, gathering);
+        using var open = new OpenConnections(_server);
+        var sockets = _server.Services.GetRequiredService<LiveSockets>();
+        var connections = _server.Services.GetRequiredService<HubConnections>();
         using var patience = new CancellationTokenSource(Patience * 3);
         var tokens = await TokensAsync();
         var left = resets;
@@ -150,7 +157,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
                             try
                             {
                                 await client.EnterAsync(
-                                    server.Origin,
+                                    _server.Origin,
                                     tokens[random.Next(tokens.Length)],
                                     gathering,
                                     patience.Token
@@ -181,15 +188,15 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     {
         Assert.True((await bystander.Hub.Ask("Extend", gathering, 1)).GetProperty("ok").GetBoolean());
         Assert.False(
-            server.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested
+            _server.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested
         );
         Assert.False(
-            server.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().ExecuteTask!.IsCompleted
+            _server.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().ExecuteTask!.IsCompleted
         );
         await open.FallTo(1).WaitAsync(Patience);
-        Assert.Single(server.Services.GetRequiredService<HubConnections>().All);
-        Assert.Equal(1, server.Services.GetRequiredService<LiveSockets>().Count);
-        Assert.Equal(1, server.Services.GetRequiredService<RelayDirectory>().Find(gathering)!.Fan.Members);
+        Assert.Single(_server.Services.GetRequiredService<HubConnections>().All);
+        Assert.Equal(1, _server.Services.GetRequiredService<LiveSockets>().Count);
+        Assert.Equal(1, _server.Services.GetRequiredService<RelayDirectory>().Find(gathering)!.Fan.Members);
     }
 
     private async Task<List<SilentClient>> OpenAsync(int count, CancellationToken patience)
@@ -199,7 +206,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         for (var i = 0; i < count; i++)
         {
             clients.Add(new SilentClient());
-            await clients[i].OpenAsync(server.Origin, tokens[i % tokens.Length], patience);
+            await clients[i].OpenAsync(_server.Origin, tokens[i % tokens.Length], patience);
         }
 
         return clients;
@@ -209,7 +216,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         await Task.WhenAll(
             new[] { Tenant.Member, Tenant.NonRegistered, Tenant.Spare }.Select(async person =>
             {
-                using var caller = await server.SignInAsync(person);
+                using var caller = await _server.SignInAsync(person);
                 return caller.Token!;
             })
         );
