@@ -12,9 +12,18 @@ internal static partial class MatroskaGeotags
 
     private static ReadOnlySpan<byte> TagString => [0x44, 0x87];
 
-    /// <summary>Blanks each tag whose value is a position, whatever the tag is called.</summary>
-    public static void Remove(Span<byte> rest)
+    public static void Remove(Span<byte> file)
     {
+        if (BlankPositions(file))
+        {
+            MatroskaChecksums.RenewAroundTags(file);
+        }
+    }
+
+    /// <summary>Blanks each tag whose value is a position, whatever the tag is called. False: there was none.</summary>
+    private static bool BlankPositions(Span<byte> rest)
+    {
+        var found = false;
         while (rest.IndexOf(TagString) is >= 0 and var at)
         {
             rest = rest[(at + TagString.Length)..];
@@ -24,9 +33,12 @@ internal static partial class MatroskaGeotags
                 if (Iso6709().IsMatch(Encoding.Latin1.GetString(value)))
                 {
                     value.Fill((byte)' ');
+                    found = true;
                 }
             }
         }
+
+        return found;
     }
 
     [GeneratedRegex("^[+-][0-9.]{4,}[+-][0-9.]{4,}")]

@@ -173,16 +173,6 @@ internal sealed class PictureGeotags(byte[] bytes)
             content.Clear();
         }
 
-        var crc = uint.MaxValue;
-        foreach (var next in chunk[..^4])
-        {
-            crc ^= next;
-            for (var bit = 0; bit < 8; bit++)
-            {
-                crc = (crc >> 1) ^ ((crc & 1) * 0xEDB88320);
-            }
-        }
-
-        BinaryPrimitives.WriteUInt32BigEndian(chunk[^4..], ~crc);
+        BinaryPrimitives.WriteUInt32BigEndian(chunk[^4..], Crc32.Of(chunk[..^4]));
     }
 }

@@ -60,7 +60,35 @@ public sealed class CameraTests(HubServer hub) : IClassFixture<HubServer>
 
         var position = "+39.9000+116.3000/"u8;
         bytes.AsSpan(bytes.AsSpan().IndexOf(position), position.Length).Fill((byte)' ');
+        // The CRC-32 of the Tags element around it, and what zlib computes for the blanked tags.
+        Convert.FromHexString("2F4529AC").CopyTo(bytes, bytes.AsSpan().IndexOf(Convert.FromHexString("C1C75C5E")));
         Assert.Equal(bytes, stored.Bytes);
+    }
+
+    [Fact]
+    public async Task A_WebM_file_loses_its_position_and_nothing_else()
+    {
+        var sent = SampleRecordings.Geotagged("clip.webm");
+        Assert.Matches(Position, await ExifTool.ReadAsync(sent));
+
+        var stored = await FetchAsync(await UploadAsync("file", sent));
+
+        Assert.DoesNotMatch(Position, await ExifTool.ReadAsync(stored.Bytes));
+        var position = "+39.9000+116.3000/"u8;
+        sent.AsSpan(sent.AsSpan().IndexOf(position), position.Length).Fill((byte)' ');
+        Assert.Equal(sent, stored.Bytes);
+    }
+
+    [Fact]
+    public void A_Matroska_file_that_breaks_off_anywhere_still_loses_its_position()
+    {
+        var whole = SampleRecordings.Geotagged("clip.mkv");
+        for (var length = 0; length < whole.Length; length++)
+        {
+            using var file = new MemoryStream(whole[..length]);
+            Geotags.Remove(file);
+            Assert.Equal(-1, file.ToArray().AsSpan().IndexOf("+39.9000+116.3000/g"u8));
+        }
     }
 
     [Fact]
