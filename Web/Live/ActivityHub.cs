@@ -17,6 +17,7 @@ public sealed class ActivityHub(
     HubConnections connections,
     RelayDirectory relays,
     ActorReader actors,
+    Departures departures,
     LiveBoard board,
     BranchWatches branches,
     ILiveGrains grains,
@@ -63,7 +64,7 @@ public sealed class ActivityHub(
 
         var entered = await relays
             .Gate(gathering)
-            .Submit(new Enter(await actors.Of(me), me.Id, watching) { IsProgram = me.IsProgram });
+            .Submit(new Enter(await actors.Of(me), me.Id, watching) { IsProgram = me.IsProgram, Session = me.Session });
         if (entered.Refusal is not null || entered.Entrance is not { } you)
         {
             return new Joined { Refusal = entered.Refusal ?? Rulebook.Busy };
@@ -94,9 +95,14 @@ public sealed class ActivityHub(
     private async Task<IHubAnswer> Exit(string? gathering)
     {
         var me = Me();
-        if (!Shape.Id(gathering) || me.Seats.Take(gathering) is not { } seat)
+        if (!Shape.Id(gathering))
         {
             return new Done(GatheringRefusals.NotInside);
+        }
+
+        if (me.Seats.Take(gathering) is not { } seat)
+        {
+            return new Done(await departures.LeaveAsync(me, gathering));
         }
 
         relays.Find(gathering)?.Leave(seat);

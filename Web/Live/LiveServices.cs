@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Web.Core;
+using Web.Organisation;
 
 namespace Web.Live;
 
@@ -50,6 +51,8 @@ public static class LiveServices
         services.AddSingleton<RelayDirectory>();
         services.AddSingleton<ActorReader>();
         services.AddSingleton<IRecentActors>(static provider => provider.GetRequiredService<ActorReader>());
+        services.AddSingleton<Departures>();
+        services.AddSingleton<ISignOutListener>(static p => p.GetRequiredService<Departures>());
         services.AddSingleton<LiveBoard>();
         services.AddSingleton<HubConnections>();
         services.AddSingleton<HubLifetimeManager<ActivityHub>>(static p => p.GetRequiredService<HubConnections>());

@@ -17,6 +17,10 @@ public sealed record Enter(Actor By, [property: Id(0)] string Device, [property:
     [Id(2)]
     public bool IsProgram { get; init; }
 
+    /// <summary>The sign-in under which it came, which outlasts the connection.</summary>
+    [Id(3)]
+    public string? Session { get; init; }
+
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideEnter(this, draft);
 }
 
@@ -27,8 +31,18 @@ public sealed record Enter(Actor By, [property: Id(0)] string Device, [property:
 [GenerateSerializer, Immutable, Alias("exit")]
 public sealed record Exit(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(By)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideExit(this, draft);
+    /// <summary>Set where the member leaves without the connection that took the seat.</summary>
+    [Id(2)]
+    public Departure? Departure { get; init; }
+
+    internal override RoomAnswer DecideIn(Room room, Draft draft) =>
+        Departure is null ? room.DecideExit(this, draft) : room.DecideDeparture(By, Departure, draft);
 }
+
+/// <summary>The member gives up the seat that was taken under one of these sign-ins.</summary>
+/// <param name="SignedOut">They have ended, and with them whatever is still connected under them.</param>
+[GenerateSerializer, Immutable, Alias("room-departure")]
+public sealed record Departure([property: Id(0)] string[] Sessions, [property: Id(1)] bool SignedOut);
 
 /// <summary>
 /// 请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.
@@ -234,7 +248,7 @@ internal sealed partial class Room
         if (
             (!enter.IsProgram || Chat.Is(Id))
             && (leads || !enter.Watching || Charter.Type.IsLife())
-            && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark
+            && Attendance.Enter(who, draft.Node, enter.Device, draft.At, enter.Session) is { } mark
         )
         {
             draft.Add(mark);
@@ -271,6 +285,22 @@ internal sealed partial class Room
             Attendance.Find(exit.By.Member) is { } who
             && Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark
         )
+        {
+            draft.Add(mark);
+            LowerHandOf(mark, draft);
+        }
+
+        return Done;
+    }
+
+    internal RoomAnswer DecideDeparture(Actor by, Departure departure, Draft draft)
+    {
+        if (Attendance.Find(by.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
+        {
+            return Refuse(GatheringRefusals.NotInside);
+        }
+
+        if (Attendance.Depart(who, departure, draft.At) is { } mark)
         {
             draft.Add(mark);
             LowerHandOf(mark, draft);

@@ -95,9 +95,9 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     }
 
     /// <summary>A device came in; answers the mark to commit where an interval opens.</summary>
-    public AttendanceMark? Enter(Attendee who, string node, string device, DateTimeOffset now)
+    public AttendanceMark? Enter(Attendee who, string node, string device, DateTimeOffset now, string? session = null)
     {
-        who.AddDevice(node, device);
+        who.AddDevice(node, device, session);
         if (who.IsInGrace)
         {
             Touch(who.Member);
@@ -135,6 +135,28 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         }
 
         return Mark(who, inside: false, now);
+    }
+
+    /// <summary>Somebody leaves without their connection; answers the mark to commit where the interval ends.</summary>
+    public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
+    {
+        if (!departure.SignedOut)
+        {
+            // A connection that is still here may be another tab. If it is the dead one, it now gets no grace.
+            who.LeftAt = now;
+        }
+        else if (who.RemoveSessions(departure.Sessions))
+        {
+            Moved?.Invoke(who);
+        }
+
+        if (who.Connected)
+        {
+            return null;
+        }
+
+        who.LastSeen = who.Lost?.At ?? now;
+        return who.OnSite ? null : Mark(who, inside: false, who.LastSeen.Value);
     }
 
     /// <summary>All devices of a web node are lost: it stopped or fell silent.</summary>

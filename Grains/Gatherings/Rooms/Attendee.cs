@@ -5,7 +5,11 @@ namespace Grains.Gatherings;
 /// </summary>
 internal sealed class Attendee(string member, string name, RosterLine? line, bool inLifeGroup = false)
 {
-    private readonly HashSet<(string Node, string Device)> _devices = [];
+    /// <summary>Each with the sign-in under which it came.</summary>
+    private readonly Dictionary<(string Node, string Device), string?> _devices = [];
+
+    /// <summary>The sign-in of the device that went last.</summary>
+    private string? _lastSession;
     private DateTimeOffset _since;
     private TimeSpan _before;
     public string Member => member;
@@ -58,11 +62,27 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
         : Excuse is not null ? Presence.Excused
         : Presence.Absent;
 
-    public void AddDevice(string node, string device) => _devices.Add((node, device));
+    public void AddDevice(string node, string device, string? session) => _devices[(node, device)] = session;
 
-    public bool RemoveDevice(string node, string device) => _devices.Remove((node, device));
+    public bool RemoveDevice(string node, string device)
+    {
+        var had = _devices.Remove((node, device), out var session);
+        _lastSession = had ? session : _lastSession;
+        return had;
+    }
 
-    public bool RemoveNode(string node) => _devices.RemoveWhere(d => d.Node == node) > 0;
+    public bool RemoveNode(string node) => RemoveDevices((at, _) => at == node);
+
+    public bool RemoveSessions(string[] sessions) => RemoveDevices((_, session) => sessions.Contains(session));
+
+    /// <summary>
+    /// Whether a device of these sign-ins is here, or is the one that the seat is kept for. After a restart nobody knows
+    /// which that was, so any will do.
+    /// </summary>
+    public bool IsSeatedUnder(string[] sessions) =>
+        Connected
+            ? _devices.Values.Any(session => sessions.Contains(session))
+            : Lost is not null && (_lastSession is null || sessions.Contains(_lastSession));
 
     /// <summary>Replays or applies a mark; the union of devices is what the marks already are.</summary>
     public void Apply(AttendanceMark mark)
@@ -107,4 +127,15 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
             RemindedAt = RemindedAt,
             DroppedAt = IsInGrace ? Lost?.At : null,
         };
+
+    private bool RemoveDevices(Func<string, string?, bool> byNodeAndSession)
+    {
+        var had = false;
+        foreach (var ((node, device), session) in _devices)
+        {
+            had |= byNodeAndSession(node, session) && RemoveDevice(node, device);
+        }
+
+        return had;
+    }
 }

@@ -7,7 +7,13 @@ namespace Web.Organisation;
 /// Opens and ends sessions: in the database, on this node, and on every other. Connections under an ended one are
 /// closed within 5 s.
 /// </summary>
-public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGrainFactory grains, TimeProvider clock)
+public sealed class SessionEnds(
+    AccountService accounts,
+    SessionCache cache,
+    IGrainFactory grains,
+    IEnumerable<ISignOutListener> listeners,
+    TimeProvider clock
+)
 {
     /// <summary>The password was right: opens a session, for which the oldest may have to end.</summary>
     public async Task<Refusal?> OpenAsync(string member, NewSession session, string was, string hash)
@@ -22,9 +28,16 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
     /// <summary>Closes what was open under sessions that have just been deleted.</summary>
     public void Ended(string member, IReadOnlyList<string> sessions) => cache.Forget(Tell(member, sessions));
 
-    /// <summary>Ends one session, or all of the member's where null.</summary>
-    public async Task EndAsync(string member, string? session) =>
-        cache.Forget(Tell(member, await accounts.End(member, session, CancellationToken.None)));
+    /// <summary>The member ends one session, or all of theirs where null.</summary>
+    public async Task EndAsync(string member, string? session)
+    {
+        var ended = Tell(member, await accounts.End(member, session, CancellationToken.None));
+        cache.Forget(ended);
+        if (ended.Length > 0)
+        {
+            await Task.WhenAll(listeners.Select(listener => listener.SignedOutAsync(member, ended)));
+        }
+    }
 
     /// <summary>
     /// Sets the password (already hashed): every other session ends, this one may from now on do everything.

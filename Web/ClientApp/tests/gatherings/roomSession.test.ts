@@ -31,6 +31,7 @@ describe('RoomSession', () => {
     const ups: (() => void)[] = []
     const connection = {
       on: () => () => undefined,
+      stay: () => undefined,
       onUp: (up: () => void) => (ups.push(up), () => undefined),
       invoke: async (): Promise<Joined> => ({
         ok: true,

@@ -1,5 +1,5 @@
-import { unreachableError } from '@/shared/api/refusal'
-import type { Bye, Events, Hello } from '@/shared/api/wire'
+import { isTransient, unreachableError } from '@/shared/api/refusal'
+import type { Ack, Bye, Events, Hello } from '@/shared/api/wire'
 import { backoff } from './backoff'
 
 /**
@@ -62,6 +62,8 @@ export class LiveConnection {
   private upAt = 0
   private readonly handlers = new Map<string, Set<Handler>>()
   private readonly ups = new Set<() => void>()
+  /** Rooms that were left without the hub having taken note, each with a mark of that one leave. */
+  private readonly untoldLeaves = new Map<string, symbol>()
 
   constructor(private readonly options: ConnectionOptions) {}
 
@@ -133,6 +135,24 @@ export class LiveConnection {
     return this.wire.invoke(method, ...args) as Promise<T>
   }
 
+  /** Until the hub knows, it keeps the seat as for a dropped phone. So each new connection tells it again. */
+  leave(room: string): void {
+    const mark = Symbol()
+    this.untoldLeaves.set(room, mark)
+    this.left = this.invoke<Ack>('Leave', room).then(
+      ({ refusal }) => {
+        if (refusal && isTransient(refusal)) return
+        if (this.untoldLeaves.get(room) === mark) this.untoldLeaves.delete(room)
+      },
+      () => undefined,
+    )
+  }
+
+  /** The member is back in the room: a leave that the hub has not heard of no longer holds. */
+  stay(room: string): void {
+    this.untoldLeaves.delete(room)
+  }
+
   private async connect(): Promise<void> {
     const generation = ++this.generation
     this.bye = undefined
@@ -151,6 +171,7 @@ export class LiveConnection {
       this.upAt = Date.now()
       this.options.onHello(hello)
       this.become('live')
+      for (const room of this.untoldLeaves.keys()) this.leave(room)
       for (const up of this.ups) up()
     } catch {
       void this.wire?.stop().catch(() => undefined)

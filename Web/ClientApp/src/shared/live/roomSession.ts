@@ -41,6 +41,7 @@ export class RoomSession {
   }
 
   start(): void {
+    if (!this.watching) this.connection.stay(this.id)
     this.offs.push(
       this.connection.on('frame', (frame) => frame.g === this.id && this.frame(frame)),
       this.connection.on('resync', (it) => {
@@ -57,7 +58,7 @@ export class RoomSession {
     this.gone = true
     clearTimeout(this.timer)
     for (const off of this.offs) off()
-    this.connection.left = this.connection.invoke('Leave', this.id).catch(() => undefined)
+    this.connection.leave(this.id)
   }
 
   async join(fresh = false): Promise<void> {

@@ -1,0 +1,18 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Where a member may hold a seat.</summary>
+public sealed class VisitedRooms(HubDatabase database) : IFeature
+{
+    /// <summary>The open gatherings that the member has entered.</summary>
+    public async Task<IEnumerable<string>> Of(string member) =>
+        (
+            await database.Query<string>(
+                $"""
+                select distinct m.gathering from attendance_mark m join gathering g on g.id = m.gathering
+                where m.member = {member} and g.state = {GatheringState.Open}
+                """
+            )
+        ).Where(static id => !Chat.Is(id));
+}

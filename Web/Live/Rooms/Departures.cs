@@ -1,0 +1,31 @@
+using Grains.Gatherings;
+using Web.Organisation;
+
+namespace Web.Live;
+
+/// <summary>Gives up seats whose member leaves on purpose, but not over the connection that took them.</summary>
+public sealed class Departures(RelayDirectory relays, ActorReader actors, VisitedRooms visited) : ISignOutListener
+{
+    public async Task SignedOutAsync(string member, string[] sessions)
+    {
+        string[] rooms = [.. await visited.Of(member)];
+        if (rooms.Length > 0 && await actors.Of(member) is { } actor)
+        {
+            await Task.WhenAll(rooms.Select(room => Submit(room, actor, new Departure(sessions, SignedOut: true))));
+        }
+    }
+
+    /// <summary>A leave that was made while the device had no connection. Null: it held a seat.</summary>
+    public async Task<Refusal?> LeaveAsync(LiveConnection by, string gathering)
+    {
+        if (by.IsProgram || !(await visited.Of(by.Member)).Contains(gathering))
+        {
+            return GatheringRefusals.NotInside;
+        }
+
+        return (await Submit(gathering, by.Actor, new Departure([by.Session], SignedOut: false))).Refusal;
+    }
+
+    private Task<RoomAnswer> Submit(string gathering, Actor by, Departure departure) =>
+        relays.Gate(gathering).Submit(new Exit(by, Device: "", Lost: false) { Departure = departure });
+}
