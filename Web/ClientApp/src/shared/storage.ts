@@ -24,6 +24,8 @@ function orMemory(storage: () => Storage) {
       )
     },
     removeItem,
+    /** Whether the value will be gone when the page closes. */
+    isInMemory: (key: string) => memory.has(key),
     removeAll(prefix: string): void {
       for (const key of [...memory.keys(), ...(attempt((it) => Object.keys(it)) ?? [])])
         if (key.startsWith(prefix)) removeItem(key)

@@ -9,7 +9,7 @@ import { LiveConnection, type ConnectionOptions, type Status } from '@/shared/li
 import { serverSaid } from '@/shared/live/clock'
 import { isConsultation, randomId } from '@/shared/live/ids'
 import { Outbox, type Draft, type Outgoing } from '@/shared/live/outbox'
-import { localOutbox } from '@/shared/live/outboxStore'
+import { localOutbox, outboxKey } from '@/shared/live/outboxStore'
 import { openWire } from '@/shared/live/signalr'
 import { deviceStorage } from '@/shared/storage'
 import { useOwn } from './own'
@@ -28,6 +28,9 @@ export const useLive = defineStore('live', () => {
   const queued = computed(
     () => outgoing.value.filter((it) => it.state === 'queued' || it.state === 'sending').length,
   )
+
+  /** The device did not store what waits, so it lasts only as long as the page. */
+  const isOutboxInMemory = ref(false)
 
   /** As the device sees it. */
   const hasNetwork = ref(navigator.onLine)
@@ -104,7 +107,10 @@ export const useLive = defineStore('live', () => {
         isConsultation(room)
           ? sayIn(room, message)
           : connection.invoke<Ack>('Post', room, { ...message, file: message.file?.media }),
-      () => (outgoing.value = outbox?.entries ?? []),
+      () => {
+        outgoing.value = outbox?.entries ?? []
+        isOutboxInMemory.value = deviceStorage.isInMemory(outboxKey(member))
+      },
       (room) => pauses.get(room)?.() ?? 0,
     )
     outgoing.value = outbox.entries
@@ -167,6 +173,7 @@ export const useLive = defineStore('live', () => {
     bye,
     outgoing,
     queued,
+    isOutboxInMemory,
     pauses,
     send,
     pump,

@@ -9,6 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import Composer from '@/member/gatherings/room/Composer.vue'
 import OutboxRow from '@/member/gatherings/room/OutboxRow.vue'
 import PictureView from '@/member/gatherings/room/PictureView.vue'
+import UnsentDraft from '@/member/gatherings/room/UnsentDraft.vue'
 import { useSession } from '@/shared/stores/session'
 import EntryRow from './EntryRow.vue'
 import Newcomers from './Newcomers.vue'
@@ -93,6 +94,7 @@ watch(
       <footer class="stack">
         <ThreadActions :thread="thread" :item="item" />
         <Composer v-if="mayWrite" :gathering="id" />
+        <UnsentDraft v-else :place="id" />
       </footer>
     </template>
     <PictureView v-if="viewing" :picture="viewing.picture" :by="viewing.by" @close="viewing = undefined" />

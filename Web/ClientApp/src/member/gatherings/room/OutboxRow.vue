@@ -4,6 +4,7 @@ import { thumbPath } from '@/shared/api/media'
 import { useFormat } from '@/shared/format/useFormat'
 import type { Outgoing } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
+import CopyButton from './CopyButton.vue'
 
 /** A message of mine that the log does not show yet, and where it stands. */
 const props = defineProps<{
@@ -29,7 +30,15 @@ const live = useLive()
     <p class="small" :class="state === 'failed' ? 'failed' : 'quiet'">
       {{ t(`room.${state}`) }}<template v-if="item.refusal">：{{ say(item.refusal) }}</template>
     </p>
-    <p v-if="state === 'failed' || (state === 'queued' && live.status !== 'live')" class="row">
+    <p
+      v-if="live.isOutboxInMemory && (state === 'queued' || state === 'failed')"
+      class="small failed"
+      role="status"
+    >
+      {{ t('room.notStored') }}
+    </p>
+    <div v-if="state === 'failed' || (state === 'queued' && live.status !== 'live')" class="row">
+      <CopyButton v-if="item.text && (over || live.isOutboxInMemory)" :text="item.text" />
       <button
         v-if="!over && state === 'failed'"
         type="button"
@@ -41,7 +50,7 @@ const live = useLive()
       <button type="button" class="button slim" @click="live.discard(item.clientId)">
         {{ t('room.discard') }}
       </button>
-    </p>
+    </div>
   </article>
 </template>
 

@@ -14,6 +14,7 @@ import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
 import HandButton from './HandButton.vue'
+import OutboxRow from './OutboxRow.vue'
 import RoomHeader from './RoomHeader.vue'
 import RulesGate from './RulesGate.vue'
 import SlowLine from './SlowLine.vue'
@@ -25,6 +26,7 @@ const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
 const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
 const TrialLine = defineAsyncComponent(() => import('./TrialLine.vue'))
 const TrialOver = defineAsyncComponent(() => import('./TrialOver.vue'))
+const UnsentDraft = defineAsyncComponent(() => import('./UnsentDraft.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
 const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
 const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
@@ -47,6 +49,7 @@ const replyTo = shallowRef<RoomMessage>()
 const refusal = ref<Refusal>()
 const mayWrite = computed(() => isOpen.value && seat.value?.maySpeak !== false && !meMuted.value)
 const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.study))
+const unsent = computed(() => room.outgoing.value.filter((it) => !it.seq))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 </script>
 
@@ -110,6 +113,7 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
         />
         <footer>
           <RefusalNote :refusal="refusal" />
+          <UnsentDraft v-if="!isOpen" :place="id" />
           <p v-if="!isOpen" class="notice" data-testid="room-read-only">
             {{ $t('room.readOnly') }}
             <RouterLink class="link" :to="`/minutes/${id}`">{{ $t('room.openMinutes') }}</RouterLink>
@@ -138,6 +142,10 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
       <aside v-if="wide" :aria-label="$t('room.deciding')">
         <DecidePane :room="room" :may-ask="mayAsk" />
       </aside>
+    </div>
+    <div v-if="phase === 'refused' || (brief?.trial && !isOpen)" class="unsent stack">
+      <OutboxRow v-for="it in unsent" :key="it.clientId" :item="it" over />
+      <UnsentDraft :place="id" />
     </div>
     <Sheet v-if="more && !panes" :title="$t('room.hall')" @close="more = false">
       <HallPane :room="room" />
@@ -179,6 +187,10 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 footer {
   padding: 8px 8px calc(8px + env(safe-area-inset-bottom));
   border-top: 1px solid var(--line);
+}
+.unsent {
+  overflow-y: auto;
+  padding: 0 12px;
 }
 .write {
   display: flex;
