@@ -180,7 +180,7 @@ public enum ConsultationEntryKind
 {
     Opened,
 
-    /// <summary>Text, a picture, or both.</summary>
+    /// <summary>Text, a picture or a file, alone or together.</summary>
     Message,
 
     /// <summary>An officer took it in hand.</summary>
@@ -220,7 +220,8 @@ public sealed record ConsultationEntry(
     [property: Id(7)] string? SubjectName = null,
     [property: Id(8)] string? Text = null,
     [property: Id(9)] PictureRef? Picture = null,
-    [property: Id(10)] long? Value = null
+    [property: Id(10)] long? Value = null,
+    [property: Id(11)] FileRef? File = null
 );
 
 /// <summary>
@@ -239,7 +240,8 @@ public sealed record Ask(
     [property: Id(2)] string? ClientId,
     [property: Id(3)] string? Text,
     [Optional] [property: Id(4)] PictureRef? Picture,
-    [property: Id(5)] string? Id
+    [property: Id(5)] string? Id,
+    [property: Id(6)] FileRef? File = null
 ) : ConsultationCommand(By);
 
 /// <summary>Says something: the member, or the officer who has it in hand.</summary>
@@ -248,7 +250,8 @@ public sealed record Say(
     Actor By,
     [property: Id(0)] string? ClientId,
     [property: Id(1)] string? Text,
-    [Optional] [property: Id(2)] PictureRef? Picture
+    [Optional] [property: Id(2)] PictureRef? Picture,
+    [property: Id(3)] FileRef? File = null
 ) : ConsultationCommand(By);
 
 /// <summary>An officer takes in hand what nobody has.</summary>

@@ -105,7 +105,8 @@ internal sealed record ConsultationBody(
     string? SubjectName,
     string? Text,
     PictureRef? Picture,
-    long? Value
+    long? Value,
+    FileRef? File = null
 )
 {
     public static string Write(ConsultationEntry entry) =>
@@ -116,7 +117,8 @@ internal sealed record ConsultationBody(
                 entry.SubjectName,
                 entry.Text,
                 entry.Picture,
-                entry.Value
+                entry.Value,
+                entry.File
             ),
             ConsultationJson.Compact.ConsultationBody
         );

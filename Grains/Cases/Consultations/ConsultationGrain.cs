@@ -69,7 +69,7 @@ internal sealed partial class ConsultationGrain(
             !IsConsultationId(Id) || ask.Topic is not { } topic || !Enum.IsDefined(topic) ? Rulebook.Invalid
             : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints
                 ? ConsultationRefusals.Subject
-            : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture)
+            : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture, ask.File)
                 ?? (_thread is null ? await Found(ask.By, topic, subject, below) : null);
         if (refusal is not null)
         {

@@ -408,7 +408,8 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
                     body.SubjectName,
                     body.Text,
                     body.Picture,
-                    body.Value
+                    body.Value,
+                    body.File
                 );
             }
         }

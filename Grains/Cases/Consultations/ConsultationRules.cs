@@ -58,17 +58,17 @@ internal sealed class ConsultationRules(
     public long Begin(Ask ask)
     {
         thread.Write(ConsultationEntryKind.Opened, now, ask.By);
-        var said = Write(ask.By, ask.ClientId!, ask.Text, ask.Picture);
+        var said = Write(ask.By, ask.ClientId!, ask.Text, ask.Picture, ask.File);
         thread.Change(It with { State = ConsultationState.Waiting, WaitingSince = now });
         return said;
     }
 
     /// <summary>Null: may be said as far as its form goes.</summary>
-    public static Refusal? AskText(string? clientId, string? text, PictureRef? picture)
+    public static Refusal? AskText(string? clientId, string? text, PictureRef? picture, FileRef? file)
     {
         var clean = PlainText.Clean(text, lines: true);
         return !RequestId.IsValid(clientId) ? PostRefusals.ClientId
-            : clean.Length == 0 && picture is null ? PostRefusals.Empty
+            : clean.Length == 0 && picture is null && file is null ? PostRefusals.Empty
             : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : null;
     }
@@ -81,7 +81,7 @@ internal sealed class ConsultationRules(
             return (null, taken);
         }
 
-        var refusal = AskText(say.ClientId, say.Text, say.Picture)
+        var refusal = AskText(say.ClientId, say.Text, say.Picture, say.File)
             ?? (
                 IsClosed ? ConsultationRefusals.Closed
                 : !mine && It.Officer is { } officer && officer != by ? ConsultationRefusals.Hand
@@ -100,7 +100,7 @@ internal sealed class ConsultationRules(
             DecideTake(say.By);
         }
 
-        var seq = Write(say.By, say.ClientId!, say.Text, say.Picture);
+        var seq = Write(say.By, say.ClientId!, say.Text, say.Picture, say.File);
         thread.Change(
             mine
                 ? It with
@@ -234,7 +234,7 @@ internal sealed class ConsultationRules(
         return (null, entry.Seq);
     }
 
-    private long Write(Actor by, string clientId, string? text, PictureRef? picture) =>
+    private long Write(Actor by, string clientId, string? text, PictureRef? picture, FileRef? file) =>
         thread
             .Write(ConsultationEntryKind.Message, now, by, e =>
                 e with
@@ -242,6 +242,7 @@ internal sealed class ConsultationRules(
                     ClientId = clientId,
                     Text = PlainText.Clean(text, lines: true),
                     Picture = picture,
+                    File = file,
                 }
             )
             .Seq;

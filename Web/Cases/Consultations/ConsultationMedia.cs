@@ -5,7 +5,7 @@ using Web.Core;
 
 namespace Web.Cases;
 
-/// <summary>Pictures in consultations, for their parties.</summary>
+/// <summary>Pictures and files in consultations, for their parties.</summary>
 public sealed class ConsultationMedia(
     ConsultationQueries consultations,
     IOrganisationStore organisation,
@@ -13,6 +13,8 @@ public sealed class ConsultationMedia(
     TimeProvider clock
 ) : IFeature, IMediaOwner
 {
+    public bool TakesFiles => true;
+
     public bool Owns(MediaPlace place) => place.Consultation is not null;
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation)
@@ -51,6 +53,21 @@ public sealed class ConsultationMedia(
         && row.Height == picture.Height
             ? null
             : PostRefusals.Picture;
+
+    /// <summary>Null: the file is the member's own, uploaded for this consultation, and named and sized as it claims.</summary>
+    public async Task<Refusal?> AskFileAsync(
+        string consultation,
+        string member,
+        FileRef file,
+        CancellationToken cancellation
+    ) =>
+        await media.FindAsync(file.Media, cancellation) is { Purpose: MediaPurpose.File } row
+        && row.Owner == member
+        && row.Consultation == consultation
+        && row.Name == file.Name
+        && row.Bytes == file.Bytes
+            ? null
+            : PostRefusals.File;
 
     private async Task<bool> IsPartyAsync(string consultation, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor

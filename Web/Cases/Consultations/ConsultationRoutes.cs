@@ -163,7 +163,7 @@ public sealed class ConsultationRoutes : IRoutes
     private static async Task<Answer<Consultation>> Open(
         Ask asked,
         Acting by,
-        ConsultationMedia pictures,
+        ConsultationMedia uploads,
         IGrainFactory grains,
         CancellationToken cancellation
     )
@@ -173,7 +173,9 @@ public sealed class ConsultationRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (await AskPicture(asked.Picture, asked.Id, by, pictures, cancellation) is { } refusal)
+        var refusal = await AskPicture(asked.Picture, asked.Id, by, uploads, cancellation)
+            ?? await AskFile(asked.File, asked.Id, by, uploads, cancellation);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -185,9 +187,10 @@ public sealed class ConsultationRoutes : IRoutes
     private static async Task<Answer<ConsultationAckView>> Say(
         [AsParameters] ConsultationCall on,
         Say asked,
-        ConsultationMedia pictures
+        ConsultationMedia uploads
     ) =>
-        await AskPicture(asked.Picture, on.Id, on.By, pictures, on.Cancellation)
+        await AskPicture(asked.Picture, on.Id, on.By, uploads, on.Cancellation)
+        ?? await AskFile(asked.File, on.Id, on.By, uploads, on.Cancellation)
         ?? await on.Do(asked with { By = on.By });
 
     private static async Task<Answer<ConsultationFigures>> Figures(
@@ -208,12 +211,23 @@ public sealed class ConsultationRoutes : IRoutes
         PictureRef? picture,
         string id,
         Acting by,
-        ConsultationMedia pictures,
+        ConsultationMedia uploads,
         CancellationToken cancellation
     ) =>
         picture is null ? null
         : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
-        : await pictures.AskConsultAsync(id, by.Actor.Member, picture, cancellation);
+        : await uploads.AskConsultAsync(id, by.Actor.Member, picture, cancellation);
+
+    private static async Task<Refusal?> AskFile(
+        FileRef? file,
+        string id,
+        Acting by,
+        ConsultationMedia uploads,
+        CancellationToken cancellation
+    ) =>
+        file is null ? null
+        : !Shape.Id(file.Media) ? Rulebook.Invalid
+        : await uploads.AskFileAsync(id, by.Actor.Member, file, cancellation);
 
     internal static long Limit(IOptions<ConsultationOptions> options) =>
         (long)options.Value.FirstReplyLimit.TotalSeconds;
@@ -289,7 +303,8 @@ public sealed record ConsultationEntryView(
     string? WhoName,
     string? Text,
     PictureView? Pic,
-    long? V
+    long? V,
+    FileRef? File
 )
 {
     public static ConsultationEntryView[] Of(ConsultationEntry[] entries) =>
@@ -304,7 +319,8 @@ public sealed record ConsultationEntryView(
             entry.SubjectName,
             entry.Text,
             PictureView.Of(entry.Picture),
-            entry.Value
+            entry.Value,
+            entry.File
         ));
 }
 

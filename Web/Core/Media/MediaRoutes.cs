@@ -78,7 +78,10 @@ public sealed class MediaRoutes : IRoutes
         }
 
         var chat = gathering is { Length: > 0 } && Chat.Is(gathering);
-        var most = owner.TakesVideo ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
+        var most =
+            owner.TakesVideo ? PictureUpload.VideoBodyMost
+            : owner.TakesFiles ? PictureUpload.FileBodyMost
+            : PictureUpload.BodyMost;
         // Before a refusal too: where the rest of the body may not come in, the connection ends and nobody reads the refusal.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -128,6 +131,7 @@ public sealed class MediaRoutes : IRoutes
             var kept = await media.SaveAsync(
                 new NewMedia(member, place.Gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0)
                 {
+                    Consultation = place.Consultation,
                     Name = upload.FileName,
                     Most = UploadLimits.FileMost,
                 },

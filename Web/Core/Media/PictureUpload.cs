@@ -21,6 +21,9 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
     /// <summary>The same for a room or chat, which takes videos.</summary>
     public const long VideoBodyMost = SpooledClip.VideoMost + (16 * 1024);
 
+    /// <summary>The same for a place that takes files, but no videos.</summary>
+    public const long FileBodyMost = UploadLimits.FileMost + (16 * 1024);
+
     private const int PartsMost = 8;
     private const int BoundaryMost = 100;
     private static readonly PictureSize ThumbSize = new(360, 360, ThumbMost);

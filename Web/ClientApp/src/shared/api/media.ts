@@ -37,7 +37,7 @@ export function uploadClip(
   return upload<Clip>(room, form, progress)
 }
 
-/** A file of a chat or gathering. */
+/** A file of a chat, gathering or consultation. */
 export function uploadFile(room: string, file: File, progress: (share: number) => void): Promise<SentFile> {
   const form = new FormData()
   form.set('file', file, file.name)

@@ -12,8 +12,8 @@ export interface Draft {
   replyTo?: number
   picture?: { media: string; width: number; height: number }
   clip?: Clip
-  /** What follows is for chats. */
   file?: SentFile
+  /** What follows is for chats. */
   until?: number
   good?: boolean
 }

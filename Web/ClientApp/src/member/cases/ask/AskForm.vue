@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { TOPICS, ask } from '@/shared/api/consultations'
 import { refusalOf } from '@/shared/api/refusal'
@@ -7,12 +7,19 @@ import { LIMITS, type ConsultationTopic, type Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useWords } from '@/shared/i18n'
 import { consultationId, randomId } from '@/shared/live/ids'
-import { PICTURE_TYPES } from '@/member/gatherings/room/picture'
+import type { Attachment } from '@/member/gatherings/chat/attachment'
+import { PICTURE_TYPES, faultOf } from '@/member/gatherings/room/picture'
 import { useHandedFiles } from '@/member/gatherings/room/useHandedFiles'
 import { useUpload } from '@/member/gatherings/room/useUpload'
 import { useConsultations } from '@/shared/stores/consultations'
 import TooLong from '@/shared/components/TooLong.vue'
+
+const Attachments = defineAsyncComponent(
+  async () =>
+    (await Promise.all([import('@/member/gatherings/chat/Attachments.vue'), useWords(['chat'])]))[0],
+)
 
 const emit = defineEmits<{ cancel: [] }>()
 const { t } = useFormat()
@@ -28,13 +35,28 @@ const busy = ref(false)
 const refusal = ref<Refusal>()
 const upload = useUpload(id)
 const { preview, progress, fault, uploaded } = upload
-useHandedFiles((files) => void upload.choose(files[0]!))
+const attached = ref<Attachment[]>([])
+const files = computed(() => attached.value.filter((it) => !it.gone))
+/** The question is in. The form stays until its files have followed, so that it can say if one fails. */
+const asked = ref(false)
+watch(
+  () => asked.value && !files.value.length,
+  (done) => done && void router.push(`/ask/${id}`),
+)
 const waits = computed(() => busy.value || (!!preview.value && !uploaded.value))
+
+/** One picture goes with the question; everything else follows it. */
+function take(handed: File[]) {
+  const first = handed[0]
+  if (first && handed.length === 1 && !preview.value && !asked.value && !faultOf(first))
+    void upload.choose(first)
+  else attached.value = [...files.value, ...handed.map((file) => ({ file }))]
+}
+useHandedFiles(take)
 
 function chosen(event: Event) {
   const input = event.target as HTMLInputElement
-  const file = input.files?.[0]
-  if (file) void upload.choose(file)
+  take([...(input.files ?? [])])
   input.value = ''
 }
 
@@ -43,17 +65,19 @@ async function submit() {
   busy.value = true
   refusal.value = undefined
   try {
-    lists.put(
-      await ask({
-        id,
-        topic: topic.value,
-        subject: subject.value.trim(),
-        clientId,
-        text: text.value.trim(),
-        picture: uploaded.value,
-      }),
-    )
-    await router.push(`/ask/${id}`)
+    if (!asked.value)
+      lists.put(
+        await ask({
+          id,
+          topic: topic.value,
+          subject: subject.value.trim(),
+          clientId,
+          text: text.value.trim(),
+          picture: uploaded.value,
+        }),
+      )
+    asked.value = true
+    for (const it of files.value) it.message ??= {}
   } catch (error) {
     refusal.value = refusalOf(error)
   } finally {
@@ -65,7 +89,7 @@ async function submit() {
 <template>
   <form class="card stack" @submit.prevent="submit">
     <h2>{{ t('ask.start') }}</h2>
-    <fieldset class="field">
+    <fieldset class="field" :disabled="asked">
       <legend class="legend">{{ t('ask.topic') }}</legend>
       <div class="choices">
         <label v-for="it in TOPICS" :key="it" class="choice">
@@ -82,12 +106,20 @@ async function submit() {
         :maxlength="LIMITS.topic * 2"
         :placeholder="t('ask.subjectHint')"
         required
+        :readonly="asked"
         data-testid="ask-subject"
       />
     </label>
     <label class="field">
       <span>{{ t('ask.text') }}</span>
-      <textarea v-model="text" class="input" rows="4" :required="!preview" data-testid="ask-text-field" />
+      <textarea
+        v-model="text"
+        class="input"
+        rows="4"
+        :required="!preview"
+        :readonly="asked"
+        data-testid="ask-text-field"
+      />
     </label>
     <TooLong :text="text" :most="LIMITS.text" />
     <div class="row">
@@ -101,21 +133,31 @@ async function submit() {
           @change="chosen"
         />
       </label>
+      <label class="button slim file">
+        <Icon name="plus" />{{ t('room.addFile') }}
+        <input type="file" class="sr-only" multiple data-testid="ask-file" @change="chosen" />
+      </label>
       <template v-if="preview">
         <img :src="preview" :alt="t('room.picture')" />
         <span v-if="!uploaded" class="small" role="status">{{
           t('room.uploading', { n: Math.round(progress * 100) })
         }}</span>
-        <button type="button" class="button slim" @click="upload.clear">{{ t('room.removePicture') }}</button>
+        <button v-if="!asked" type="button" class="button slim" @click="upload.clear">
+          {{ t('room.removePicture') }}
+        </button>
       </template>
     </div>
+    <Attachments v-if="attached.length" :gathering="id" :files="files" />
+    <p v-if="asked && files.length" class="small" role="status">{{ t('ask.filesFollow') }}</p>
     <p v-if="fault" class="small" role="alert">{{ t(fault) }}</p>
     <RefusalNote :refusal="refusal ?? upload.refusal.value" />
     <div class="row">
       <button class="button primary" :aria-busy="waits" data-testid="ask-submit">
         {{ t('ask.submit') }}
       </button>
-      <button type="button" class="button" @click="emit('cancel')">{{ t('act.cancel') }}</button>
+      <button type="button" class="button" @click="emit('cancel')">
+        {{ t(asked ? 'act.close' : 'act.cancel') }}
+      </button>
     </div>
   </form>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { thumbPath } from '@/shared/api/media'
+import { mediaPath, thumbPath } from '@/shared/api/media'
 import type { ConsultationEntry } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { LinkedText } from '@/member/gatherings/room/LinkedText'
@@ -26,6 +26,14 @@ const note = computed(() => {
           :height="item.pic.h"
         />
       </button>
+      <a
+        v-if="item.file"
+        class="link"
+        :href="mediaPath(item.file.media)"
+        :download="item.file.name"
+        data-testid="message-file"
+        >{{ item.file.name }}</a
+      >
       <p v-if="item.text"><LinkedText :text="item.text" /></p>
     </div>
     <p v-if="own && read" class="small quiet" data-testid="consultation-read">{{ t('ask.read') }}</p>

@@ -32,6 +32,7 @@ const words: typeof zh = {
   subjectHint: 'In one sentence',
   text: 'Details',
   submit: 'Send',
+  filesFollow: 'Your question is in. The thread opens once its files are up.',
   state: { waiting: 'Waiting', taken: 'In hand', closed: 'Closed' },
   fresh: 'New',
   waitingFor: 'Waiting {t}',

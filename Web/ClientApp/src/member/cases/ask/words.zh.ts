@@ -29,6 +29,7 @@ export default {
   subjectHint: '一句话说清楚',
   text: '详细说明',
   submit: '提交',
+  filesFollow: '问题已提交，文件传完后会打开对话。',
   state: { waiting: '待接手', taken: '办理中', closed: '已办结' },
   fresh: '新',
   waitingFor: '已等 {t}',

@@ -6,7 +6,7 @@ import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import type { Draft } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
-import { attach, isTooBig, isVideo } from './attach'
+import { attach, goesAsVideo, isTooBig } from './attach'
 import type { Attachment } from './attachment'
 import { sizeOf } from './size'
 
@@ -17,7 +17,7 @@ const live = useLive()
 const current = shallowRef<Attachment>()
 const progress = ref(0)
 const sentAsFile = shallowRef<{ name: string; why: Refusal }>()
-const next = () => props.files.find((it) => it.message && !it.gone && !isTooBig(it.file))
+const next = () => props.files.find((it) => it.message && !it.gone && !isTooBig(props.gathering, it.file))
 
 async function send(it: Attachment, message: Partial<Draft>) {
   current.value = it
@@ -43,7 +43,8 @@ async function sendAll() {
 watch(next, sendAll, { immediate: true })
 
 function faultOf({ file, refusal }: Attachment) {
-  if (isTooBig(file)) return t(isVideo(file) ? 'chat.videoTooBig' : 'chat.fileTooBig')
+  if (isTooBig(props.gathering, file))
+    return t(goesAsVideo(props.gathering, file) ? 'chat.videoTooBig' : 'chat.fileTooBig')
   return refusal && say(refusal)
 }
 

@@ -3,11 +3,14 @@ import { preparePicture } from '@/member/gatherings/room/preparePicture'
 import { uploadClip, uploadFile, uploadPicture } from '@/shared/api/media'
 import { RefusedError } from '@/shared/api/refusal'
 import { LIMITS, type Refusal } from '@/shared/api/wire'
+import { isConsultation } from '@/shared/live/ids'
 import type { Draft } from '@/shared/live/outbox'
 
-export const isVideo = (file: File) =>
-  /^video\/(mp4|quicktime)/.test(file.type) || /\.(mp4|m4v|mov)$/i.test(file.name)
-export const isTooBig = (file: File) => file.size > (isVideo(file) ? LIMITS.videoBytes : LIMITS.fileBytes)
+/** A consultation takes a video as any other file. */
+export const goesAsVideo = (room: string, file: File) =>
+  !isConsultation(room) && (/^video\/(mp4|quicktime)/.test(file.type) || /\.(mp4|m4v|mov)$/i.test(file.name))
+export const isTooBig = (room: string, file: File) =>
+  file.size > (goesAsVideo(room, file) ? LIMITS.videoBytes : LIMITS.fileBytes)
 
 /** Uploads a picture or video so that it is shown. Anything else goes as a file, as does one that the hub cannot show. */
 export async function attach(
@@ -18,7 +21,8 @@ export async function attach(
   let whyFile: Refusal | undefined
   try {
     // The hub measures the length: this browser may be unable to play it.
-    if (isVideo(file)) return { content: { clip: await uploadClip(room, 'video', file, 0, progress) } }
+    if (goesAsVideo(room, file))
+      return { content: { clip: await uploadClip(room, 'video', file, 0, progress) } }
     const made = faultOf(file) ? undefined : await preparePicture(file).catch(() => undefined)
     if (made) return { content: { picture: await uploadPicture(room, made, progress) } }
   } catch (error) {

@@ -37,9 +37,8 @@ const withWords = async <T>(part: Promise<T>) => (await Promise.all([part, useWo
 const Attachments = defineAsyncComponent(() => withWords(import('@/member/gatherings/chat/Attachments.vue')))
 const MentionList = defineAsyncComponent(() => withWords(import('@/member/gatherings/chat/MentionList.vue')))
 const recording = ref(false)
-const picturesOnly = isConsultation(props.gathering)
 // A browser that cannot record shows no button.
-const recordable = !picturesOnly && canRecord()
+const recordable = !isConsultation(props.gathering) && canRecord()
 const text = ref('')
 useDraft(props.gathering, text)
 const field = ref<HTMLTextAreaElement>()
@@ -100,7 +99,7 @@ function key(event: KeyboardEvent) {
 function take(handed: File[]) {
   const first = handed[0]
   if (!first) return
-  if (picturesOnly || (handed.length === 1 && !preview.value && !faultOf(first))) void upload.choose(first)
+  if (handed.length === 1 && !preview.value && !faultOf(first)) void upload.choose(first)
   else attached.value = [...files.value, ...handed.map((file) => ({ file }))]
   if (enterSends) field.value?.focus()
 }
@@ -146,7 +145,7 @@ function chosen(event: Event) {
         <input type="file" :accept="PICTURE_TYPES.join()" data-testid="composer-picture" @change="chosen" />
         <Icon name="picture" />
       </label>
-      <label v-if="!picturesOnly" class="add" :class="{ spare: text }">
+      <label class="add" :class="{ spare: text }">
         <span class="sr-only">{{ t('room.addFile') }}</span>
         <input type="file" multiple data-testid="composer-file" @change="chosen" />
         <Icon name="plus" />
