@@ -27,7 +27,7 @@ const words: typeof zh = {
   signOut: 'Sign out',
   everywhere: 'Sign out everywhere',
   everywhereAsk: 'Every device has to sign in again. Unsent messages on this device are dropped.',
-  signOutAsk: 'Unsent messages on this device are dropped.',
+  signOutAsk: 'Messages waiting on this device are discarded. Synced drafts are kept.',
   settings: 'Settings',
   language: 'Language',
   large: 'Large type',

@@ -25,7 +25,7 @@ export default {
   signOut: '退出登录',
   everywhere: '退出所有设备',
   everywhereAsk: '所有设备都要重新登录，本机未发出的消息会丢弃。',
-  signOutAsk: '本机未发出的消息会丢弃。',
+  signOutAsk: '本机待发的消息会丢弃，已同步的草稿会保留。',
   settings: '设置',
   language: '语言',
   large: '大字',

@@ -1,12 +1,15 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { isLasting, UNREACHABLE } from '@/shared/api/refusal'
+import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 
 /** What a screen shows when it has nothing to show: why, and what to do. */
-defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
+const props = defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
 const emit = defineEmits<{ retry: [] }>()
 const { t, say } = useFormat()
+watch(reconnects, () => props.retry && props.refusal?.rule === UNREACHABLE.rule && emit('retry'))
 </script>
 
 <template>

@@ -45,6 +45,8 @@ const words: typeof zh = {
     blocked: 'No live connection: the server is busy, or a proxy blocks it',
     unreachable: 'Server not reachable',
     queued: '{cause}, {n} to send',
+    unsent: '1 message is not sent yet | {n} messages are not sent yet',
+    goBack: 'Go back to send',
     stopped: 'This device is disconnected',
     asOf: 'Figures as of {t}',
   },

@@ -44,6 +44,8 @@ export default {
     blocked: '实时连接不通，可能是服务器繁忙或被网络代理拦下了',
     unreachable: '连不上服务器',
     queued: '{cause}，{n} 条待发',
+    unsent: '{n} 条消息还没发出',
+    goBack: '回去发送',
     stopped: '此设备已断开',
     asOf: '人数和票数截至 {t}',
   },

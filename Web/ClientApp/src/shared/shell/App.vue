@@ -6,6 +6,7 @@ import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { deviceStorage } from '@/shared/storage'
+import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import { useArrival } from './arrive'
 import NavBar from './NavBar.vue'
@@ -18,6 +19,8 @@ const route = useRoute()
 const router = useRouter()
 const session = useSession()
 const Beside = defineAsyncComponent(() => import('./Beside.vue'))
+const UnsentLine = defineAsyncComponent(() => import('./UnsentLine.vue'))
+const live = useLive()
 const main = ref<HTMLElement>()
 const arrival = useArrival(main)
 const reload = () => location.reload()
@@ -52,6 +55,7 @@ watch(
         <SummonBanner />
         <!-- Screens that fill the window show it under their own header. -->
         <ConnectionLine v-if="!route.meta.full" />
+        <UnsentLine v-if="!route.meta.full && live.queued && live.status === 'live'" />
       </template>
       <StateBlock v-if="pageFault" :refusal="pageFault" retry data-testid="page-fault" @retry="reload" />
       <main id="main" ref="main" tabindex="-1">

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, markRaw, ref, shallowRef, watch } from 'vue'
 import { sayIn } from '@/shared/api/consultations'
 import { getTogether, readAhead } from '@/shared/api/http'
-import { unreachable } from '@/shared/api/unreachable'
+import { reconnects, unreachable } from '@/shared/api/unreachable'
 import type { Ack, Bye } from '@/shared/api/wire'
 import { preferPolling, prefersPolling } from '@/shared/live/channel'
 import { LiveConnection, type ConnectionOptions, type Status } from '@/shared/live/connection'
@@ -93,6 +93,9 @@ export const useLive = defineStore('live', () => {
         dues: '/api/me/dues',
       })
     void own.load()
+    reconnects.value++
+    // A consultation needs no seat, so what waits for one goes from any page.
+    for (const it of outgoing.value) if (isConsultation(it.gathering)) pump(it.gathering)
   })
 
   let outbox: Outbox | undefined

@@ -9,10 +9,12 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { consultationId, randomId } from '@/shared/live/ids'
+import { isTooBig } from '@/member/gatherings/chat/attach'
 import type { Attachment } from '@/member/gatherings/chat/attachment'
 import { PICTURE_TYPES, faultOf } from '@/member/gatherings/room/picture'
 import { useHandedFiles } from '@/member/gatherings/room/useHandedFiles'
 import { useUpload } from '@/member/gatherings/room/useUpload'
+import { useKeptText } from '@/shared/pages/useKeptText'
 import { useConsultations } from '@/shared/stores/consultations'
 import TooLong from '@/shared/components/TooLong.vue'
 
@@ -29,8 +31,8 @@ const lists = useConsultations()
 const id = consultationId()
 const clientId = randomId()
 const topic = ref<ConsultationTopic>('relation')
-const subject = ref('')
-const text = ref('')
+const { text: subject, forget: forgetSubject } = useKeptText('question-subject')
+const { text, forget: forgetText } = useKeptText('question-text')
 const busy = ref(false)
 const refusal = ref<Refusal>()
 const upload = useUpload(id)
@@ -61,7 +63,8 @@ function chosen(event: Event) {
 }
 
 async function submit() {
-  if (waits.value) return
+  // The file's own line says what is wrong with it.
+  if (waits.value || files.value.some((it) => isTooBig(id, it.file))) return
   busy.value = true
   refusal.value = undefined
   try {
@@ -72,11 +75,14 @@ async function submit() {
           topic: topic.value,
           subject: subject.value.trim(),
           clientId,
-          text: text.value.trim(),
+          // A question that consists of files opens with its subject.
+          text: text.value.trim() || (uploaded.value ? '' : subject.value.trim()),
           picture: uploaded.value,
         }),
       )
     asked.value = true
+    forgetSubject()
+    forgetText()
     for (const it of files.value) it.message ??= {}
   } catch (error) {
     refusal.value = refusalOf(error)
@@ -116,7 +122,7 @@ async function submit() {
         v-model="text"
         class="input"
         rows="4"
-        :required="!preview"
+        :required="!preview && !files.length"
         :readonly="asked"
         data-testid="ask-text-field"
       />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
+import { refusalOf, UNREACHABLE } from '@/shared/api/refusal'
+import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -19,7 +20,12 @@ const progress = ref(0)
 const sentAsFile = shallowRef<{ name: string; why: Refusal }>()
 const next = () => props.files.find((it) => it.message && !it.gone && !isTooBig(props.gathering, it.file))
 
+/** Those that could not reach the hub, each with what goes along. They go when it is back. */
+const cutOff = new Map<Attachment, Partial<Draft>>()
+watch(reconnects, () => cutOff.forEach((message, it) => (it.message ??= message)))
+
 async function send(it: Attachment, message: Partial<Draft>) {
+  cutOff.delete(it)
   current.value = it
   progress.value = 0
   it.refusal = undefined
@@ -31,6 +37,7 @@ async function send(it: Attachment, message: Partial<Draft>) {
     it.gone = true
   } catch (error) {
     it.refusal = refusalOf(error)
+    if (it.refusal.rule === UNREACHABLE.rule) cutOff.set(it, message)
   } finally {
     it.message = current.value = undefined
   }

@@ -140,12 +140,12 @@ function chosen(event: Event) {
     <Attachments v-if="attached.length" :gathering="gathering" :files="files" />
     <MentionList v-if="room && field && /[@＠]/.test(text)" :room="room" :field="field" />
     <div class="line" :class="{ filled: filled || !recordable }">
-      <label class="add">
+      <label class="add" :class="{ spare: text }">
         <span class="sr-only">{{ t('room.addPicture') }}</span>
         <input type="file" :accept="PICTURE_TYPES.join()" data-testid="composer-picture" @change="chosen" />
         <Icon name="picture" />
       </label>
-      <label class="add" :class="{ spare: text }">
+      <label class="add">
         <span class="sr-only">{{ t('room.addFile') }}</span>
         <input type="file" multiple data-testid="composer-file" @change="chosen" />
         <Icon name="plus" />
@@ -234,7 +234,7 @@ textarea::placeholder {
 .go span {
   display: none;
 }
-/* Where it is narrow there is room for one of them: what is written is sent, else one can speak. */
+/* Where it is narrow, what is written is sent, else one can speak. Beside a text, the button for files takes pictures too. */
 @container (max-width: 439px) {
   .spare,
   .filled .mic,

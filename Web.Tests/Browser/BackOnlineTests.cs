@@ -1,0 +1,79 @@
+using Microsoft.Playwright;
+using Web.Tests.Support;
+using static Microsoft.Playwright.Assertions;
+
+namespace Web.Tests.Browser;
+
+/// <summary>What was begun without a network goes on by itself, or says what it waits for.</summary>
+[Trait("Category", "Browser")]
+public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAsyncLifetime
+{
+    private Visitor _phone = null!;
+
+    public async Task InitializeAsync()
+    {
+        var member = await hub.AddMemberAsync();
+        _phone = await DemoHub.VisitAsync(hub.Origin, "back-online", phone: true, english: false);
+        await _phone.ReturnAsync((member.Number, Person.Password));
+    }
+
+    public async Task DisposeAsync() => await _phone.DisposeAsync();
+
+    [Fact]
+    public async Task Today_loads_by_itself_and_leads_back_to_a_message_that_waits()
+    {
+        await _phone.GoAsync($"/room/{await hub.OpenAsync()}");
+        await _phone.SayAsync("到了");
+        await GoOfflineAsync();
+        await _phone.At("composer").FillAsync("路上信号不好");
+        await _phone.At("composer-send").ClickAsync();
+        await _phone.At("room-back").ClickAsync();
+        await _phone.Page.GetByRole(AriaRole.Button, new() { Name = "重试" }).First.WaitForAsync();
+
+        await _phone.Context.SetOfflineAsync(false);
+
+        await Expect(_phone.Page.Locator("main")).Not.ToContainTextAsync("没有网络");
+        await _phone.At("unsent-line").GetByRole(AriaRole.Link).ClickAsync();
+        await _phone.MessageWith("路上信号不好").WaitForAsync();
+    }
+
+    [Fact]
+    public async Task A_new_question_outlasts_a_reload_and_a_file_follows_its_text_when_the_network_is_back()
+    {
+        await _phone.GoAsync("/ask");
+        await _phone.At("ask-start").ClickAsync();
+        await _phone.At("ask-subject").FillAsync("转正材料");
+        await _phone.At("ask-text-field").FillAsync("要交哪几份");
+        await _phone.Page.ReloadAsync();
+        await _phone.At("ask-start").ClickAsync();
+        await Expect(_phone.At("ask-subject")).ToHaveValueAsync("转正材料");
+        await Expect(_phone.At("ask-text-field")).ToHaveValueAsync("要交哪几份");
+        await _phone.At("ask-submit").ClickAsync();
+
+        await _phone.At("composer").FillAsync("见附件");
+        await Expect(_phone.At("composer-file")).ToBeVisibleAsync();
+        await _phone
+            .At("composer-file")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "申请书.txt",
+                    MimeType = "text/plain",
+                    Buffer = "敬爱的党组织"u8.ToArray(),
+                }
+            );
+        await _phone.At("attachment").WaitForAsync();
+        await GoOfflineAsync();
+        await _phone.At("composer-send").ClickAsync();
+        await Expect(_phone.At("attachment")).ToContainTextAsync("网络");
+        await _phone.Context.SetOfflineAsync(false);
+
+        await Expect(_phone.At("message-file")).ToHaveTextAsync("申请书.txt");
+    }
+
+    private async Task GoOfflineAsync()
+    {
+        await _phone.Context.SetOfflineAsync(true);
+        await Expect(_phone.At("connection")).ToHaveAttributeAsync("data-state", "offline");
+    }
+}
