@@ -233,7 +233,7 @@ internal static partial class ApiDocument
                 Type = SecuritySchemeType.Http,
                 Scheme = "bearer",
                 Description =
-                    $"Made under 我 › 日历与令牌. It opens only the routes that name one of its scopes, and needs no `{OwnOrigin.Header}`.",
+                    $"Made under 我 › 设置 › 日历订阅. It opens only the routes that name one of its scopes, and needs no `{OwnOrigin.Header}`.",
             }
         );
         document.AddComponent(

@@ -29,7 +29,13 @@ public static class ApiHosting
                 .OrderByDescending(TagOf, StringComparer.Ordinal)
         )
         {
-            ((IRoutes)Activator.CreateInstance(routes)!).Map(api.MapGroup("").WithTags(TagOf(routes)));
+            var group = api.MapGroup("").WithTags(TagOf(routes));
+            if (routes.GetCustomAttribute<PartOfAttribute>() is { } part)
+            {
+                group.WithMetadata(part).AddEndpointFilter(PartGate.Filter);
+            }
+
+            ((IRoutes)Activator.CreateInstance(routes)!).Map(group);
         }
 
         api.Map("/{**unknown}", Unknown).AllowAnonymous();

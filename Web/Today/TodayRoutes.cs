@@ -33,13 +33,16 @@ public sealed class TodayRoutes : IRoutes
         OwnGatherings gatherings,
         OwnChats chats,
         CensusService censuses,
+        [AsParameters] TodayParts parts,
         CancellationToken cancellation
     ) =>
         await gatherings.Read(by, cancellation) is not { } now
             ? Rulebook.NotFound
             : new TodayView(
                 now,
-                await study.Week(by, null, cancellation),
+                await parts.IsOn(OptionalPart.Study)
+                    ? await study.Week(by, null, cancellation)
+                    : StudyWeek.None(parts.Today),
                 await chats.Read(by.Actor.Member, cancellation),
                 await censuses.Own(by.Actor.Member, cancellation)
             );
@@ -51,6 +54,7 @@ public sealed class TodayRoutes : IRoutes
         OwnConsultations consultations,
         OwnTransfers transfers,
         DuesService dues,
+        [AsParameters] TodayParts parts,
         CancellationToken cancellation
     ) =>
         new TodayCardsView(
@@ -58,8 +62,16 @@ public sealed class TodayRoutes : IRoutes
             await notices.Read(by, cancellation),
             await consultations.Read(by.Actor.Member, cancellation),
             await transfers.Read(by, cancellation),
-            await dues.Own(by)
+            await parts.IsOn(OptionalPart.Dues) ? await dues.Own(by) : DuesView.None(by.Actor.Name, parts.Today)
         );
+}
+
+/// <summary>A part that is switched off keeps its field in the answer, with nothing in it.</summary>
+public sealed record TodayParts(PartSwitches Switches, HubCalendar Calendar, TimeProvider Clock)
+{
+    internal DateOnly Today => Calendar.DateOf(Clock.Now());
+
+    internal async Task<bool> IsOn(OptionalPart part) => (await Switches.Read()).IsOn(part);
 }
 
 /// <summary>What 今天 shows first.</summary>

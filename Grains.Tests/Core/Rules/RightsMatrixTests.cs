@@ -187,7 +187,7 @@ public sealed class RightsMatrixTests
         .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),
         .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
         .. Of("Personnel at the approving committee", typeof(RecordReview)),
-        .. Of("the root's secretary", typeof(SetMeetingPolicy)),
+        .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.ChairDesk"),
         .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.Conduct"),

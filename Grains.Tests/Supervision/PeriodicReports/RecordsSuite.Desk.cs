@@ -107,9 +107,13 @@ public abstract partial class RecordsSuite
 
     private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
         (
-            await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(
-                _secretary
-            )
+            await new DeskService(
+                Get<CommandRunner>(),
+                hub.Database,
+                [new Waiting(matters)],
+                Get<PartSwitches>(),
+                hub.Clock
+            ).Read(_secretary)
         ).Matters;
 
     private Task<Refusal?> PutOffAsync(int days) =>

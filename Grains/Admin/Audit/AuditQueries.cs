@@ -167,7 +167,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
                     or (a.action = {CaseActions.Look} and {CaseOfLine} in (select file from case_party
                         where member = {member} and role in ({PartyRole.Owner}, {PartyRole.Party})))
                     or (a.action in ('duty.look', 'unseen.look', 'members.look', 'people.export', 'gap.members.look',
-                        'ledger.look', 'ledger.export', 'result.look')
+                        'ledger.look', 'ledger.export', 'result.look', 'attendance.export')
                         and a.subject in (select id from mine))
                     or (a.action = 'activity.look' and a.detail in (select activity from activity_place
                         where member = {member} and at <= a.at))

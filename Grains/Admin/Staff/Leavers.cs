@@ -52,7 +52,10 @@ public sealed class Leavers(
             null,
             it.LeftAt,
             null
-        ));
+        )
+        {
+            Name = new MatterName(it.Name, it.Member),
+        });
 
     public async Task<Refusal?> Transfer(Actor by, string member, BeginTransfer asked) =>
         await Find(by, member) is { } leaver ? await transfers.Draft(by, leaver, asked) : Rulebook.NotFound;

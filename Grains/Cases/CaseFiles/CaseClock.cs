@@ -53,7 +53,7 @@ public sealed partial class CaseClock(
     private async Task<bool> Next()
     {
         var due = await database.Query<string>(
-            $"select id from case_file where wakes_at <= {clock.Now()} order by wakes_at limit {Many}"
+            $"select c.id from case_file c where c.wakes_at <= {clock.Now()} and {CaseKinds.IsOn} order by c.wakes_at limit {Many}"
         );
         var committed = Task.FromResult<Refusal?>(null);
         // In the order of their ids, the cases of one commit share more pages of every table.

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Storage;
 using Storage.Queries;
 
@@ -36,7 +37,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
                 .. await database.Query<string>(
                     $"""
                     select c.id from case_file c where c.id in (select p.file from case_party p
-                        where p.member = {member.Member} and p.role <> {PartyRole.Barred})
+                        where p.member = {member.Member} and p.role <> {PartyRole.Barred}) and {CaseKinds.IsOn}
                     order by case when c.closed_at is null then 0 else 1 end, c.filed_at desc, c.id limit {Paging.Most}
                     """,
                     cancellation
@@ -79,7 +80,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             $"""
             select c.id, c.filed_at, p.due_at from case_party p join case_file c on c.id = p.file
             where p.member = {officer.Member} and p.due_at is not null and p.settled_at is null
-                and c.deadline is not null
+                and c.deadline is not null and {CaseKinds.IsOn}
             """,
             cancellation
         );
@@ -96,16 +97,24 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         var nextDayEnds = days.EndOf(now, 1);
 
         // The only reminder is on the last working day.
-        Matter MatterOf(string id, DateTimeOffset since, DateTimeOffset due) =>
-            new(MatterKind.Case, id, null, since, due) { Quiet = due <= now || due >= nextDayEnds };
+        Matter MatterOf(CaseFile file, DateTimeOffset since, DateTimeOffset due) =>
+            new(MatterKind.Case, file.Id, null, since, due)
+            {
+                Quiet = due <= now || due >= nextDayEnds,
+                Variant = JsonNamingPolicy.CamelCase.ConvertName($"{file.Row.Kind}"),
+                Name = CaseSummary.Of(file).Subject is { Length: > 0 } subject ? new MatterName(subject, null) : null,
+            };
         return
         [
             .. files
                 .Where(static it => !it.IsPaused && it.AskHandle() is null)
-                .Select(it => MatterOf(it.Id, it.Row.FiledAt, it.Deadline!.Value)),
-            .. parts
-                .IntersectBy(seen.Select(static it => it.Id), static it => it.Id)
-                .Select(it => MatterOf(it.Id, it.Since, it.Due) with { To = CaseRow.PathOf(it.Id) }),
+                .Select(it => MatterOf(it, it.Row.FiledAt, it.Deadline!.Value)),
+            .. parts.Join(
+                seen,
+                static it => it.Id,
+                static it => it.Id,
+                (part, file) => MatterOf(file, part.Since, part.Due) with { To = CaseRow.PathOf(file.Id) }
+            ),
         ];
     }
 
@@ -174,14 +183,15 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             $"""
                 select c.deadline, c.id from case_file c
                 where {here} and c.deadline is not null and (c.deadline, c.id) > ({at}, {id})
-                    and not {Involves(officer)} order by c.deadline, c.id limit {count + 1}
+                    and {CaseKinds.IsOn} and not {Involves(officer)} order by c.deadline, c.id limit {count + 1}
                 """;
 
         Sql Done(Sql here) =>
             $"""
                 select c.filed_at, c.id from case_file c
                 where {here} and c.deadline is null and (c.filed_at, c.id) < ({at}, {id})
-                    and not {Involves(officer)} order by c.filed_at desc, c.id desc limit {count + 1}
+                    and {CaseKinds.IsOn} and not {Involves(officer)} order by c.filed_at desc, c.id desc limit {count
+                    + 1}
                 """;
     }
 }

@@ -5,16 +5,27 @@ namespace Grains.Cases;
 /// <summary>News of a case, for its parties and its desk.</summary>
 public sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 {
-    public IEnumerable<NoticeCondition> Conditions => [new("cs", static _ => IsInCase)];
+    public IEnumerable<NoticeCondition> Conditions => [new("cs", static _ => $"({IsInCase}) and {IsOfKindThatIsOn}")];
 
     public string Prefix => "cs-";
 
     public NoticeKind Kind => NoticeKind.Case;
 
-    public Sql Title(string member, DateTimeOffset now) => $"select '' from case_file c where c.id = i.place";
+    public Sql Title(string member, DateTimeOffset now) =>
+        $"select '' from case_file c where c.id = i.place and {CaseKinds.IsOn}";
+
+    /// <summary>Its kind, and for the member who filed it also its state.</summary>
+    public Sql Variant(string member) =>
+        $"""
+            select c.kind || case when c.filer = {member} then '.' || c.state else '' end
+            from case_file c where c.id = i.place
+            """;
 
     public string? Link(string place, string line, Urgency urgency) =>
         place.StartsWith(Prefix, StringComparison.Ordinal) ? CaseRow.PathOf(place) : null;
+
+    private static Sql IsOfKindThatIsOn =>
+        $"exists (select 1 from case_file c where c.id = i.place and {CaseKinds.IsOn})";
 
     private static Sql IsInCase =>
         $"""

@@ -71,7 +71,7 @@ public static class CaseRefusals
 
     public static readonly Refusal CodeOfficer = new(
         "case.code-officer",
-        "查询码和专用链接只能由本人使用。经办人员请从工作台办理；如果你就是本人，请先退出登录。",
+        "查询码和专用链接只能由本人使用。经办人员请从“待办”办理；如果你就是本人，请先退出登录。",
         "A code or personal link is for its holder alone. Officers work from the desk; if it is your own, sign out first.",
         403
     );

@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
@@ -9,6 +11,12 @@ public enum CaseKind
     Suggestion,
     Joint,
     NoShow,
+}
+
+internal static class CaseKinds
+{
+    /// <summary>A condition on the case <c>c</c>: it does not rest because the service desk is switched off.</summary>
+    public static Sql IsOn => $"not (c.kind in ('Service', 'NoShow') and {PartSwitches.IsOff(OptionalPart.Services)})";
 }
 
 /// <summary>

@@ -17,4 +17,7 @@ public interface INoticeSource
 public sealed record NoticeRequest(Actor By, DateTimeOffset Since, DateTimeOffset Now)
 {
     public string Member => By.Member;
+
+    /// <summary>For a source that serves several parts.</summary>
+    public PartStates Parts { get; init; } = PartStates.AllOn;
 }

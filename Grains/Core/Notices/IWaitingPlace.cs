@@ -12,4 +12,7 @@ public interface IWaitingPlace
 
     /// <summary>Selects the title for the member's line <c>i</c>, and nothing if the place no longer waits.</summary>
     Sql Title(string member, DateTimeOffset now);
+
+    /// <summary>Selects <see cref="NoticeView.Variant"/> for the line <c>i</c>.</summary>
+    Sql Variant(string member) => $"select cast(null as text)";
 }

@@ -25,6 +25,9 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
     /// <summary>What a notice about an election or evaluation says.</summary>
     public ElectionNews? Election { get; init; }
 
+    /// <summary>Of a case: its kind, and for the member who filed it also its state, as in <c>Appeal.Answered</c>.</summary>
+    public string? Variant { get; init; }
+
     /// <summary>Of a term.</summary>
     public Role? Role { get; init; }
 

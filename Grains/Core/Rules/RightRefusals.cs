@@ -157,7 +157,7 @@ public static class RightRefusals
 
     public static readonly Refusal DataFilings = new(
         "data.filings",
-        "备案由书记、副书记和组织委员查阅。你自己的数字在“我的学习”里。",
+        "备案由书记、副书记和组织委员查阅。你自己的数字在“每月参与”里。",
         "Only secretaries, deputies and organisation officers can read filings. Your own figures are under Me.",
         403
     );

@@ -15,9 +15,9 @@ internal sealed partial class DueRounds(IEnumerable<IDueSource> sources, ILogger
     private readonly Runner[] _runners = [.. sources.Select(source => new Runner(source, log))];
 
     /// <summary>Ends when every source that is free has been started.</summary>
-    public async Task Next(IGrainFactory grains, DateTimeOffset now)
+    public async Task Next(IGrainFactory grains, DateTimeOffset now, PartStates parts)
     {
-        foreach (var runner in _runners.Where(static it => it.Turn.IsCompleted))
+        foreach (var runner in _runners.Where(it => it.Turn.IsCompleted && parts.Runs(it.Source)))
         {
             runner.Turn = Task.Run(() => runner.Run(grains, now));
             await Task.WhenAny(runner.Turn, Task.Delay(HeadStart));
@@ -31,6 +31,8 @@ internal sealed partial class DueRounds(IEnumerable<IDueSource> sources, ILogger
     {
         private bool _recounted;
         private bool _failing;
+
+        public IDueSource Source => source;
 
         public Task Turn { get; set; } = Task.CompletedTask;
 

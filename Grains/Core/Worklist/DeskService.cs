@@ -26,7 +26,14 @@ public sealed record MatterView(
     string? To,
     DateTimeOffset? Until,
     [property: JsonIgnore] bool Quiet
-);
+)
+{
+    /// <summary>The most urgent one is about a person, whom <c>/api/desk/names</c> names.</summary>
+    public bool? Named => Name is null ? null : true;
+
+    [JsonIgnore]
+    public MatterName? Name { get; init; }
+}
 
 /// <summary>What waits for the caller, the least time left first, and what they have put off.</summary>
 public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
@@ -34,11 +41,12 @@ public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
 /// <summary>Puts a line off for 1 to 7 days; 0 brings it back.</summary>
 public sealed record PutOffLine(string? RequestId, MatterKind? Kind, string? Node, int Days);
 
-/// <summary>工作台: the matters of all features as lines, one for each kind and post.</summary>
+/// <summary>待办: the matters of all features as lines, one for each kind and post.</summary>
 public sealed class DeskService(
     CommandRunner commands,
     HubDatabase database,
     IEnumerable<IDesk> features,
+    PartSwitches parts,
     TimeProvider clock
 ) : IFeature
 {
@@ -131,7 +139,13 @@ public sealed class DeskService(
         CancellationToken cancellation
     ) =>
         [
-            .. (await Task.WhenAll(features.Select(feature => ByPost(feature, officer, now, cancellation))))
+            .. (
+                await Task.WhenAll(
+                    features
+                        .Where((await parts.Read(cancellation)).Runs)
+                        .Select(feature => ByPost(feature, officer, now, cancellation))
+                )
+            )
                 .SelectMany(static it => it)
                 .OrderBy(static it => it.Matter.Theirs)
                 .ThenByDescending(it => it.Matter.Due < now + Near)
@@ -202,5 +216,8 @@ public sealed class DeskService(
             same[0].To,
             until,
             same.All(static it => it.Quiet || it.Theirs)
-        );
+        )
+        {
+            Name = same[0].Name,
+        };
 }

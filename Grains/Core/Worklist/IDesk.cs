@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Grains.Core;
 
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
@@ -111,6 +113,9 @@ public enum MatterKind
 
     /// <summary>A request for a venue to approve.</summary>
     Venue,
+
+    /// <summary>An account to confirm after a reset. While dues are on, it is part of <see cref="Dues"/>.</summary>
+    Identity,
 }
 
 /// <summary>A matter that waits for an officer.</summary>
@@ -133,7 +138,15 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
 
     /// <summary>The client's path that the line's one button opens, where the id alone does not say it.</summary>
     public string? To { get; init; }
+
+    /// <summary>Whom it is about, where looking at that is put on record.</summary>
+    [JsonIgnore]
+    public MatterName? Name { get; init; }
 }
+
+/// <param name="Person">Null for somebody who is on no roster yet.</param>
+/// <param name="Detail">What they ask for, where the line itself can grant it.</param>
+public sealed record MatterName(string Text, string? Person, string? Detail = null);
 
 /// <summary>
 /// A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to

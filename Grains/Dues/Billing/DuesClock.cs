@@ -6,6 +6,7 @@ namespace Grains.Dues;
 /// <summary>
 /// Starts the work that is due. Each kind runs on its own, so a slow provider or a new month holds up nothing else.
 /// </summary>
+[PartOf(OptionalPart.Dues)]
 public sealed partial class DuesClock(
     HubDatabase database,
     Orders orders,

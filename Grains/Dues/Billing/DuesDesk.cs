@@ -63,6 +63,7 @@ public sealed record DuesWorklist(
 public sealed record DuesDeskView(DateOnly Month, DuesWorklist Worklist, IReadOnlyList<DuesSum> Sums);
 
 /// <summary>What officers see of dues: the worklist, names without amounts, and sums without names.</summary>
+[PartOf(OptionalPart.Dues)]
 public sealed class DuesDesk(
     HubDatabase database,
     BooksDirectory directory,
@@ -165,14 +166,13 @@ public sealed class DuesDesk(
                 var checks = (
                     await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []), cancellation)
                 ).Where(it => DuesRequests.MayDecide(rights, it));
-                matters.AddRange(checks.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)));
+                matters.AddRange(checks.Select(it => MatterOf(node.Id, it)));
                 continue;
             }
 
             var list = await Worklist(rights, node);
             DateTimeOffset[] since =
             [
-                .. list.Requests.Select(static it => it.At),
                 .. list.Unmatched.Select(static it => it.PaidAt),
                 .. list.Cash.Select(static it => it.Since),
                 .. list.Refunds.Select(static it => it.At),
@@ -183,11 +183,19 @@ public sealed class DuesDesk(
                     Math.Min(1, list.MissingBases)
                 ),
             ];
+            matters.AddRange(list.Requests.Select(it => MatterOf(node.Id, it)));
             matters.AddRange(since.Select(at => new Matter(MatterKind.Dues, node.Id, null, at, null)));
         }
 
         return matters;
     }
+
+    private static Matter MatterOf(string node, DuesRequest request) =>
+        new(MatterKind.Dues, node, null, request.At, null)
+        {
+            Variant = request.Kind == DuesRequestKind.Identity ? "identity" : null,
+            Name = new MatterName(request.Name ?? "", request.Member),
+        };
 
     private async Task<DuesWorklist> Worklist(FundRights rights, BooksNode node)
     {

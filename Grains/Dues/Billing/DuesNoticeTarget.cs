@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Dues;
 
 /// <summary>Reminders of dues, for members and for finance officers.</summary>
+[PartOf(OptionalPart.Dues)]
 public sealed class DuesNoticeTarget : IFeature, INoticeTarget
 {
     public IEnumerable<NoticeCondition> Conditions =>

@@ -149,4 +149,10 @@ public static class DuesRefusals
         "后来的收据补退过这几个月的差额，请先作废那一张。",
         "A later receipt adjusted these months. Please void that one first."
     );
+
+    public static readonly Refusal UnderWay = new(
+        "dues.under-way",
+        "还有支付或退款没有办完，办完后才能关闭党费。请财务在“党费”里查看。",
+        "A payment or refund is still open, so dues cannot be switched off yet. The finance officer sees it under Dues."
+    );
 }

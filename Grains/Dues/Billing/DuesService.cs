@@ -85,7 +85,12 @@ public sealed record DuesView(
     DuesRequest[] Requests,
     IReadOnlyList<DuesNotice> Notices,
     bool Locked = false
-);
+)
+{
+    /// <summary>For a page that has a place for dues while they are switched off.</summary>
+    public static DuesView None(string name, DateOnly today) =>
+        new(name, today.FirstOfMonth(), false, false, null, [], [], [], [], [], [], []);
+}
 
 public sealed record PriceView(DuesPrice? Price, DuesPolicy Policy);
 

@@ -111,6 +111,7 @@ internal sealed record PayerCount(int Members, int Paid, int Any);
 /// <summary>
 /// Reads funds. Vouchers and statement lines show single payments, so only the finance officer gets them.
 /// </summary>
+[PartOf(OptionalPart.Dues)]
 public sealed class FundQueries(
     HubDatabase database,
     BooksDirectory directory,

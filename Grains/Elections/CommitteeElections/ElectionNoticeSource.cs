@@ -1,6 +1,7 @@
 namespace Grains.Elections;
 
 /// <summary>News of elections and evaluations.</summary>
+[PartOf(OptionalPart.Elections)]
 public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Elections;
 
 /// <summary>News of an election or evaluation.</summary>
+[PartOf(OptionalPart.Elections)]
 public sealed class ElectionNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "election";

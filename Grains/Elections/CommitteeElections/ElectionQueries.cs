@@ -49,6 +49,7 @@ public sealed record ElectionDeskView(
     OutgoingPost[] Outgoing
 );
 
+[PartOf(OptionalPart.Elections)]
 public sealed class ElectionQueries(
     HubDatabase database,
     ElectionStore store,

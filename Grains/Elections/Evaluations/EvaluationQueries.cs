@@ -49,6 +49,7 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
 [method: ExplicitConstructor]
 internal sealed record EvaluatedMember(string Member, string Name, Category Category, bool Mobile);
 
+[PartOf(OptionalPart.Elections)]
 public sealed class EvaluationQueries(
     HubDatabase database,
     Constituencies constituencies,

@@ -25,6 +25,7 @@ public sealed record CloseForms(string? RequestId, [Optional] int? Forms, [Optio
 public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, string? Reason);
 
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
+[PartOf(OptionalPart.Elections)]
 public sealed class EvaluationService(
     CommandRunner commands,
     HubDatabase database,

@@ -4,6 +4,7 @@ using Storage;
 namespace Grains.Elections;
 
 /// <summary>Moves elections to posts on when a stage ends. A step that fails is still due at the next turn.</summary>
+[PartOf(OptionalPart.Elections)]
 public sealed class PostClock(
     CommandRunner commands,
     HubDatabase database,

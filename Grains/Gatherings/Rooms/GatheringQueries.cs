@@ -51,17 +51,21 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     public async Task<GatheringSummary?> One(string id, CancellationToken cancellation = default) =>
         await Read($"g.id = {id}", cancellation) is [var one] ? one : null;
 
+    public Task<IReadOnlyList<GatheringSummary>> Some(string[] ids, CancellationToken cancellation) =>
+        Read($"g.id in {ids} order by g.opens_at desc, g.id", cancellation);
+
     public Task<IReadOnlyList<GatheringSummary>> OfMember(
         string member,
         GatheringScope scope,
         int? count = null,
+        string? before = null,
         CancellationToken cancellation = default
     )
     {
         // What is over is frozen: the member's own lines lead straight to it.
         Sql own =
             $"g.id in (select r.gathering from roster_line r where r.member = {member} union select id from gathering where recorder = {member})";
-        return List(scope, scope == GatheringScope.Recent ? own : Covers(member), count, cancellation);
+        return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
     }
 
     /// <summary>Gatherings of the node at <paramref name="path"/> and of everything below it.</summary>
@@ -69,8 +73,9 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         string path,
         GatheringScope scope,
         int? count = null,
+        string? before = null,
         CancellationToken cancellation = default
-    ) => List(scope, $"g.node_path >= {path} and g.node_path < {Paths.End(path)}", count, cancellation);
+    ) => List(scope, $"g.node_path >= {path} and g.node_path < {Paths.End(path)}", before, count, cancellation);
 
     /// <summary>The member's place in each of the gatherings.</summary>
     public async Task<IReadOnlyList<RosterPlace>> Places(
@@ -135,13 +140,21 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 )
         ).ToDictionary(static row => row.Gathering, static row => row.Count, StringComparer.Ordinal);
 
+    /// <param name="before">The last gathering of the page before, in a list with the latest first.</param>
     private Task<IReadOnlyList<GatheringSummary>> List(
         GatheringScope scope,
         Sql which,
+        string? before,
         int? count,
         CancellationToken cancellation
     )
     {
+        if (before is not null)
+        {
+            Sql last = $"(select opens_at from gathering where id = {before})";
+            which = $"{which} and g.opens_at <= {last} and (g.opens_at < {last} or g.id > {before})";
+        }
+
         Sql list = scope switch
         {
             GatheringScope.Live => $"g.state = 'Open' and {which} order by g.opens_at desc, g.id",

@@ -11,4 +11,7 @@ public interface IAttendanceDisputes
 
     /// <summary>The meetings about which the member has an open dispute.</summary>
     Task<IReadOnlyList<string>> MeetingsOf(string member);
+
+    /// <summary>The open disputes of these members.</summary>
+    Task<HashSet<(string Member, string Gathering)>> Among(string[] members);
 }

@@ -20,6 +20,7 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
             New = line.New,
             Title = line.Title,
             Name = line.Name,
+            Variant = line.Variant,
             OpensAt = line.Urgency == Urgency.Meeting ? line.OpensAt : null,
         });
     }
@@ -32,8 +33,8 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
         (
             await database.Query<Waiting>(
                 $"""
-                select w.id, w.place, w.urgency, w.at, w.new, w.title, w.body, w.answers, w.opens_at, w.summoned_at
-                    from (
+                select w.id, w.place, w.urgency, w.at, w.new, w.title, w.body, w.answers, w.opens_at, w.summoned_at,
+                    w.variant from (
                     select case when m.seq is null then i.place else i.event end as id, i.place, i.urgency, i.at, case
                         when i.read_at is null then 1 else 0 end as new,
                         case
@@ -44,7 +45,7 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
                                 where c.id = i.place and {PersonalCall.TakesPart}),
                                 (select f.title from forum_topic f join reflection r on r.item = f.id and r.seq = 1
                                     where f.id = i.place and r.gone is null))
-                        end as title, g.opens_at, g.summoned_at,
+                        end as title, g.opens_at, g.summoned_at, coalesce({Variants(member)}) as variant,
                         m.body, case when t.author = i.member then 1 else 0 end as answers
                     from inbox i
                     left join message m on m.gathering = i.place and m.seq = {PersonalCall.Message}
@@ -61,6 +62,9 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
 
     private Sql Titles(string member, DateTimeOffset now) =>
         places.Aggregate((Sql)$"null", (all, place) => $"({place.Title(member, now)}), {all}");
+
+    private Sql Variants(string member) =>
+        places.Aggregate((Sql)$"null", (all, place) => $"({place.Variant(member)}), {all}");
 
     private NoticeKind KindOf(Waiting line)
     {
@@ -97,7 +101,8 @@ public sealed record Waiting(
     string? Body,
     bool Answers,
     DateTimeOffset? OpensAt,
-    DateTimeOffset? SummonedAt
+    DateTimeOffset? SummonedAt,
+    string? Variant
 )
 {
     /// <summary>It tells of a new time: a reminder comes shortly before the opening, or with the summons.</summary>

@@ -37,11 +37,11 @@ public sealed class Addresses(
             ),
             _ => null,
         };
-        if (address is null)
-        {
-            return (AddressRefusals.Shape, null);
-        }
+        return address is null ? (AddressRefusals.Shape, null) : await Send(member, channel, address);
+    }
 
+    internal async Task<(Refusal? Refusal, TimeSpan? Wait)> Send(string member, Way channel, string address)
+    {
         var (code, now) = (
             RandomNumberGenerator.GetInt32(1_000_000).ToString("D6", CultureInfo.InvariantCulture),
             clock.Now()
@@ -95,13 +95,13 @@ public sealed class Addresses(
     }
 
     /// <summary>Links the address if this is the code that was sent there.</summary>
-    public async Task<Refusal?> Confirm(string member, Way channel, string? code)
-    {
-        if (await Try(member, channel, code) is not { } right)
-        {
-            return AccountRefusals.AddressCode;
-        }
+    public async Task<Refusal?> Confirm(string member, Way channel, string? code) =>
+        await Try(member, channel, code) is { } right ? await Link(right, new Changes()) : AccountRefusals.AddressCode;
 
+    /// <param name="also">Is committed with it.</param>
+    internal async Task<Refusal?> Link(RightCode right, Changes also)
+    {
+        var (member, channel) = (right.Member, right.Channel);
         DateTimeOffset? until = channel == Way.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
         // Whoever had it before has it no more. A member who hides the membership and names an address has chosen it.
         var refusal = await commands.Run(
@@ -118,7 +118,8 @@ public sealed class Addresses(
                         proven_until = excluded.proven_until, chosen = excluded.chosen
                     """
                 )
-                .Audit(AccountActions.Link, member, channel.ToString()),
+                .Audit(AccountActions.Link, member, channel.ToString())
+                .Then(also),
             member
         );
         return refusal == Rulebook.Overtaken ? AccountRefusals.AddressCode : refusal;

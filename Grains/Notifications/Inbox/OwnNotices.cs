@@ -5,16 +5,24 @@ namespace Grains.Notifications;
 public sealed record NoticesView(NoticeView[] Notices);
 
 /// <summary>Collects a member's notices from the features that have some.</summary>
-public sealed class OwnNotices(HubDatabase database, IEnumerable<INoticeSource> sources, TimeProvider clock) : IFeature
+public sealed class OwnNotices(
+    HubDatabase database,
+    IEnumerable<INoticeSource> sources,
+    PartSwitches parts,
+    TimeProvider clock
+) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
 
     public async Task<NoticesView> Read(Actor by, CancellationToken cancellation)
     {
-        var request = new NoticeRequest(by, clock.Now() - Shown, clock.Now());
+        var request = new NoticeRequest(by, clock.Now() - Shown, clock.Now())
+        {
+            Parts = await parts.Read(cancellation),
+        };
         var (marked, unmarked) = (new List<NoticeView>(), new List<NoticeView>());
-        foreach (var source in sources)
+        foreach (var source in sources.Where(request.Parts.Runs))
         {
             (source.KnowsUnread ? marked : unmarked).AddRange(await source.Read(request, cancellation));
         }

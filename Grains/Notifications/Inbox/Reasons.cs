@@ -11,6 +11,7 @@ public sealed class Reasons(
     IOrganisationStore organisation,
     DeskService desk,
     HubCalendar calendar,
+    PartSwitches parts,
     IEnumerable<INoticeTarget> targets
 ) : IFeature
 {
@@ -28,6 +29,12 @@ public sealed class Reasons(
         if (!_conditions.TryGetValue(KindOf(line), out var condition))
         {
             return members;
+        }
+
+        var running = targets.Where((await parts.Read()).Runs).SelectMany(static target => target.Conditions);
+        if (!running.Any(it => it.Kind == KindOf(line)))
+        {
+            return [];
         }
 
         var left = await database.Query<string>(

@@ -35,7 +35,14 @@ public sealed record MemberLine(
     string Node,
     string NodeName,
     [property: JsonIgnore] string Path
-);
+)
+{
+    /// <summary>For who keeps the files: the posts that the member holds in the tree.</summary>
+    public Role[]? Roles { get; init; }
+
+    /// <summary>For who keeps the files: has never signed in.</summary>
+    public bool? NotJoined { get; init; }
+}
 
 /// <summary>Reads members one by one and by name. Throws where the database is away.</summary>
 public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFeature
@@ -103,13 +110,60 @@ public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFea
             cancellation
         );
 
+    /// <summary>A page of the node's own people and those of its groups.</summary>
+    public Task<IReadOnlyList<MemberLine>> OfOwnRoster(
+        string node,
+        string? after,
+        int count,
+        CancellationToken cancellation
+    ) => Page(OnOwnRoster(node), "", after, count, cancellation);
+
+    /// <summary>A condition on the member <c>m</c>: on the roster of the node or of one of its groups.</summary>
+    public static Sql OnOwnRoster(string node) =>
+        $"m.node in (select id from node where id = {node} or (parent = {node} and kind = 'Group'))";
+
+    /// <summary>The same lines with posts, and with whether the member has ever signed in.</summary>
+    public async Task<MemberLine[]> WithStanding(
+        IReadOnlyList<MemberLine> lines,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        string[] ids = [.. lines.Select(static it => it.Member)];
+        var roles = (
+            await database.Query<(string Member, Role Role)>(
+                $"""
+                select distinct member, role from office where member in {ids} and substr(node, 1, 2) = 'b-'
+                    and ended_at is null and since <= {now} and (until is null or until > {now})
+                """,
+                cancellation
+            )
+        ).ToLookup(static it => it.Member, static it => it.Role);
+        var joined = (
+            await database.Query<string>(
+                $"select m.id from member m where m.id in {ids} and {SignedIn.Ever($"m.id")}",
+                cancellation
+            )
+        ).ToHashSet();
+        return
+        [
+            .. lines.Select(it =>
+                it with
+                {
+                    Roles = [.. roles[it.Member].Order()],
+                    NotJoined = !joined.Contains(it.Member),
+                }
+            ),
+        ];
+    }
+
     private static Sql SharesPhone => $"exists (select 1 from member o where o.phone = m.phone and o.id <> m.id)";
 
-    private static Sql Below(string path) =>
+    internal static Sql Below(string path) =>
         $"n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null";
 
     // By name and id: a page costs the same wherever it stands.
-    private async Task<IReadOnlyList<MemberLine>> Page(
+    internal async Task<IReadOnlyList<MemberLine>> Page(
         Sql which,
         string search,
         string? after,
@@ -138,6 +192,7 @@ public static class MemberActions
 {
     public const string Mute = "member.mute";
     public const string PastPlace = "member.past-place";
+    public const string Phone = "member.phone";
     public const string Unmute = "member.unmute";
     public const string Look = "members.look";
 }

@@ -31,6 +31,13 @@ internal static class MemberRows
     public static Sql Correct(string member, Sql column, string was, string wanted, Sql enteredBy) =>
         $"update member set {column} = {wanted}{enteredBy} where id = {member} and coalesce({column}, '') = {was}";
 
+    /// <summary>Changes no row if somebody else has the number.</summary>
+    public static Sql SetOwnPhone(string member, string phone) =>
+        $"""
+            update member set phone = {phone}
+            where id = {member} and not exists (select 1 from member o where o.phone = {phone} and o.id <> {member})
+            """;
+
     /// <summary>Takes a 工号 from the company's directory, unless the member has one.</summary>
     public static Sql FillStaffNumber(string member, string number, DateTimeOffset now) =>
         $"update member set staff_number = {number}, staff_by = null, staff_at = {now} where id = {member} and staff_number is null";

@@ -19,6 +19,15 @@ public static class PointRules
     public const string Lesson = "lesson";
     public const string LessonShared = "lesson.shared";
 
+    /// <summary>The optional part without which nothing earns by the rule.</summary>
+    public static OptionalPart? PartOf(string rule) =>
+        rule switch
+        {
+            Read or Reading or Listening or Quiz or Reflection or Lesson or LessonShared => OptionalPart.Study,
+            JointAttended => OptionalPart.Activities,
+            _ => null,
+        };
+
     /// <summary>Messages of one gathering that earn; also the rule's <see cref="PointRule.PerSource"/>.</summary>
     public const int SpokeMost = 3;
 

@@ -80,6 +80,7 @@ public sealed class SetupService(
                     select {now}, 'Recount', {id}, version, 'import', '', 'hub' from organisation_tree where id = 1
                     """
                 )
+                .Then(there is null ? FirstParts.Changes() : new Changes())
                 .Audit(SetupActions.Organisation, id)
         );
     }

@@ -26,7 +26,8 @@ public sealed class Catalogue(
     HubDatabase database,
     FigureShares shares,
     StatedFigures stated,
-    StatisticsService statistics
+    StatisticsService statistics,
+    PartSwitches parts
 ) : IFeature
 {
     /// <summary>What members state comes last.</summary>
@@ -59,7 +60,9 @@ public sealed class Catalogue(
 
     public async Task<PeriodFigures> Figures(NodeRow node, Period period, CancellationToken cancellation = default)
     {
-        var (asOf, ratios) = await Total(OfPeriods, node, period, cancellation);
+        var states = await parts.Read(cancellation);
+        Definition[] listed = [.. OfPeriods.Where(it => it.Part is not { } part || states.IsOn(part))];
+        var (asOf, ratios) = await Total(listed, node, period, cancellation);
         return new PeriodFigures(node.Id, node.Name, period.Id, asOf, Array.ConvertAll(ratios, Shown));
     }
 

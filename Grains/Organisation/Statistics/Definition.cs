@@ -11,7 +11,12 @@ public sealed record Definition(
     string NumeratorEn,
     string DenominatorZh,
     string DenominatorEn
-);
+)
+{
+    /// <summary>The optional part whose facts it counts. It is not listed while that is off.</summary>
+    [JsonIgnore]
+    public OptionalPart? Part { get; init; }
+}
 
 /// <summary>A ratio with both its figures; over the wire its definition is told by the id alone.</summary>
 public sealed record Ratio([property: JsonIgnore] Definition Definition, long Numerator, long Denominator)
@@ -94,7 +99,10 @@ public static class Definitions
         "enterprises with an organisation of their own or a joint one",
         "本辖区登记在营的全部企业",
         "all enterprises registered and running here"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static readonly Definition Founded = new(
         "founded",
@@ -104,7 +112,10 @@ public static class Definitions
         "enterprises with three full members or more that have an organisation of their own",
         "有正式党员 3 名以上、应当单独建立党组织的企业",
         "enterprises with three full members or more, which have to have one"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static readonly Definition Seats = new(
         "seats",
@@ -114,7 +125,10 @@ public static class Definitions
         "enterprises without an organisation whose head holds a seat; not counted as covered",
         "本辖区登记在营的全部企业",
         "all enterprises registered and running here"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static readonly Definition Staff = new(
         "staff",
@@ -124,7 +138,10 @@ public static class Definitions
         "Party members whom the enterprises have declared",
         "企业申报的员工总数",
         "all staff that the enterprises have declared"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static IReadOnlyList<Definition> All { get; } =
     [Registered, Unregistered, Converted, Probationary, Activists, Joint, Covered, Founded, Seats, Staff];

@@ -424,7 +424,8 @@ public sealed class CorrectionService(
             );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => (
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (
             await Query(
                 $"""
                 where c.state = 'Open'
@@ -434,7 +435,27 @@ public sealed class CorrectionService(
                 """,
                 cancellation
             )
-        ).Where(one => Ask(officer, one) is null).Select(static one => new Matter(MatterKind.Correction, one.Id, null, one.FiledAt.Moment(), one.DueAt.Moment()) { At = IsAbove(one) || one.Barred.Length > 0 ? null : one.Node });
+        )
+            .Where(one => Ask(officer, one) is null)
+            .Select(static one => new Matter(
+                MatterKind.Correction,
+                one.Id,
+                null,
+                one.FiledAt.Moment(),
+                one.DueAt.Moment()
+            )
+            {
+                At = IsAbove(one) || one.Barred.Length > 0 ? null : one.Node,
+                Variant =
+                    one.Field == CorrectionField.Phone ? "phone"
+                    : one.About.Length > 0 ? "dispute"
+                    : null,
+                Name = new MatterName(
+                    one.Member ?? "",
+                    one.MemberId,
+                    one.Field == CorrectionField.Phone ? one.Wanted : null
+                ),
+            });
 
     /// <summary>Reminds those who decide of what nobody has answered.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)

@@ -23,6 +23,13 @@ public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDi
             $"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'"
         );
 
+    public async Task<HashSet<(string Member, string Gathering)>> Among(string[] members) =>
+        [
+            .. await database.Query<(string, string)>(
+                $"select member, about from correction where member in {members} and field = {CorrectionField.Attendance} and state = 'Open'"
+            ),
+        ];
+
     public Task<HashSet<string>> OfHours(int year) =>
         Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
 

@@ -312,6 +312,7 @@ public sealed class DeclarationService(
         )
         {
             At = desks.GetValueOrDefault(line.Id),
+            Name = new MatterName(line.Name, null),
         });
     }
 

@@ -333,7 +333,7 @@ public sealed class DevelopmentService(
         (
             await database.Query<DueRow>(
                 $"""
-                select d.member, d.due, m.node from development d cross join member m
+                select d.member, d.due, m.node, m.name, m.category from development d cross join member m
                 where m.id = d.member and m.category = d.stage
                     and d.due <= {calendar.DateOf(now).AddDays(DaysAhead)} and m.id <> {officer.Member}
                     and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
@@ -350,6 +350,14 @@ public sealed class DevelopmentService(
         )
         {
             At = row.Node,
+            Variant = row.Category switch
+            {
+                Category.Probationary => row.Due <= calendar.DateOf(now) ? "probationOver" : "probation",
+                Category.Applicant => "applicant",
+                Category.Activist => "activist",
+                _ => "candidate",
+            },
+            Name = new MatterName(row.Name, row.Member),
         });
 
     /// <summary>
@@ -387,7 +395,7 @@ public sealed class DevelopmentService(
         );
 
     [method: ExplicitConstructor]
-    private sealed record DueRow(string Member, DateOnly Due, string Node);
+    private sealed record DueRow(string Member, DateOnly Due, string Node, string Name, Category Category);
 
     [method: ExplicitConstructor]
     private sealed record DatesRow(DateTimeOffset CreatedAt, DateOnly? JoinedOn);

@@ -1,6 +1,7 @@
 namespace Grains.Services;
 
 /// <summary>News of activities, projects and stints.</summary>
+[PartOf(OptionalPart.Activities, OptionalPart.Services)]
 public sealed class ActivityNoticeSource(ActivityNotices activityNotices, ActivityQueries activities)
     : IFeature,
         INoticeSource
@@ -19,6 +20,7 @@ public sealed class ActivityNoticeSource(ActivityNotices activityNotices, Activi
                 offer.At
             ));
         return news.Concat(offers)
+            .Where(notice => request.Parts.IsOn(PartOf(notice.News)))
             .Select(static notice => new NoticeView(
                 NoticeKind.Activity,
                 $"{notice.Subject}/{notice.News}",
@@ -32,4 +34,9 @@ public sealed class ActivityNoticeSource(ActivityNotices activityNotices, Activi
                 Activity = notice.News,
             });
     }
+
+    private static OptionalPart PartOf(ActivityNews news) =>
+        news is ActivityNews.DutyCancelled or ActivityNews.SlotFree or ActivityNews.NoShow or ActivityNews.NoShowLifted
+            ? OptionalPart.Services
+            : OptionalPart.Activities;
 }

@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Services;
 
 /// <summary>What an activity, a project or a free slot asks of the member.</summary>
+[PartOf(OptionalPart.Activities, OptionalPart.Services)]
 public sealed class ActivityNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "activity";

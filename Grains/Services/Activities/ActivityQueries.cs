@@ -72,6 +72,7 @@ public sealed record ActivityPage(
 );
 
 /// <summary>Lists and pages of activities, and what of them waits for officers.</summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class ActivityQueries(
     HubDatabase database,
     ActivityStore store,

@@ -11,6 +11,7 @@ public sealed record AwardBid(string? RequestId, string? Unit, [Optional] string
 /// <summary>
 /// 竞办: sealed bids, their opening at the deadline, and the award. The marks in between are the <see cref="Jury"/>'s.
 /// </summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class Bidding(
     CommandRunner commands,
     HubDatabase database,

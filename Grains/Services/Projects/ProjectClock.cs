@@ -5,6 +5,7 @@ namespace Grains.Services;
 /// <summary>
 /// Asks for progress, and frees what has none. Each step is a change of the project's version, so it happens once.
 /// </summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class ProjectClock(
     CommandRunner commands,
     HubDatabase database,

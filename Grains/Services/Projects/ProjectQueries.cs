@@ -50,6 +50,7 @@ public sealed record ProjectView(
 );
 
 /// <summary>Projects are shown to everybody in the organisation that offers them.</summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class ProjectQueries(HubDatabase database, Hosts hosts) : IFeature, IDesk
 {
     public async Task<ProjectsView> List(Actor by) =>

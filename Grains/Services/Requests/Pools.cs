@@ -10,6 +10,7 @@ public sealed record Pool(string Service, string ServiceName, string AgencyName,
 /// <summary>
 /// Counts equal requests under the committee whose directory lists the service, and proposes a gathering to it.
 /// </summary>
+[PartOf(OptionalPart.Services)]
 public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature,
         IDesk

@@ -10,6 +10,7 @@ public sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);
 /// Deals out the days of duty by <see cref="Rota"/>, eight weeks ahead. A day that is dealt stays, because people book
 /// it.
 /// </summary>
+[PartOf(OptionalPart.Services)]
 public sealed class DutyRota(
     CommandRunner commands,
     HubDatabase database,

@@ -24,6 +24,7 @@ public sealed record CancelBooking(string? RequestId, [Optional] long? From, [Op
 /// <summary>
 /// Books venues. Whether a time is free and how many bookings a unit has is decided inside the transaction.
 /// </summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class VenueBookings(
     CommandRunner commands,
     HubDatabase database,

@@ -78,6 +78,7 @@ public sealed record ActivityCentre(
 public sealed record OwnCentreView(ActivityCentre? Centre);
 
 /// <summary>Venues are open to everybody under the same root.</summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
 {
     /// <summary>In a province, the list has those that are nearest in the tree.</summary>

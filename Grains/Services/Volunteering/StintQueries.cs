@@ -30,6 +30,7 @@ public sealed record ShortBranch([property: JsonIgnore] string Node, string Name
 public sealed record HostedStints([property: JsonIgnore] string[] Hosts, IReadOnlyList<Stint> Stints);
 
 /// <summary>A member's own year, what waits for a host, and who still lacks a stint.</summary>
+[PartOf(OptionalPart.Activities)]
 public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalendar calendar, TimeProvider clock)
     : IFeature,
         IDesk
@@ -137,11 +138,20 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (
-            await database.Query<(string Id, DateTimeOffset At)>(
-                $"select id, at from stint where host in {Hosts.UnitsOf(officer)} and state = {StintState.Reported} and member <> {officer.Member} order by at limit {Paging.Most}",
+            await database.Query<(string Id, DateTimeOffset At, string Member, string Name)>(
+                $"""
+                select s.id, s.at, s.member, m.name from stint s join member m on m.id = s.member
+                where s.host in {Hosts.UnitsOf(officer)} and s.state = {StintState.Reported}
+                    and s.member <> {officer.Member}
+                order by s.at limit {Paging.Most}
+                """,
                 cancellation
             )
-        ).Select(static it => new Matter(MatterKind.Stint, it.Id, null, it.At, null) { To = "/org/volunteering" });
+        ).Select(static it => new Matter(MatterKind.Stint, it.Id, null, it.At, null)
+        {
+            To = "/org/volunteering",
+            Name = new MatterName(it.Name, it.Member),
+        });
 
     internal async Task<Stint?> One(string id) => await Read($"s.id = {id}") is [var stint] ? stint : null;
 

@@ -10,6 +10,7 @@ namespace Grains.Study;
 /// Opens and lists the topics of the forum. Replies, flags and appeals are decided by <see cref="IReflectionsGrain"/>,
 /// with the rules of a room.
 /// </summary>
+[PartOf(OptionalPart.Study)]
 public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days) : IFeature, IDesk, INodeEnds
 {
     private const int DailyMost = 5;

@@ -6,6 +6,7 @@ namespace Grains.Study;
 /// Chooses each committee's 精品党课 when a month ends. A sharer counts in the month in which they first became one, so a
 /// lesson from the 31st has its chance in the next month, and the same people cannot make a lesson win twice.
 /// </summary>
+[PartOf(OptionalPart.Study)]
 public sealed class BestLessons(
     CommandRunner commands,
     HubDatabase database,

@@ -1,6 +1,7 @@
 namespace Grains.Study;
 
 /// <summary>The member's lessons that won or were withdrawn.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class LessonNoticeSource(LessonQueries lessons) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

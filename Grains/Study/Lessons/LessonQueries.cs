@@ -5,6 +5,7 @@ using Storage.Queries;
 namespace Grains.Study;
 
 /// <summary>Decides who sees which lesson. Nothing is cached, so a withdrawal takes effect with its commit.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class LessonQueries(HubDatabase database, Readership readers, ChatQueries chats) : IFeature, IDesk
 {
     private const int Few = 5;

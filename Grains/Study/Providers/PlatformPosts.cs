@@ -31,6 +31,7 @@ public sealed record PlatformsView(bool MayPost, IReadOnlyList<PlatformPost> Pos
 public sealed record OnPlatform(string? RequestId, Platform? Platform);
 
 /// <summary>What officers decide about other platforms. <see cref="PlatformSync"/> carries it out.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
     : IFeature,
         IDesk

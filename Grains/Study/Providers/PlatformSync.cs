@@ -8,6 +8,7 @@ namespace Grains.Study;
 /// Brings each post in line with its item: the current text while that is open to everyone, otherwise nothing. It keeps no
 /// state of its own, so after a crash it repeats the call under the same id.
 /// </summary>
+[PartOf(OptionalPart.Study)]
 public sealed partial class PlatformSync(
     CommandRunner commands,
     HubDatabase database,

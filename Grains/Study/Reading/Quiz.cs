@@ -40,6 +40,7 @@ public sealed record QuizMistake(DateOnly Day, string Text, string Item);
 /// Five questions a day about what the member may read, and about their own mistakes. They are dealt once and stored, and so
 /// is each answer: any device goes on from there. The right answer leaves the hub after the member's.
 /// </summary>
+[PartOf(OptionalPart.Study)]
 public sealed class Quiz(
     CommandRunner commands,
     HubDatabase database,

@@ -68,6 +68,10 @@ public sealed record StudyWeek(
 {
     /// <summary>Their titles stand under 动态.</summary>
     public IReadOnlyList<BulletinLine>? Bulletins { get; init; }
+
+    /// <summary>For a page that has a place for study while it is switched off.</summary>
+    public static StudyWeek None(DateOnly today) =>
+        new(StudyRules.MondayOf(today), StudyRules.NumberOf(StudyRules.MondayOf(today)), [], [], [], null, [], []);
 }
 
 /// <summary>A page with one item.</summary>

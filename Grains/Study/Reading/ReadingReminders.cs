@@ -6,6 +6,7 @@ namespace Grains.Study;
 public sealed record SetReminder([Optional] int? Minute);
 
 /// <summary>Reminds a member to read, once a day at the time they chose. Nobody else can set it.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class ReadingReminders(
     CommandRunner commands,
     HubDatabase database,

@@ -6,6 +6,7 @@ using Storage.Queries;
 namespace Grains.Study;
 
 /// <summary>Reads the threads below items and those of the forum, for who may read them.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeature, IDesk
 {
     private const int RootsMost = 20;

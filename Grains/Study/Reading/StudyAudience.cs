@@ -37,6 +37,7 @@ internal static class StudyAudience
 /// Tells the level above of an emergency that nobody has signed within a day, even if it was withdrawn: the phones have
 /// rung.
 /// </summary>
+[PartOf(OptionalPart.Study)]
 public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
 {
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)

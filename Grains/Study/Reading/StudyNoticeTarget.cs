@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>Study items, replies below them, and the reminder to read.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class StudyNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Unsigned = "sign";

@@ -4,7 +4,7 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>Offers study items to search.</summary>
-public sealed class StudySearch(HubDatabase database, Readership readers) : IFeature, ISearchSource
+public sealed class StudySearch(HubDatabase database, Readership readers, PartSwitches parts) : IFeature, ISearchSource
 {
     public async Task<ChangedArticle[]> Changed(long after, int count, CancellationToken cancellation)
     {
@@ -33,6 +33,11 @@ public sealed class StudySearch(HubDatabase database, Readership readers) : IFea
         CancellationToken cancellation
     )
     {
+        if (!(await parts.Read(cancellation)).IsOn(OptionalPart.Study))
+        {
+            return [];
+        }
+
         var items = await readers.Readable(by, [.. places.Where(Threads.IsStudyItem)], cancellation);
         return items.ToDictionary(
             static item => item.Key,

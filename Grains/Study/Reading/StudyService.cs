@@ -102,6 +102,7 @@ public sealed record WorkingItem(
 }
 
 /// <summary>Writing, reviewing, releasing, correcting and withdrawing what a node publishes.</summary>
+[PartOf(OptionalPart.Study)]
 public sealed class StudyService(
     CommandRunner commands,
     HubDatabase database,

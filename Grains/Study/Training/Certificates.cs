@@ -36,6 +36,7 @@ public sealed record PublicCertificate(
 public sealed record RevokeCertificate(string? RequestId, string? Member, string? Reason);
 
 /// <summary>Certificates are issued by the check-in or exam that completes them, and are never deleted.</summary>
+[PartOf(OptionalPart.Training)]
 public sealed class Certificates(
     CommandRunner commands,
     HubDatabase database,

@@ -33,6 +33,7 @@ public sealed record ExamView(
 /// <summary>
 /// Exams and course quizzes. The deadline is a stored time, and the clock hands in whatever has passed it.
 /// </summary>
+[PartOf(OptionalPart.Training)]
 public sealed class Exams(
     CommandRunner commands,
     HubDatabase database,

@@ -1,6 +1,7 @@
 namespace Grains.Study;
 
 /// <summary>News of classes, certificates and visits.</summary>
+[PartOf(OptionalPart.Training)]
 public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

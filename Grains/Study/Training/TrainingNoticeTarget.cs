@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>News of a class, a certificate or a visit.</summary>
+[PartOf(OptionalPart.Training)]
 public sealed class TrainingNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "training";

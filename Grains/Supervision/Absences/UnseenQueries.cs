@@ -137,6 +137,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
                         : it.IsCase ? "case"
                         : null,
                     To = $"/org/unseen/{it.Node}",
+                    Name = new MatterName(it.Name, it.Member),
                 })
                 .Concat(
                     (await Absent(nodes, now))
@@ -144,6 +145,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
                         .Select(static it => new Matter(MatterKind.Absent, it.Member, null, it.At, null)
                         {
                             To = $"/org/unseen/{it.Node}",
+                            Name = new MatterName(it.Name, it.Member),
                         })
                 );
     }

@@ -68,6 +68,7 @@ internal sealed record AssessedRow(
     int OpenFindings
 );
 
+[PartOf(OptionalPart.Assessment)]
 public sealed class AssessmentQueries(
     HubDatabase database,
     Oversight oversight,

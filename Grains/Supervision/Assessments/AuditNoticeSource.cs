@@ -1,6 +1,7 @@
 namespace Grains.Supervision;
 
 /// <summary>Audits that were announced to the officer.</summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>An audit that was announced.</summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class AuditNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "audit";

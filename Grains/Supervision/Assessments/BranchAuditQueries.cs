@@ -70,6 +70,7 @@ public sealed record Auditor(string Member, string Name, string NodeName);
 /// <param name="Earliest">The first day for which an audit can be announced now.</param>
 public sealed record AuditorsView(DateOnly Earliest, IReadOnlyList<Auditor> Auditors);
 
+[PartOf(OptionalPart.Assessment)]
 public sealed class BranchAuditQueries(
     HubDatabase database,
     Oversight oversight,

@@ -9,6 +9,7 @@ namespace Grains.Supervision;
 /// <summary>
 /// What banks and the parties read of attestations. Nothing is cached, so a revocation holds from its commit on.
 /// </summary>
+[PartOf(OptionalPart.Enterprises)]
 public sealed class AttestationQueries(
     HubDatabase database,
     Parties parties,

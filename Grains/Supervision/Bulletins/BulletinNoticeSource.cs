@@ -1,6 +1,7 @@
 namespace Grains.Supervision;
 
 /// <summary>Bulletins that would like to name the member.</summary>
+[PartOf(OptionalPart.Records)]
 public sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>A bulletin that would like to name the member.</summary>
+[PartOf(OptionalPart.Records)]
 public sealed class BulletinNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "bulletin";

@@ -7,6 +7,7 @@ namespace Grains.Supervision;
 /// <summary>
 /// Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.
 /// </summary>
+[PartOf(OptionalPart.Enterprises)]
 public sealed class ContractService(
     CommandRunner commands,
     HubDatabase database,

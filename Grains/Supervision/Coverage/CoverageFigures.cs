@@ -16,7 +16,10 @@ public static class CoverageFigures
         "enterprises whose own or joint branch had a valid gathering in the last whole quarter, and its dues settled in each month for which the hub holds dues",
         RunningZh,
         RunningEn
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     /// <summary>What <see cref="Effective"/> is called where the hub holds no dues.</summary>
     public static readonly Definition GatheringsOnly = Effective with
@@ -37,7 +40,10 @@ public static class CoverageFigures
         "enterprises not on list B: since the last whole quarter began there was a valid gathering, a visit or a seat holder present, or a union, youth league or women’s federation is new",
         RunningZh,
         RunningEn
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static readonly Definition Workers = new(
         "workers",
@@ -47,7 +53,10 @@ public static class CoverageFigures
         "full-time workers in place; extra ones in one place do not count for another",
         "应配人数：每个集群 1 名，集群之外每 200 家在营企业 1 名",
         "those needed: one in each cluster, and one for every 200 running enterprises outside clusters"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 
     public static readonly Definition Visited = new(
         "visited",
@@ -57,5 +66,8 @@ public static class CoverageFigures
         "those of them that were visited in the period",
         "本期有指导员或委员联系的在营企业",
         "running enterprises assigned to an instructor or a committee member in the period"
-    );
+    )
+    {
+        Part = OptionalPart.Enterprises,
+    };
 }

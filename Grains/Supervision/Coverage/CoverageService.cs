@@ -76,6 +76,7 @@ public sealed record DemonstrationCount(string Id, long Count);
 /// Targets of coverage and demonstration units. That there is one running target a measure and one award a node the
 /// database holds by indexes. Figures come from the counts, which are at most a beat old.
 /// </summary>
+[PartOf(OptionalPart.Enterprises)]
 public sealed class CoverageService(
     CommandRunner commands,
     HubDatabase database,

@@ -68,13 +68,18 @@ internal sealed record BranchYear(
     public static DateTimeOffset Moment(Period period, HubCalendar calendar, DateTimeOffset now) =>
         period.Ends(calendar) > now ? now : period.Ends(calendar).AddMilliseconds(-1);
 
-    /// <summary>Of the periods that have begun. What is not owed has a line only if it has a fact to show.</summary>
+    /// <summary>
+    /// Of the periods that have begun. What is not owed has a line only if it has a fact to show, or if its part is off:
+    /// the line holds the reason that was given for missing it.
+    /// </summary>
     public IEnumerable<DutyLine> Lines() =>
         Versions
             .Schedule(Year)
             .Where(it => it.Period.Begins(Calendar) <= Now && IsFor(it.Rule, it.Period))
             .Select(it => Line(it.Rule, it.Period))
-            .Where(static it => it.State != DutyState.NotOwed || it.Proof is not null || it.Have > 0);
+            .Where(it =>
+                it.State != DutyState.NotOwed || it.Proof is not null || it.Have > 0 || !Versions.Applies(it.Duty)
+            );
 
     private DutyLine Line(DutyRule rule, Period period)
     {
@@ -132,7 +137,10 @@ internal sealed record BranchYear(
             };
         // A term has its own end, so it is owed also in the branch's first year.
         var since = rule.Id == DutyIds.Election ? line.EndsAt : period.Begins(Calendar);
-        return Node.CreatedAt > since || Node.DissolvedAt < line.EndsAt || !WasOwing(rule, since)
+        return Node.CreatedAt > since
+            || Node.DissolvedAt < line.EndsAt
+            || !WasOwing(rule, since)
+            || !Versions.Applies(rule.Id)
                 ? line with
                 {
                     State = DutyState.NotOwed,

@@ -7,6 +7,7 @@ namespace Grains.Supervision;
 /// <summary>
 /// The desk's lines about duties: those for which nothing is planned, and in grey those that were missed.
 /// </summary>
+[PartOf(OptionalPart.Records)]
 public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPlans plans, HubCalendar calendar)
     : IFeature,
         IDesk

@@ -21,7 +21,8 @@ public sealed record SetDutyPolicy(
 );
 
 /// <summary>Keeps every version of the list of duties.</summary>
-public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
+public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, PartSwitches parts, HubCalendar calendar)
+    : IFeature
 {
     private const int DutiesMost = 30;
     private const int NameMost = 40;
@@ -34,7 +35,10 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, H
             .. (await database.Query<string>($"select body from duty_policy order by version", cancellation)).Select(
                 static body => JsonSerializer.Deserialize<DutyPolicy>(body, Json)!
             ),
-        ]);
+        ])
+        {
+            Parts = await parts.Read(cancellation),
+        };
 
     public Task<Refusal?> Set(Actor by, SetDutyPolicy asked) =>
         commands.Run(by.Member, asked.RequestId, $"duty-policy {asked.Version}", async now =>

@@ -79,6 +79,17 @@ public sealed record DutyPolicy(
 /// <summary>Every version of the policy, the oldest first.</summary>
 public sealed record DutyVersions(DutyPolicy[] All)
 {
+    public PartStates Parts { get; init; } = PartStates.AllOn;
+
+    /// <summary>False for a duty whose proof comes from a part that is switched off.</summary>
+    public bool Applies(string duty) =>
+        duty switch
+        {
+            DutyIds.Dues => Parts.IsOn(OptionalPart.Dues),
+            DutyIds.Evaluation or DutyIds.Election => Parts.IsOn(OptionalPart.Elections),
+            _ => true,
+        };
+
     public DutyPolicy On(DateOnly day) => Array.FindLast(All, it => it.Since <= day) ?? DutyPolicy.Default;
 
     /// <summary>Each duty with each of its periods in a year.</summary>

@@ -15,9 +15,12 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "Duties done",
         "本期到期、已有事实证明完成的任务",
         "duties that end in the period and that a fact shows as done",
-        "本期到期的应完成任务（不含未计量的）",
+        "本期到期的应完成任务（不含暂不统计的）",
         "duties owed that end in the period, without those that are not measured"
-    );
+    )
+    {
+        Part = OptionalPart.Records,
+    };
 
     public static readonly Definition Attendance = new(
         "attendance",
@@ -37,7 +40,10 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "periods with a signed committee meeting that at least half of its members attended",
         "设有支委会的支部应召开的次数",
         "meetings owed by branches that have a committee"
-    );
+    )
+    {
+        Part = OptionalPart.Records,
+    };
 
     public static readonly Definition DuesSettled = new(
         "duesSettled",
@@ -47,7 +53,10 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "members' months that are paid, waived, awaiting relief, not priced or not yet due",
         "在 Hub 中计收党费的全部人月",
         "all members' months of dues in Hub"
-    );
+    )
+    {
+        Part = OptionalPart.Dues,
+    };
 
     public int Position => 50;
 

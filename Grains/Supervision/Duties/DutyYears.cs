@@ -106,7 +106,7 @@ public sealed class DutyYears(
         }
 
         var (lines, planned) = (
-            await duties.Lines([node.Id], year),
+            (await duties.Lines([node.Id], year)).Where(it => versions.Applies(it.Duty)).ToList(),
             await plans.Of([(node.Id, node.Path)], versions, now)
         );
         var (held, figuresOnly) = (await duties.Gatherings([node.Id], year), !Rights.IsOfficerOf(by, node.Path));
@@ -122,7 +122,9 @@ public sealed class DutyYears(
         ).ToDictionary(static it => (it.Duty, it.Period), static it => ((MissedReason?)it.Reason, it.By));
         var rows = versions
             .Schedule(year)
-            .Where(it => lines.Any(line => line.Duty == it.Rule.Id) || Owes(node.Kind, it.Rule))
+            .Where(it =>
+                lines.Any(line => line.Duty == it.Rule.Id) || (Owes(node.Kind, it.Rule) && versions.Applies(it.Rule.Id))
+            )
             .GroupBy(static it => (it.Rule.Id, it.Rule.Cycle))
             .OrderBy(its =>
                 versions.All.Reverse().SelectMany(static it => it.Duties).TakeWhile(it => it.Id != its.Key.Id).Count()

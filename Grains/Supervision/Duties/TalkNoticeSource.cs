@@ -1,6 +1,7 @@
 namespace Grains.Supervision;
 
 /// <summary>Talks with the member that an officer has recorded.</summary>
+[PartOf(OptionalPart.Records)]
 public sealed class TalkNoticeSource(PersonalDuties duties) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

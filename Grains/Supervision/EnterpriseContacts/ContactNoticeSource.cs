@@ -1,21 +1,24 @@
 namespace Grains.Supervision;
 
 /// <summary>News of contract changes, selections and attestations.</summary>
+[PartOf(OptionalPart.Enterprises)]
 public sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await contacts.Of(request.Member, request.Since, cancellation);
-        return news.Select(static notice => new NoticeView(
-            NoticeKind.Contact,
-            $"{notice.Id}/{notice.News}",
-            "",
-            "",
-            notice.At
-        )
-        {
-            Title = notice.Title,
-            Contact = notice.News,
-        });
+        return news.Where(notice => request.Parts.IsOn(OptionalPart.Recruitment) || !IsOfSelection(notice.News))
+            .Select(static notice => new NoticeView(NoticeKind.Contact, $"{notice.Id}/{notice.News}", "", "", notice.At)
+            {
+                Title = notice.Title,
+                Contact = notice.News,
+            });
     }
+
+    private static bool IsOfSelection(ContactNews news) =>
+        news
+            is ContactNews.Recommended
+                or ContactNews.Examining
+                or ContactNews.SelectionAnswered
+                or ContactNews.ScoreAnswered;
 }

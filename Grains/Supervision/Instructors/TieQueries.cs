@@ -40,6 +40,7 @@ public sealed record TiedPeople(TieKind Kind, string[] Members, int Enterprises)
 public sealed record EnterpriseVisit(DateOnly Day, string Name);
 
 /// <summary>Reads who looks after which enterprise, and when it was visited.</summary>
+[PartOf(OptionalPart.Enterprises)]
 public sealed class TieQueries(
     HubDatabase database,
     CoveragePolicies policies,

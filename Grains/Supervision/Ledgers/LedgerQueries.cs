@@ -32,7 +32,8 @@ public sealed class LedgerQueries(
     public async Task<YearLedger> Read(Actor by, NodeRow node, Period year)
     {
         await books.Settle(node.Id);
-        var (held, lines) = (await duties.Gatherings([node.Id], year), await duties.Lines([node.Id], year));
+        var (held, versions) = (await duties.Gatherings([node.Id], year), await policies.Versions());
+        var lines = (await duties.Lines([node.Id], year)).Where(it => versions.Applies(it.Duty)).ToList();
         var all = await Gatherings(node, held);
         Sql own = $"select id from node where id = {node.Id} or (parent = {node.Id} and kind = 'Group')";
         Sql inYear = $"between {year.First} and {year.Last}";
@@ -51,7 +52,7 @@ public sealed class LedgerQueries(
                         || held[at].Serves(DutyIds.SecretaryLesson)
                 ),
             ],
-            await Dues(by, node, year, lines),
+            versions.Applies(DutyIds.Dues) ? await Dues(by, node, year, lines) : [],
             // A step stays with the branch on whose roster the person stood when it was entered.
             [
                 .. await database.Query<LedgerStep>(

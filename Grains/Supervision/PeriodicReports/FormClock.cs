@@ -7,6 +7,7 @@ namespace Grains.Supervision;
 /// Shows a form when its time has come. At its deadline, it sends the reports that ask nothing and opens the next period's form.
 /// Each step is committed whole, so one that was cut off goes on where it stopped.
 /// </summary>
+[PartOf(OptionalPart.Records)]
 public sealed class FormClock(
     CommandRunner commands,
     HubDatabase database,

@@ -5,6 +5,7 @@ using Storage.Queries;
 namespace Grains.Supervision;
 
 /// <summary>A branch's reports: they fill themselves, and an officer says that they are true.</summary>
+[PartOf(OptionalPart.Records)]
 public sealed class ReportService(
     CommandRunner commands,
     HubDatabase database,

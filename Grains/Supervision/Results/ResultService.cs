@@ -61,6 +61,7 @@ public sealed record ResultLine(
 public sealed record ResultList(ResultLine[] Lines, bool More);
 
 /// <summary>Results that members and units enter, and that the secretary confirms. They earn no points.</summary>
+[PartOf(OptionalPart.Records)]
 public sealed class ResultService(
     CommandRunner commands,
     HubDatabase database,

@@ -5,6 +5,7 @@ namespace Grains.Supervision;
 /// <summary>
 /// What a person can write into their file, which is words and objections but never a figure, and what waits there.
 /// </summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class SecretaryFileService(
     CommandRunner commands,
     HubDatabase database,

@@ -5,6 +5,7 @@ using Storage.Queries;
 namespace Grains.Supervision;
 
 /// <summary>What each party reads of a selection.</summary>
+[PartOf(OptionalPart.Recruitment)]
 public sealed class SelectionQueries(HubDatabase database, SelectionStore store, Parties parties, TimeProvider clock)
     : IFeature,
         IDesk,

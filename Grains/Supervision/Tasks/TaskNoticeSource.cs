@@ -1,6 +1,7 @@
 namespace Grains.Supervision;
 
 /// <summary>Measures that are due soon or overdue.</summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class TaskNoticeSource(TaskReminders tasks) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

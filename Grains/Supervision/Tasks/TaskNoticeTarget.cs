@@ -3,6 +3,7 @@ using Storage;
 namespace Grains.Supervision;
 
 /// <summary>Reminders of a task book's measures.</summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class TaskNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "measure";

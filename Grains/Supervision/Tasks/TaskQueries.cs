@@ -3,6 +3,7 @@ using Storage.Queries;
 
 namespace Grains.Supervision;
 
+[PartOf(OptionalPart.Assessment)]
 public sealed class TaskQueries(
     HubDatabase database,
     PostHolders holders,

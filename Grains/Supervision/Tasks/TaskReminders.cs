@@ -19,6 +19,7 @@ public sealed record TaskNotice(
 /// Each measure names when its next reminder is due, so the clock reads only those. Phones hear of them with the
 /// morning's digest.
 /// </summary>
+[PartOf(OptionalPart.Assessment)]
 public sealed class TaskReminders(
     CommandRunner commands,
     HubDatabase database,

@@ -28,6 +28,10 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         ["/api/gatherings/{id}/polls/{poll}/result.xlsx"] = "poll.export",
         ["/api/nodes/{id}/people.xlsx"] = "people.export",
         ["/api/nodes/{id}/people.csv"] = "people.export",
+        ["/api/nodes/{id}/attendance"] = "members.look",
+        ["/api/nodes/{id}/attendance.xlsx"] = "attendance.export",
+        ["/api/nodes/{id}/unseen.xlsx"] = "unseen.look",
+        ["/api/members/{id}/file"] = "members.look",
         ["/api/corrections"] = "correction.look",
         ["/api/audit"] = "audit.look",
     };

@@ -83,7 +83,10 @@ public sealed class SetupTests : IAsyncLifetime
             (false, false),
             (funds.GetProperty("hasAbove").GetBoolean(), funds.GetProperty("hasBelow").GetBoolean())
         );
-        Assert.Equal("""{"needed":false}""", (await _browser.GetAsync("/api/setup")).Text);
+        Assert.Equal(
+            """{"needed":false,"off":["training","assessment","enterprises","recruitment","services","activities"]}""",
+            (await _browser.GetAsync("/api/setup")).Text
+        );
         (await FinishAsync("m-a")).Expect(HttpStatusCode.NotFound, "setup.link");
         Assert.Null(await Links.Issue(alone: true));
     }

@@ -10,6 +10,7 @@ namespace Web.Dues;
 /// The template for bases and their import. The file is a payroll, so it is held in memory and never written to disk.
 /// </summary>
 [Tags("Dues")]
+[PartOf(OptionalPart.Dues)]
 public sealed class BaseFileRoutes : IRoutes
 {
     private const long FileMost = 16L << 20;

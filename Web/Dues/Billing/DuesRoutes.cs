@@ -8,6 +8,7 @@ namespace Web.Dues;
 
 /// <summary>A member's own dues, a relative's link, and the officers' desk.</summary>
 [Tags("Dues")]
+[PartOf(OptionalPart.Dues)]
 public sealed class DuesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -25,8 +26,9 @@ public sealed class DuesRoutes : IRoutes
             return Answers.Ok(await dues.Own(by));
         });
         api.MapGet("/me/dues/receipts/{id}", async (string id, Acting by, DuesService dues) =>
-            Answers.Found(await dues.Receipt(by, id))
-        );
+                Answers.Found(await dues.Receipt(by, id))
+            )
+            .AlwaysOn();
         api.MapPost("/me/dues/requests", async (AskDues asked, Acting by, DuesRequests requests) =>
             Answers.Done(await requests.Ask(by, asked))
         );
@@ -67,8 +69,13 @@ public sealed class DuesRoutes : IRoutes
             Answers.Done(await bases.Enter(by, id, asked))
         );
         api.MapPost("/dues/requests/{id}", async (string id, DecideDues asked, Acting by, DuesRequests requests) =>
-            Answers.Done(await requests.Decide(by, id, asked))
-        );
+                Answers.Done(await requests.Decide(by, id, asked))
+            )
+            .AlwaysOn();
+        api.MapGet("/identity-checks", async (Acting by, IdentityChecks checks, CancellationToken cancellation) =>
+                Answers.Ok(await checks.For(by, cancellation))
+            )
+            .AlwaysOn();
         api.MapPost("/dues/refunds/{id}/retry", async (string id, Acting by, Refunds refunds) =>
             Answers.Done(await refunds.Retry(by, id))
         );

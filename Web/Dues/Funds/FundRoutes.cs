@@ -9,6 +9,7 @@ namespace Web.Dues;
 
 /// <summary>Funds, the books behind them, and the yearly report.</summary>
 [Tags("Funds")]
+[PartOf(OptionalPart.Dues)]
 public sealed class FundRoutes : IRoutes
 {
     private const string JsonLines = "application/x-ndjson";

@@ -10,6 +10,7 @@ namespace Web.Elections;
 /// Elections of committees and secretaries. Their ballots are votes of a meeting and have its routes.
 /// </summary>
 [Tags("Elections")]
+[PartOf(OptionalPart.Elections)]
 public sealed class ElectionRoutes : IRoutes
 {
     private static readonly MatterKind[] FromBelow =
@@ -74,8 +75,8 @@ public sealed class ElectionRoutes : IRoutes
             async (string id, GiveReason asked, Acting by, ElectionService elections) =>
                 Answers.Done(await elections.Cancel(by, id, asked))
         );
-        api.MapPost("/stroke-order", Sort);
-        api.MapGet("/approvals", Waiting);
+        api.MapPost("/stroke-order", Sort).AlwaysOn();
+        api.MapGet("/approvals", Waiting).AlwaysOn();
     }
 
     /// <summary>Shows the order in which these names would stand on a ballot.</summary>
@@ -93,11 +94,14 @@ public sealed class ElectionRoutes : IRoutes
     private static async Task<Answer<Matter[]>> Waiting(
         Acting by,
         IEnumerable<IDesk> desks,
+        PartSwitches parts,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        var waiting = await Task.WhenAll(desks.Select(desk => desk.Waits(by, clock.Now(), cancellation)));
+        var waiting = await Task.WhenAll(
+            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.Waits(by, clock.Now(), cancellation))
+        );
         return waiting
             .SelectMany(static it => it)
             .Where(static it => FromBelow.Contains(it.Kind))

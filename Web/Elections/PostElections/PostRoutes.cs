@@ -8,6 +8,7 @@ namespace Web.Elections;
 
 /// <summary>Elections of a branch's 运营官, 财务官 and 宣传官.</summary>
 [Tags("Posts")]
+[PartOf(OptionalPart.Elections)]
 public sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

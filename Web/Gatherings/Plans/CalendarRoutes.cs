@@ -62,7 +62,7 @@ public sealed class CalendarRoutes : IRoutes
 
         GatheringSummary[] meetings =
         [
-            .. await gatherings.OfMember(member, GatheringScope.Planned, Paging.Most, cancellation),
+            .. await gatherings.OfMember(member, GatheringScope.Planned, Paging.Most, cancellation: cancellation),
             .. await gatherings.OfMember(member, GatheringScope.Live, cancellation: cancellation),
             .. await gatherings.OfMember(member, GatheringScope.Recent, cancellation: cancellation),
         ];

@@ -51,9 +51,41 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
         GatheringScope scope,
         int? count,
         CancellationToken cancellation
+    ) =>
+        await Briefs(
+            await Open(actor, await Find(actor, scope, count, null, cancellation), cancellation),
+            cancellation
+        );
+
+    /// <summary>A page of those that are over, the latest first, and the last one that was looked at if more may follow.</summary>
+    public async Task<(BriefView[] Items, string? Next)> Past(
+        Actor actor,
+        string? before,
+        CancellationToken cancellation
     )
     {
-        var found = new List<GatheringSummary>(await gatherings.OfMember(actor.Member, scope, count, cancellation));
+        var found = await Find(actor, GatheringScope.Recent, Paging.Default, before, cancellation);
+        return (
+            await Briefs(await Open(actor, found, cancellation), cancellation),
+            found.Length == Paging.Default ? found[^1].Charter.Id : null
+        );
+    }
+
+    /// <summary>Those of the gatherings that the member may see, the latest first.</summary>
+    public async Task<Entrance[]> Among(Actor actor, string[] ids, CancellationToken cancellation) =>
+        await Open(actor, await gatherings.Some(ids, cancellation), cancellation);
+
+    private async Task<GatheringSummary[]> Find(
+        Actor actor,
+        GatheringScope scope,
+        int? count,
+        string? before,
+        CancellationToken cancellation
+    )
+    {
+        var found = new List<GatheringSummary>(
+            await gatherings.OfMember(actor.Member, scope, count, before, cancellation)
+        );
         // Paths for which the member convenes, without those inside another.
         var paths = actor
             .Offices.Select(static o => o.Path)
@@ -66,7 +98,7 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
             )
         )
         {
-            found.AddRange(await gatherings.OfSubtree(path, scope, count, cancellation));
+            found.AddRange(await gatherings.OfSubtree(path, scope, count, before, cancellation));
         }
 
         var each = found.DistinctBy(static g => g.Charter.Id);
@@ -74,7 +106,7 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
             scope == GatheringScope.Planned
                 ? each.OrderBy(static g => g.Charter.OpensAt)
                 : each.OrderByDescending(static g => g.Charter.OpensAt);
-        return await Briefs(await Open(actor, [.. ordered.Take(Paging.Clamp(count))], cancellation), cancellation);
+        return [.. ordered.ThenBy(static g => g.Charter.Id, StringComparer.Ordinal).Take(Paging.Clamp(count))];
     }
 
     /// <summary>Those summoned for the node at <paramref name="path"/> or below that the member may see.</summary>

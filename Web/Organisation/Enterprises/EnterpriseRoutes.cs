@@ -8,6 +8,7 @@ namespace Web.Organisation;
 
 /// <summary>The registry of enterprises, for officers of the nodes that cover them and above.</summary>
 [Tags("Enterprises")]
+[PartOf(OptionalPart.Enterprises)]
 public sealed class EnterpriseRoutes : IRoutes
 {
     private const int Page = 50;

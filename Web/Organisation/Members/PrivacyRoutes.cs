@@ -41,6 +41,7 @@ public sealed class PrivacyRoutes : IRoutes
         MemberQueries members,
         WithheldNames names,
         Looks looks,
+        TimeProvider clock,
         string? q,
         string? after,
         bool? sharedPhone,
@@ -73,6 +74,7 @@ public sealed class PrivacyRoutes : IRoutes
             : sharedPhone == true
                 ? await members.SharingPhones(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation)
             : await members.OfSubtree(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation);
+        rows = files ? await members.WithStanding(rows, clock.Now(), cancellation) : rows;
         var withheld = await names.AmongAsync(
             place.Actor,
             [.. rows.Select(static row => new Subject(row.Member, row.Path))],

@@ -17,6 +17,7 @@ public sealed class PointRoutes : IRoutes
     private static async Task<Answer<PointsPageView>> Read(
         HttpContext context,
         PointQueries points,
+        PartSwitches parts,
         HubCalendar calendar,
         TimeProvider clock,
         long? before,
@@ -42,11 +43,13 @@ public sealed class PointRoutes : IRoutes
         var (member, today) = (context.User.Member(), calendar.DateOf(clock.Now()));
         var totals = await points.Totals(member, today, cancellation);
         var entries = await points.Page(member, rule, day, before, cancellation);
+        var rules = await points.Rules(member, today, cancellation);
+        var switches = await parts.Read(cancellation);
         return new PointsPageView(
             totals.Today,
             totals.Month,
             totals.Total,
-            await points.Rules(member, today, cancellation),
+            [.. rules.Where(it => PointRules.PartOf(it.Rule) is not { } part || switches.IsOn(part))],
             entries,
             entries.Count == Paging.Default ? entries[^1].Seq : null
         );

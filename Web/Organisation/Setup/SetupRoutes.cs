@@ -17,8 +17,7 @@ public sealed class SetupRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/setup", async (SetupLinks links) => Answers.Ok(new SetupNeededView(await links.IsOpen())))
-            .AllowAnonymous();
+        api.MapGet("/setup", Needed).AllowAnonymous();
         var linked = api.MapGroup("/setup").AllowAnonymous().AddEndpointFilter(Guard);
         linked.MapGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
         linked.MapPost("/organisation", Name);
@@ -29,6 +28,11 @@ public sealed class SetupRoutes : IRoutes
         );
         linked.MapPost("/secretary", Finish);
     }
+
+    private static async Task<Answer<SetupNeededView>> Needed(SetupLinks links, PartSwitches parts) =>
+        await links.IsOpen()
+            ? new SetupNeededView(true)
+            : new SetupNeededView(false, (await parts.Read()).Off is [_, ..] off ? off : null);
 
     private static async ValueTask<object?> Guard(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
         await call
@@ -87,7 +91,8 @@ public sealed class SetupRoutes : IRoutes
 }
 
 /// <param name="Needed">Nobody can sign in yet: the hub has printed a link.</param>
-public sealed record SetupNeededView(bool Needed);
+/// <param name="Off">The optional parts that are switched off, if any: the sign-in page leaves out their links.</param>
+public sealed record SetupNeededView(bool Needed, OptionalPart[]? Off = null);
 
 /// <summary>How far the set-up has got.</summary>
 public sealed record SetupView(SetupOrganisation? Organisation, long People);

@@ -110,6 +110,7 @@ public sealed class MeReader(
     VotePolicyService policies,
     HubCalendar calendar,
     SessionCache sessions,
+    PartSwitches parts,
     TimeProvider clock
 ) : IFeature
 {
@@ -158,14 +159,18 @@ public sealed class MeReader(
                 .. (await offices.OfMember(member, now, cancellation)).Select(static o => new OfficeView(
                     o.Role,
                     o.Node,
-                    o.NodeName
+                    o.NodeName,
+                    o.Kind
                 )),
             ],
             RightView.All(new Belonging(me.Category, me.Relation, Granted: granted)),
             totals,
             me.Locale,
             await organisation.Actor(member, cancellation) is { } actor && Rights.AskOperator(actor) is null
-        );
+        )
+        {
+            Off = (await parts.Read(cancellation)).Off,
+        };
     }
 }
 

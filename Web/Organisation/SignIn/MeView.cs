@@ -19,10 +19,14 @@ public sealed record MeView(
     PointTotals Points,
     string Locale,
     bool Operator
-);
+)
+{
+    /// <summary>The optional parts that are switched off.</summary>
+    public OptionalPart[] Off { get; init; } = [];
+}
 
 /// <summary>A post that the member holds.</summary>
-public sealed record OfficeView(Role Role, string Node, string NodeName);
+public sealed record OfficeView(Role Role, string Node, string NodeName, NodeKind Kind);
 
 /// <summary>Whether the member has a right; where not, the rule that refuses with its sentences.</summary>
 public sealed record RightView(Right Right, bool Allowed, string? Rule, string? Zh, string? En)

@@ -8,6 +8,7 @@ namespace Web.Services;
 
 /// <summary>预约, for the person who books.</summary>
 [Tags("Appointments")]
+[PartOf(OptionalPart.Services)]
 public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

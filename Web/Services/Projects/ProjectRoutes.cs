@@ -10,6 +10,7 @@ namespace Web.Services;
 
 /// <summary>Projects that units claim, and their progress.</summary>
 [Tags("Projects")]
+[PartOf(OptionalPart.Activities)]
 public sealed class ProjectRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

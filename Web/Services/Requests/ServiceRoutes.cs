@@ -12,6 +12,7 @@ namespace Web.Services;
 /// 办事: filing a request, brokering its parts, and an agency's answers. Its other steps are those of every case.
 /// </summary>
 [Tags("Services")]
+[PartOf(OptionalPart.Services)]
 public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Services;
 
 /// <summary>Stints, their certificates, and the yearly quota.</summary>
 [Tags("Volunteering")]
+[PartOf(OptionalPart.Activities)]
 public sealed class VolunteeringRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

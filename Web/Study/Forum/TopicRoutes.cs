@@ -11,6 +11,7 @@ namespace Web.Study;
 /// The forum. Replies are written, taken back and judged over the live connection, as in a gathering.
 /// </summary>
 [Tags("Forum")]
+[PartOf(OptionalPart.Study)]
 public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Study;
 
 /// <summary>Takes a file, a picture or pasted HTML for an item.</summary>
 [Tags("Study.Import")]
+[PartOf(OptionalPart.Study)]
 public sealed class TextImportRoutes : IRoutes
 {
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(30);

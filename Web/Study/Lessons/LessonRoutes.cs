@@ -9,6 +9,7 @@ namespace Web.Study;
 
 /// <summary>Lessons that members record. The recording arrives first, through <see cref="UploadRoutes"/>.</summary>
 [Tags("Lessons")]
+[PartOf(OptionalPart.Study)]
 public sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ namespace Web.Study;
 /// The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.
 /// </summary>
 [Tags("Media")]
+[PartOf(OptionalPart.Study)]
 public sealed class UploadRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -8,6 +8,7 @@ namespace Web.Study;
 
 /// <summary>An item's copies on other platforms.</summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class PlatformRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

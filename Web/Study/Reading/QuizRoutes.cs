@@ -8,6 +8,7 @@ namespace Web.Study;
 
 /// <summary>Five questions a day. Nobody else is shown how a member answers.</summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Study;
 /// Reads what stands below an item. It is written, taken back and judged over the live connection, as in a gathering.
 /// </summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ namespace Web.Study;
 /// What officers write and release: a node's week, and one item from the first word to its withdrawal.
 /// </summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

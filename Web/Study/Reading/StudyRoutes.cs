@@ -11,6 +11,7 @@ namespace Web.Study;
 /// connection.
 /// </summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

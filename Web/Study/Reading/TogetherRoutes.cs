@@ -9,6 +9,7 @@ namespace Web.Study;
 
 /// <summary>Studying an item together.</summary>
 [Tags("Study")]
+[PartOf(OptionalPart.Study)]
 public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Study;
 
 /// <summary>Hours, classes, online courses, certificates and training bases.</summary>
 [Tags("Training")]
+[PartOf(OptionalPart.Training)]
 public sealed class TrainingRoutes : IRoutes
 {
     /// <summary>A plan with fifty questions is larger than other requests.</summary>
@@ -17,7 +18,8 @@ public sealed class TrainingRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        MapHours(api);
+        // Hours come from meetings too, and members may always see and dispute their own.
+        MapHours(api.MapGroup("").AlwaysOn());
         MapParticipants(api);
         MapOrganisers(api);
         MapBases(api);
@@ -64,8 +66,9 @@ public sealed class TrainingRoutes : IRoutes
                 : Rulebook.NotFound
         );
         api.MapPost("/nodes/{id}/training/offers", async (string id, OfferClass asked, Acting by, BranchHours branch) =>
-            Answers.Done(await branch.Offer(by, id, asked))
-        );
+                Answers.Done(await branch.Offer(by, id, asked))
+            )
+            .PartOf(OptionalPart.Training);
         api.MapPost(
             "/nodes/{id}/training/exemptions",
             async (string id, ExemptMember asked, Acting by, BranchHours branch) =>
@@ -118,6 +121,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
                 Found(await certificates.Verify(id))
             )
+            .AlwaysOn()
             .AllowAnonymous();
     }
 

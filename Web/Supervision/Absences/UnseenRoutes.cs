@@ -14,9 +14,12 @@ namespace Web.Supervision;
 [Tags("Absences")]
 public sealed class UnseenRoutes : IRoutes
 {
+    private static readonly ExportFile Workbook = ExportFile.Xlsx("unseen");
+
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/unseen", List);
+        api.MapGet("/nodes/{id}/unseen.xlsx", Export);
         api.MapPost(
             "/nodes/{id}/seen-policy",
             async ([AsParameters] YearCall on, SetSeenPolicy asked, UnseenService unseen) =>
@@ -35,53 +38,22 @@ public sealed class UnseenRoutes : IRoutes
         );
     }
 
-    private static Task<Answer<UnseenView>> List(
-        [AsParameters] YearCall on,
-        DutyBooks books,
-        UnseenQueries queries,
-        UnseenService service,
-        WithheldNames names,
-        Looks looks,
-        TimeProvider clock
-    ) =>
+    private static Task<Answer<UnseenView>> List([AsParameters] YearCall on, UnseenLists lists) =>
         on.Read<UnseenView>(async node =>
-        {
-            if (
-                (
-                    Rights.AskPersonnel(on.By, node.Path)
-                    ?? await looks.NoteAsync(on.By.Actor.Member, UnseenActions.Look, node.Id, "list")
-                ) is
-                { } refusal
-            )
-            {
-                return refusal;
-            }
+            await lists.Note(on.By, node, "list") is { } refusal ? refusal : await lists.Read(on.By, node)
+        );
 
-            await books.Settle(node.Id);
-            var (lines, absent) = (
-                await queries.Of(node.Id, clock.Now()),
-                await queries.Absent([node.Id], clock.Now())
-            );
-            var withheld = await names.AmongAsync(
-                on.By,
-                [
-                    .. lines.Select(static it => new Subject(it.Member, it.Path)),
-                    .. absent.Select(static it => new Subject(it.Member, it.Path)),
-                ],
-                default
-            );
-            return new UnseenView(
-                node.Name,
-                [
-                    .. lines.Select(it =>
-                        withheld.Contains(it.Member) ? it with { Member = "", Name = "", AnsweredBy = null } : it
-                    ),
-                ],
-                [.. absent.Select(it => withheld.Contains(it.Member) ? it with { Member = "", Name = "" } : it)],
-                await service.Policy(node.Id),
-                Rights.LeadsDesk(on.By, node.Id)
-            );
-        });
+    private static async Task<IResult> Export([AsParameters] YearCall on, UnseenLists lists, HubCalendar calendar)
+    {
+        var (closed, node) = await on.Open();
+        if ((closed ?? await lists.Note(on.By, node!, Workbook.Ending)) is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        var book = UnseenWorkbook.Write(await lists.Read(on.By, node!), calendar);
+        return new Download(Results.Bytes(book, Workbook.ContentType), "unseen.xlsx", node!.Name, "久未参加");
+    }
 
     // The desk is read all day for its badge. The name is asked for apart, so that only a line that is shown counts as a look.
     private static async Task<Answer<UnseenName>> Name(

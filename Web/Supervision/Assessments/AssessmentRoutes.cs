@@ -10,6 +10,7 @@ namespace Web.Supervision;
 /// Scores for an organisation's officers and the level above, and stars for everybody. No route takes an order.
 /// </summary>
 [Tags("Assessments")]
+[PartOf(OptionalPart.Assessment)]
 public sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

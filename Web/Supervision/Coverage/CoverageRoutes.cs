@@ -13,6 +13,7 @@ namespace Web.Supervision;
 /// above.
 /// </summary>
 [Tags("Coverage")]
+[PartOf(OptionalPart.Enterprises)]
 public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ namespace Web.Supervision;
 
 /// <summary>A branch's duties. No route marks one as done.</summary>
 [Tags("Duties")]
+[PartOf(OptionalPart.Records)]
 public sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -66,8 +67,9 @@ public sealed class DutyRoutes : IRoutes
                 Answers.Done(await on.Do(node => duties.Review(on.By, node, asked)))
         );
         api.MapPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) =>
-            Answers.Done(await duties.Deny(by, id, asked))
-        );
+                Answers.Done(await duties.Deny(by, id, asked))
+            )
+            .AlwaysOn();
     }
 
     private static async Task<Answer<DutyYear>> Year(
@@ -136,7 +138,7 @@ public sealed record YearCall(string Id, Acting By, NodeDoor Door)
         return refusal ?? await command(node!);
     }
 
-    private async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
+    public async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
         await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path)
             ? (Rulebook.NotFound, null)
             : (Rights.IsOfficerOf(By, node.Path) ? null : RightRefusals.OfficerOnly, node);

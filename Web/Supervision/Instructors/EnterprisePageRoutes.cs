@@ -10,6 +10,7 @@ namespace Web.Supervision;
 
 /// <summary>An enterprise's page, for its officers and instructors.</summary>
 [Tags("Enterprises")]
+[PartOf(OptionalPart.Enterprises)]
 public sealed class EnterprisePageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/enterprises/{id}", Read);

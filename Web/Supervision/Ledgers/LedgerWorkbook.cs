@@ -139,7 +139,7 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
             DutyState.Done => "已完成",
             DutyState.ToSign => "待签署",
             DutyState.Missed => "未完成",
-            DutyState.Unmeasured => "未计量",
+            DutyState.Unmeasured => "暂不统计",
             _ => "未到期",
         };
 

@@ -8,6 +8,7 @@ namespace Web.Supervision;
 
 /// <summary>Forms and the branches' reports, for those who keep the files.</summary>
 [Tags("Reports")]
+[PartOf(OptionalPart.Records)]
 public sealed class ReportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -71,7 +71,7 @@ public static class DebriefDocument
                         .Select(static it => $"，{it.Key.Word()} {it.Value} 次")
                 )
                 + "（含参加上级或联合举办的；一次活动兼作几项的，各计一次）。",
-            $"年度任务：完成 {file.Duties.Numerator} 项 ÷ 应完成 {file.Duties.Denominator} 项 = {Percent(file.Duties.Tenths)}。",
+            $"年度任务：应完成 {file.Duties.Denominator} 项，已完成 {file.Duties.Numerator} 项，完成率 {Percent(file.Duties.Tenths)}。",
             FormattableString.Invariant(
                 $"本人学时 {file.Hours}{(file.HoursTarget is { } target ? $"，目标 {target}" : "")}。"
             ),

@@ -10,6 +10,7 @@ namespace Web.Supervision;
 /// The files of secretaries and instructors. Every look at somebody else's is on record, where that person can see it.
 /// </summary>
 [Tags("SecretaryFiles")]
+[PartOf(OptionalPart.Assessment)]
 public sealed class SecretaryFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

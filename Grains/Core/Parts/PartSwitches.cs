@@ -1,0 +1,82 @@
+using Storage;
+
+namespace Grains.Core;
+
+public sealed record SwitchPart(string? RequestId, OptionalPart? Part, bool? On);
+
+/// <summary>A part that cannot be switched off while something of it is under way.</summary>
+public interface IPartGuard
+{
+    OptionalPart Part { get; }
+
+    /// <summary>A condition that holds while something is under way.</summary>
+    Sql IsBusy { get; }
+
+    Refusal Refusal { get; }
+}
+
+/// <summary>
+/// Switches optional parts on and off. Nothing is deleted: migrations, retention and the export of personal data go on,
+/// so a part comes back with all its data. Every reader asks the database, so all nodes follow a switch at once.
+/// </summary>
+public sealed class PartSwitches(CommandRunner commands, HubDatabase database, IEnumerable<IPartGuard> guards)
+    : IFeature
+{
+    /// <summary>A condition, for a part that is built on no other.</summary>
+    public static Sql IsOff(OptionalPart part) => $"exists (select 1 from part_off where part = {part})";
+
+    public async Task<PartStates> Read(CancellationToken cancellation = default) =>
+        new([
+            .. (await database.Query<string>($"select part from part_off", cancellation))
+                // A later release may have stored a part that this one does not know.
+                .Where(Enum.GetNames<OptionalPart>().Contains)
+                .Select(Enum.Parse<OptionalPart>),
+        ]);
+
+    public Task<Refusal?> Switch(Actor by, SwitchPart asked) =>
+        commands.Run(by.Member, asked.RequestId, $"switch {asked.Part} {asked.On}", async _ =>
+        {
+            if (Rights.AskPolicy(by) is { } refusal)
+            {
+                return refusal;
+            }
+
+            if (asked is not { Part: { } part, On: { } on } || !Enum.IsDefined(part))
+            {
+                return Rulebook.Invalid;
+            }
+
+            return new Changes()
+                .Audit(on ? PartActions.On : PartActions.Off, NodePaths.Upwards(by.Path)[^1], $"{part}")
+                .Tell(by.Member, NoticeKinds.Me, by.Member)
+                .TouchAllDuties()
+                .Then(on ? await SwitchOn(part) : await SwitchOff(part));
+        });
+
+    private async Task<Changes> SwitchOn(OptionalPart part) =>
+        PartStates.BaseOf(part) is { } below && !(await Read()).IsOn(below)
+            ? PartRefusals.Needs(below)
+            : new Changes().May($"delete from part_off where part = {part}");
+
+    private async Task<Changes> SwitchOff(OptionalPart part)
+    {
+        foreach (var guard in guards.Where(it => it.Part == part))
+        {
+            if (await database.First<bool>($"select case when {guard.IsBusy} then 1 else 0 end"))
+            {
+                return guard.Refusal;
+            }
+        }
+
+        return new Changes().May(Off(part));
+    }
+
+    internal static Sql Off(OptionalPart part) => $"insert into part_off (part) values ({part}) on conflict do nothing";
+}
+
+/// <summary>Audit action names. They are stored: never rename one.</summary>
+public static class PartActions
+{
+    public const string Off = "part.off";
+    public const string On = "part.on";
+}

@@ -1,0 +1,39 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Dues;
+
+/// <summary>
+/// Accounts that wait to be confirmed after a reset. They stand on the worklist of dues. But a lock also closes earlier
+/// consultations and cases, so they get a line of their own while dues are off.
+/// </summary>
+public sealed class IdentityChecks(HubDatabase database, BooksDirectory directory, PartSwitches parts) : IFeature, IDesk
+{
+    /// <summary>Those that the officer may decide.</summary>
+    public async Task<DuesRequest[]> For(Actor officer, CancellationToken cancellation)
+    {
+        var (rights, found) = (await directory.RightsOf(officer), new List<DuesRequest>());
+        foreach (var node in rights.Desks)
+        {
+            found.AddRange(
+                await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []), cancellation)
+            );
+        }
+
+        return [.. found.Where(it => DuesRequests.MayDecide(rights, it)).DistinctBy(static it => it.Id)];
+    }
+
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await parts.Read(cancellation)).IsOn(OptionalPart.Dues)
+            ? []
+            : (await For(officer, cancellation)).Select(static it => new Matter(
+                MatterKind.Identity,
+                it.Id,
+                null,
+                it.At,
+                null
+            )
+            {
+                Name = new MatterName(it.Name ?? "", it.Member),
+            });
+}

@@ -1,0 +1,122 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>What the record of a meeting says about one member, without the times.</summary>
+public enum YearMark
+{
+    Present,
+    Excused,
+
+    /// <summary>补学</summary>
+    CaughtUp,
+    Absent,
+
+    /// <summary>Absent, and had never signed in.</summary>
+    NotJoined,
+}
+
+[method: ExplicitConstructor]
+public sealed record YearMeeting(string Id, string Topic, GatheringType Type, DateTimeOffset At);
+
+/// <param name="Disputed">The member says that it is wrong, and nobody has decided yet.</param>
+public sealed record MarkedMeeting(YearMeeting Meeting, YearMark Mark, bool Disputed);
+
+/// <summary>
+/// Who came to the year's meetings. The table of a branch, a member's file and the member's own page all read it here, so
+/// they cannot differ. It holds the meetings of the member's branch and its groups, and those that a level above held for
+/// everybody. Virtual branches and committees above keep their attendance to themselves.
+/// </summary>
+public sealed class YearAttendance(
+    HubDatabase database,
+    IAttendanceDisputes disputes,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
+{
+    private const int FirstYear = 2000;
+
+    /// <summary>The running year where none is asked for; null for one that cannot have meetings.</summary>
+    public Period? Year(int? asked)
+    {
+        var today = calendar.DateOf(clock.Now());
+        var year = asked ?? today.Year;
+        return year < FirstYear || year > today.Year ? null : Period.Of(Cycle.Year, new DateOnly(year, 1, 1));
+    }
+
+    /// <summary>The meetings at which somebody of the node or its groups was expected, the earliest first.</summary>
+    public Task<IReadOnlyList<YearMeeting>> Meetings(NodeRow node, Period year, CancellationToken cancellation) =>
+        database.Query<YearMeeting>(
+            $"""
+            select g.id, g.topic, g.type, g.opened_at as at from gathering g
+            where {Counts(node, year)} and g.id in (select r.gathering from member m
+                join roster_line r on r.member = m.id where {MemberQueries.OnOwnRoster(node.Id)} and r.expected = 1)
+            order by g.opened_at, g.id
+            """,
+            cancellation
+        );
+
+    /// <summary>By member, the earliest first.</summary>
+    /// <param name="node">Where they are on the roster, or the branch of their groups.</param>
+    public async Task<ILookup<string, MarkedMeeting>> Marks(
+        NodeRow node,
+        string[] members,
+        Period year,
+        CancellationToken cancellation
+    )
+    {
+        Sql own = $"gathering = r.gathering and member = r.member";
+        var rows = await database.Query<MarkRow>(
+            $"""
+            select r.member, g.id, g.topic, g.type, g.opened_at as at,
+                case when exists (select 1 from attendance_mark where {own} and inside = 1) then 'Present'
+                    when exists (select 1 from catch_up where {own}) then 'CaughtUp'
+                    when exists (select 1 from excuse where {own}) then 'Excused'
+                    when r.not_joined = 1 then 'NotJoined'
+                    else 'Absent' end as mark
+            from roster_line r join gathering g on g.id = r.gathering
+            where r.member in {members} and r.expected = 1 and {Counts(node, year)}
+            order by g.opened_at, g.id
+            """,
+            cancellation
+        );
+        var disputed = await disputes.Among(members);
+        return rows.ToLookup(
+            static it => it.Member,
+            it => new MarkedMeeting(
+                new YearMeeting(it.Id, it.Topic, it.Type, it.At),
+                it.Mark,
+                disputed.Contains((it.Member, it.Id))
+            )
+        );
+    }
+
+    /// <summary>A condition on the gathering <c>g</c>.</summary>
+    private Sql Counts(NodeRow node, Period year)
+    {
+        var branch = node.Kind == NodeKind.Group ? node.Parent! : node.Id;
+        string[] ofCommittees =
+        [
+            .. Enum.GetValues<GatheringType>().Where(static it => it.IsCommittee()).Select(static it => $"{it}"),
+        ];
+        Sql counts = $"""
+            g.state in ('Closed', 'Signed') and g.trial = 0
+                and g.opened_at >= {year.Begins(calendar)} and g.opened_at < {year.Ends(calendar)}
+                and (g.node in (select id from node where id = {branch} or (parent = {branch} and kind = 'Group'))
+                    or (g.node in {NodePaths.Upwards(node.Path)} and not (g.type in {ofCommittees})))
+            """;
+        return counts;
+    }
+
+    [method: ExplicitConstructor]
+    private sealed record MarkRow(
+        string Member,
+        string Id,
+        string Topic,
+        GatheringType Type,
+        DateTimeOffset At,
+        YearMark Mark
+    );
+}

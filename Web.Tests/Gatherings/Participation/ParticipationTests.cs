@@ -1,0 +1,163 @@
+using System.Net;
+using System.Text.Json;
+using Grains.Core;
+using Grains.Gatherings;
+using Web.Tests.Organisation;
+using Web.Tests.Support;
+
+namespace Web.Tests.Gatherings;
+
+[Trait("Database", "Both")]
+public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
+{
+    [Fact]
+    public async Task The_table_the_file_the_workbook_and_the_member_show_the_same_marks()
+    {
+        var (came, excused) = (await hub.AddMemberAsync(), await hub.AddMemberAsync());
+        var id = await hub.OpenAsync("=冬季用电");
+        await hub.SubmitAsync(
+            id,
+            new Enter(await hub.ActorAsync(came), "phone"),
+            new ExcuseMember(await hub.ActorAsync(excused), excused.Id, "出差"),
+            new Close(await hub.ActorAsync(Tenant.Officer))
+        );
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        using var member = await hub.CallAsync(excused);
+        (
+            await member.PostAsync(
+                "/api/me/corrections",
+                $$"""{"requestId":"{{Moves.Request()}}","field":"attendance","about":"{{id}}","wanted":"present","reason":"我到了"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
+
+        var rows = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/attendance"))
+            .Expect(HttpStatusCode.OK)
+            .Json.GetProperty("rows");
+        var file = (await officer.GetAsync($"/api/members/{excused.Id}/file")).Expect(HttpStatusCode.OK);
+        var book = await officer.GetAsync($"/api/nodes/{Tenant.Branch}/attendance.xlsx");
+
+        Assert.Equal(
+            ["present", "excused", "absent"],
+            new[] { came, excused, Tenant.Member }.Select(it =>
+                RowOf(it).GetProperty("marks").GetProperty(id).GetString()
+            )
+        );
+        Assert.False(RowOf(Tenant.Activist).GetProperty("marks").TryGetProperty(id, out _));
+        Assert.Equal(id, RowOf(excused).GetProperty("disputed")[0].GetString());
+        var own = (await member.GetAsync("/api/me/file")).Json;
+        Assert.Equal(file.Json.GetProperty("meetings").GetRawText(), own.GetProperty("meetings").GetRawText());
+        Assert.Equal(
+            (excused.Number, false),
+            (own.Text("number"), file.Text.Contains(excused.Number, StringComparison.Ordinal))
+        );
+        using var unseen = TableFile.Open(
+            new MemoryStream((await officer.GetAsync($"/api/nodes/{Tenant.Branch}/unseen.xlsx")).Bytes)
+        );
+        var listed = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/unseen")).Json.Texts("absent", "name");
+        Assert.Equal(["姓名", .. listed], unseen.Tables[1].Rows.Select(static it => it.Cells[0]));
+        Assert.Equal("excused", file.Json.GetProperty("meetings")[0].GetProperty("mark").GetString());
+        Assert.DoesNotContain("出差", file.Text, StringComparison.Ordinal);
+        using var sheets = TableFile.Open(new MemoryStream(book.Bytes));
+        Assert.Equal(
+            [excused.Name, "1", "0", "1", "请假（有异议）"],
+            sheets.Tables[0].Rows.Single(it => it.Cells[0] == excused.Name).Cells.Where(static it => it.Length > 0)
+        );
+
+        JsonElement RowOf(Person person) =>
+            rows.EnumerateArray().Single(it => it.GetProperty("member").GetString() == person.Id);
+    }
+
+    [Fact]
+    public async Task A_name_that_is_withheld_from_above_is_in_no_table_file_or_search()
+    {
+        var person = await hub.AddMemberAsync();
+        using var member = await hub.CallAsync(person);
+        (
+            await member.PostAsync(
+                "/api/me/privacy",
+                $$"""{"requestId":"{{Moves.Request()}}","audience":"nobody","conflicts":[]}"""
+            )
+        ).Expect(HttpStatusCode.NoContent);
+        using var above = await hub.CallAsync(Tenant.OfficerAbove);
+
+        Assert.DoesNotContain(
+            person.Key,
+            (await above.GetAsync($"/api/nodes/{Tenant.Branch}/attendance")).Expect(HttpStatusCode.OK).Text,
+            StringComparison.Ordinal
+        );
+        (await above.GetAsync($"/api/members/{person.Id}/file")).Expect(HttpStatusCode.NotFound);
+        Assert.Equal("[]", (await above.PostAsync("/api/search/people", $$"""{"words":"{{person.Name}}"}""")).Text);
+    }
+
+    [Fact]
+    public async Task A_gathering_of_several_branches_is_counted_and_reminded_branch_by_branch()
+    {
+        using var above = await hub.CallAsync(Tenant.OfficerAbove);
+        var id = TestGatherings.NewId();
+        (
+            await above.PostAsync(
+                "/api/gatherings",
+                TestGatherings.Body(id, Tenant.Root).Replace("false", "true", StringComparison.Ordinal)
+            )
+        ).Expect(HttpStatusCode.Created);
+        await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(Tenant.OfficerElsewhere), "phone"));
+        var remind = $$"""{"node":"{{Tenant.Elsewhere}}"}""";
+
+        var unit = (await above.GetAsync($"/api/gatherings/{id}/units"))
+            .Json.EnumerateArray()
+            .Single(static it => it.GetProperty("node").GetString() == Tenant.Elsewhere);
+        (await above.PostAsync($"/api/gatherings/{id}/units/remind", remind)).Expect(HttpStatusCode.NoContent);
+
+        Assert.Equal(
+            """{"node":"b-two","name":"第二支部","expected":2,"present":1,"inside":1,"excused":0}""",
+            unit.GetRawText()
+        );
+        var roster = await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Roster(0, 100, null);
+        Assert.Equal(
+            [Tenant.OffRoster.Id],
+            roster.Lines.Where(static it => it.RemindedAt is not null).Select(static it => it.Line.Member)
+        );
+        (await above.PostAsync($"/api/gatherings/{id}/units/remind", remind)).Expect(
+            HttpStatusCode.TooManyRequests,
+            GatheringRefusals.AgainTooSoon.Rule
+        );
+    }
+
+    [Fact]
+    public async Task Past_meetings_come_in_pages_without_gaps_and_signed_minutes_are_found_by_their_words()
+    {
+        var (older, newer) = (await hub.CloseAsync("夜班安全"), await hub.CloseAsync("食堂改造"));
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        using var member = await hub.CallAsync(Tenant.Member);
+        using var stranger = await hub.CallAsync(Tenant.OffRoster);
+        Assert.Empty(await FindAsync(member, "夜班安全"));
+
+        (
+            await officer.PostAsync(
+                $"/api/gatherings/{older}/minutes",
+                """{"version":1,"remarks":"三号门的灯周五前换好"}"""
+            )
+        ).Expect(HttpStatusCode.OK);
+
+        var all = Ids((await member.GetAsync("/api/meetings")).Json.GetProperty("items"));
+        Assert.Equal([newer, older], all.Take(2));
+        Assert.Equal(
+            all.Skip(1),
+            Ids((await member.GetAsync($"/api/meetings?before={newer}")).Json.GetProperty("items"))
+        );
+        Assert.Equal([older], await FindAsync(member, "夜班 三号门"));
+        Assert.Empty(await FindAsync(member, Tenant.Officer.Name));
+        Assert.Empty(await FindAsync(member, "%"));
+        Assert.Empty(await FindAsync(stranger, "三号门"));
+
+        static async Task<string[]> FindAsync(HubCaller caller, string words) =>
+            Ids(
+                (await caller.PostAsync("/api/search/minutes", $$"""{"words":"{{words}}"}"""))
+                    .Expect(HttpStatusCode.OK)
+                    .Json
+            );
+
+        static string[] Ids(JsonElement list) =>
+            [.. list.EnumerateArray().Select(static it => it.GetProperty("id").GetString()!)];
+    }
+}

@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Web.Core;
+
+/// <summary>The switches of the optional parts.</summary>
+[Tags("Parts")]
+public sealed class PartRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/parts", Read);
+        api.MapPost("/parts", async (SwitchPart asked, Acting by, PartSwitches parts) =>
+            Answers.Done(await parts.Switch(by, asked))
+        );
+    }
+
+    private static async Task<Answer<PartsView>> Read(Acting by, PartSwitches parts, CancellationToken cancellation)
+    {
+        var states = await parts.Read(cancellation);
+        return new PartsView(
+            [.. Enum.GetValues<OptionalPart>().Select(it => new PartView(it, states.IsOn(it), PartStates.BaseOf(it)))],
+            Rights.AskPolicy(by) is null
+        );
+    }
+}
+
+/// <summary>Every optional part, and whether the caller may switch them.</summary>
+public sealed record PartsView(PartView[] Parts, bool MaySwitch);
+
+/// <param name="Needs">The part that has to be on for this one to run.</param>
+public sealed record PartView(OptionalPart Part, bool On, OptionalPart? Needs);

@@ -1,0 +1,88 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>会议: all of the member's meetings that are over, and the search in their minutes.</summary>
+[Tags("Gatherings")]
+public sealed class MeetingRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/meetings", Past);
+        api.MapPost("/search/minutes", Search);
+    }
+
+    private static async Task<Answer<PastMeetings>> Past(
+        string? before,
+        Acting by,
+        GatheringDoor door,
+        CancellationToken cancellation
+    )
+    {
+        if (before is not null && !Shape.Id(before))
+        {
+            return Rulebook.Invalid;
+        }
+
+        var (items, next) = await door.Past(by, before, cancellation);
+        return new PastMeetings(items, next);
+    }
+
+    private static async Task<Answer<FoundMinutes[]>> Search(
+        FindMinutes asked,
+        Acting by,
+        GatheringDoor door,
+        MinutesSearch search,
+        CancellationToken cancellation
+    )
+    {
+        if (PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost)
+        {
+            return SearchRefusals.Long;
+        }
+
+        var words = PlainText.Clean(asked.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var found = new List<FoundMinutes>();
+        foreach (
+            var entrance in await door.Among(by, [.. await search.Candidates(by, words, cancellation)], cancellation)
+        )
+        {
+            if (await search.Passage(entrance.Gathering, words) is { } passage)
+            {
+                var charter = entrance.Gathering.Charter;
+                found.Add(
+                    new FoundMinutes(
+                        charter.Id,
+                        charter.Topic,
+                        charter.Type,
+                        charter.NodeName,
+                        charter.OpensAt,
+                        passage
+                    )
+                );
+            }
+        }
+
+        return found.ToArray();
+    }
+}
+
+/// <summary>Meetings that are over, the latest first. <paramref name="Next"/> is the <c>before</c> of the next page.</summary>
+public sealed record PastMeetings(BriefView[] Items, string? Next);
+
+/// <summary>Words that all have to stand in the minutes. Without any, the latest minutes are found.</summary>
+public sealed record FindMinutes(string? Words);
+
+/// <param name="Passage">A decision, gist or remark with one of the words; empty where the topic has them.</param>
+public sealed record FoundMinutes(
+    string Id,
+    string Topic,
+    GatheringType Type,
+    string NodeName,
+    DateTimeOffset At,
+    string Passage
+);

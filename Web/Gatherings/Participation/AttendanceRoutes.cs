@@ -1,0 +1,161 @@
+using Grains.Gatherings;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Storage.Queries;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Gatherings;
+
+/// <summary>Who came to the year's meetings: one table of people by meetings, in the order of the roster.</summary>
+[Tags("Participation")]
+public sealed class AttendanceRoutes : IRoutes
+{
+    private static readonly ExportFile Workbook = ExportFile.Xlsx("attendance");
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/nodes/{id}/attendance", Read);
+        api.MapGet("/nodes/{id}/attendance.xlsx", Export);
+    }
+
+    private static async Task<Answer<AttendanceSheet>> Read(
+        string id,
+        int? year,
+        string? after,
+        Acting by,
+        AttendanceSheets sheets,
+        Looks looks,
+        CancellationToken cancellation
+    )
+    {
+        var (refusal, sheet) = await sheets.Read(by, id, year, after, cancellation);
+        return (refusal ?? await looks.NoteAsync(by.Actor.Member, MemberActions.Look, id, "attendance")) is { } refused
+            ? refused
+            : sheet!;
+    }
+
+    private static async Task<IResult> Export(
+        string id,
+        int? year,
+        Acting by,
+        AttendanceSheets sheets,
+        Looks looks,
+        Spool spools,
+        HubCalendar calendar,
+        CancellationToken cancellation
+    )
+    {
+        var (refusal, first) = await sheets.Read(by, id, year, null, cancellation);
+        if ((refusal ?? await looks.NoteAsync(by.Actor.Member, Workbook.Action, id, Workbook.Ending)) is { } refused)
+        {
+            return Answers.Refused(refused);
+        }
+
+        // Spooled: a fault in the middle is then a refusal and never half a table.
+        var spool = spools.Create();
+        try
+        {
+            using (var book = new WorkbookWriter(spool, "全年出勤"))
+            {
+                book.Row(YearTable.Header(first!, calendar));
+                for (var page = first; page is not null; )
+                {
+                    Array.ForEach(page.Rows, row => book.Row(YearTable.Cells(first!, row)));
+                    page = page.Next is null
+                        ? null
+                        : (await sheets.Read(by, id, first!.Year, page.Next, cancellation)).Sheet;
+                }
+            }
+
+            spool.Position = 0;
+            return new Download(
+                Results.Stream(spool, Workbook.ContentType),
+                $"attendance-{first!.Year}.xlsx",
+                first.Name,
+                "全年出勤",
+                $"{first.Year}"
+            );
+        }
+        catch
+        {
+            await spool.DisposeAsync();
+            throw;
+        }
+    }
+}
+
+/// <summary>A page of an organisation's own people, with its groups. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
+public sealed record AttendanceSheet(
+    string Name,
+    int Year,
+    IReadOnlyList<YearMeeting> Meetings,
+    AttendanceRow[] Rows,
+    string? Next
+);
+
+/// <summary>Id and name are empty where the member withholds them from this reader.</summary>
+/// <param name="Marks">By meeting; none where the member was not expected.</param>
+/// <param name="Disputed">The meetings whose mark the member disputes.</param>
+public sealed record AttendanceRow(string Member, string Name, Dictionary<string, YearMark> Marks, string[] Disputed);
+
+/// <summary>Reads the table for those who keep the organisation's files.</summary>
+public sealed class AttendanceSheets(
+    NodeDoor door,
+    MemberQueries members,
+    YearAttendance attendance,
+    WithheldNames names
+) : IFeature
+{
+    public async Task<(Refusal? Refusal, AttendanceSheet? Sheet)> Read(
+        Actor by,
+        string id,
+        int? askedYear,
+        string? after,
+        CancellationToken cancellation
+    )
+    {
+        if (
+            await door.OpenAsync(id, by, cancellation) is not { Node: var node }
+            || Rights.AskPersonnel(by, node.Path) is not null
+        )
+        {
+            return (Rulebook.NotFound, null);
+        }
+
+        if (attendance.Year(askedYear) is not { } year || (after is not null && !Shape.Id(after)))
+        {
+            return (Rulebook.Invalid, null);
+        }
+
+        var people = await members.OfOwnRoster(node.Id, after, Paging.Most, cancellation);
+        var marks = await attendance.Marks(node, [.. people.Select(static it => it.Member)], year, cancellation);
+        var withheld = await names.AmongAsync(
+            by,
+            [.. people.Select(static it => new Subject(it.Member, it.Path))],
+            cancellation
+        );
+        return (
+            null,
+            new AttendanceSheet(
+                node.Name,
+                year.First.Year,
+                await attendance.Meetings(node, year, cancellation),
+                // A place in the order of names would say who it is.
+                [.. people.OrderBy(it => withheld.Contains(it.Member)).Select(RowOf)],
+                people.Count == Paging.Most ? people[^1].Member : null
+            )
+        );
+
+        AttendanceRow RowOf(MemberLine person) =>
+            new(
+                withheld.Contains(person.Member) ? "" : person.Member,
+                withheld.Contains(person.Member) ? "" : person.Name,
+                marks[person.Member].ToDictionary(static it => it.Meeting.Id, static it => it.Mark),
+                [.. marks[person.Member].Where(static it => it.Disputed).Select(static it => it.Meeting.Id)]
+            );
+    }
+}

@@ -1,0 +1,94 @@
+using Grains.Gatherings;
+using Grains.Notifications;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Gatherings;
+
+/// <summary>A member's file, the same for the member and for those who keep it.</summary>
+[Tags("Participation")]
+public sealed class MemberFileRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/me/file", (int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
+            files.Read(by, by.Actor.Member, year, cancellation)
+        );
+        api.MapGet(
+            "/members/{id}/file",
+            (string id, int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
+                files.Read(by, id, year, cancellation)
+        );
+    }
+}
+
+/// <summary>Who a member is, how they are reached, and which of the year's meetings they came to.</summary>
+/// <param name="Number">登记号码, for its owner only.</param>
+/// <param name="Ways">How messages reach the member while no page is open.</param>
+/// <param name="Meetings">The latest first.</param>
+public sealed record MemberFileView(
+    MemberLine Person,
+    string? Phone,
+    DateOnly? JoinedOn,
+    string? Department,
+    string? Number,
+    Way[] Ways,
+    int Year,
+    MarkedMeeting[] Meetings
+);
+
+public sealed class MemberFiles(
+    IOrganisationStore organisation,
+    MemberQueries members,
+    Identities identities,
+    InboxService inbox,
+    YearAttendance attendance,
+    WithheldNames names,
+    Looks looks,
+    TimeProvider clock
+) : IFeature
+{
+    public async Task<Answer<MemberFileView>> Read(Actor by, string id, int? askedYear, CancellationToken cancellation)
+    {
+        var isOwn = by.Member == id;
+        if (
+            await members.Profile(id, cancellation) is not { } profile
+            || await organisation.Node(profile.Node, cancellation) is not { } home
+            || (!isOwn && !await Keeps(by, profile, cancellation))
+        )
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (attendance.Year(askedYear) is not { } year)
+        {
+            return Rulebook.Invalid;
+        }
+
+        if (!isOwn && await looks.NoteAsync(by.Member, MemberActions.Look, id, "file") is { } refusal)
+        {
+            return refusal;
+        }
+
+        var line = new MemberLine(id, profile.Name, profile.Category, profile.Relation, home.Id, home.Name, home.Path);
+        var accounts = (await inbox.Phone(id, [], cancellation)).Accounts;
+        return new MemberFileView(
+            (await members.WithStanding([line], clock.Now(), cancellation))[0],
+            profile.Phone,
+            profile.JoinedOn,
+            await identities.DepartmentOf(id, cancellation),
+            isOwn ? profile.Number : null,
+            [.. accounts.Where(static it => !it.Silent).Select(static it => it.Channel)],
+            year.First.Year,
+            [.. (await attendance.Marks(home, [id], year, cancellation))[id].Reverse()]
+        );
+    }
+
+    private async Task<bool> Keeps(Actor by, Profile member, CancellationToken cancellation) =>
+        Rights.AskPersonnel(by, member.Path) is null
+        && (await names.AmongAsync(by, [new Subject(member.Id, member.Path)], cancellation)).Count == 0;
+}

@@ -1,0 +1,61 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>Who is here now, branch by branch.</summary>
+[Tags("Participation")]
+public sealed class UnitRoutes : IRoutes
+{
+    /// <summary>Reminders that wait in the room's queue at once, so that messages get through between them.</summary>
+    private const int AtOnce = 100;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/units", Read);
+        api.MapPost("/gatherings/{id}/units/remind", Remind);
+    }
+
+    private static async Task<Answer<UnitTurnout[]>> Read(
+        Entrance? entrance,
+        UnitTurnouts units,
+        CancellationToken cancellation
+    ) => Ask(entrance) is { } refusal ? refusal : (await units.Of(entrance!.Id, cancellation)).ToArray();
+
+    private static async Task<Answer> Remind(
+        RemindUnit asked,
+        Entrance? entrance,
+        UnitTurnouts units,
+        ILiveRooms rooms,
+        CancellationToken cancellation
+    )
+    {
+        if ((Ask(entrance) ?? (Shape.Id(asked.Node) ? null : Rulebook.Invalid)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var answers = new List<RoomAnswer>();
+        foreach (var some in (await units.Absent(entrance!.Id, asked.Node!, cancellation)).Chunk(AtOnce))
+        {
+            answers.AddRange(
+                await Task.WhenAll(some.Select(member => rooms.Submit(entrance.Id, new Remind(entrance.Actor, member))))
+            );
+        }
+
+        // Somebody who was reminded a moment ago does not keep the others from being called.
+        return Answers.Done(answers.Exists(static it => it.Refusal is null) ? null : answers.FirstOrDefault()?.Refusal);
+    }
+
+    /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
+    private static Refusal? Ask(Entrance? entrance) =>
+        entrance is not { Gathering.Charter: var charter } || OutsideTree.IsOutside(charter.NodePath)
+            ? Rulebook.NotFound
+            : RosterScope.AskRoster(charter, entrance.Actor);
+}
+
+/// <summary>Calls the absent of one branch once more.</summary>
+public sealed record RemindUnit(string? Node);

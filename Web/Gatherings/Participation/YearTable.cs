@@ -1,0 +1,40 @@
+using Grains.Gatherings;
+using Web.Organisation;
+
+namespace Web.Gatherings;
+
+/// <summary>The year's attendance as the cells of a workbook.</summary>
+internal static class YearTable
+{
+    public static object[] Header(AttendanceSheet sheet, HubCalendar calendar) =>
+        [
+            "姓名",
+            "应到",
+            "实到",
+            "请假",
+            .. sheet.Meetings.Select(it => $"{calendar.DateOf(it.At):yyyy-MM-dd} {it.Topic}"),
+        ];
+
+    public static object[] Cells(AttendanceSheet sheet, AttendanceRow row) =>
+        [
+            row.Name.Length > 0 ? row.Name : RollTable.Withheld,
+            row.Marks.Count,
+            row.Marks.Values.Count(static it => it == YearMark.Present),
+            row.Marks.Values.Count(static it => it == YearMark.Excused),
+            .. sheet.Meetings.Select(it =>
+                row.Marks.TryGetValue(it.Id, out var mark)
+                    ? NameOf(mark) + (row.Disputed.Contains(it.Id) ? "（有异议）" : "")
+                    : ""
+            ),
+        ];
+
+    private static string NameOf(YearMark mark) =>
+        mark switch
+        {
+            YearMark.Present => "实到",
+            YearMark.Excused => "请假",
+            YearMark.CaughtUp => "已补学",
+            YearMark.NotJoined => "缺席（还没加入）",
+            _ => "缺席",
+        };
+}

@@ -1,0 +1,56 @@
+using Grains.Notifications;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Notifications;
+
+/// <summary>Changing one's own phone number. The number can reset the password, so the password is asked for first.</summary>
+[Tags("Inbox")]
+public sealed class PhoneChangeRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/me/phone/change/code", Ask);
+        api.MapPost("/me/phone/change", async (NewPhoneCode asked, HttpContext context, PhoneChanges phones) =>
+            Answers.Done(await phones.Confirm(context.User.Member(), asked.Code))
+        );
+    }
+
+    private static async Task<Answer> Ask(
+        NewPhone asked,
+        HttpContext context,
+        AccountService accounts,
+        SignInDesk desk,
+        PhoneChanges phones,
+        CancellationToken cancellation
+    )
+    {
+        var member = context.User.Member();
+        if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
+        {
+            return Rulebook.Invalid;
+        }
+
+        var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";
+        if (await desk.RecheckAsync(context, hash, password, cancellation) is { } refused)
+        {
+            return refused;
+        }
+
+        var (refusal, wait) = await phones.Ask(member, asked.Phone);
+        return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
+    }
+}
+
+/// <summary>Asks for a code to the new number.</summary>
+public sealed record NewPhone(string? Phone, string? Password)
+{
+    public override string ToString() => nameof(NewPhone);
+}
+
+/// <summary>The code that came to the new number.</summary>
+public sealed record NewPhoneCode(string? Code);

@@ -1,0 +1,86 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Finds people whose names the caller may see. The words come in the body, because they may be a phone number.</summary>
+[Tags("Search")]
+public sealed class PeopleSearchRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapPost(
+            "/search/people",
+            async (FindPeople asked, Acting by, PeopleSearch search, CancellationToken cancellation) =>
+                await search.Find(by, asked, cancellation)
+        );
+}
+
+/// <summary>A part of a name, its pinyin or initials, or for who keeps the files a part of a phone number.</summary>
+/// <param name="Node">Only in this organisation and below it.</param>
+public sealed record FindPeople(string? Words, [Optional] string? Node);
+
+public sealed class PeopleSearch(
+    IOrganisationStore organisation,
+    MemberFinder finder,
+    MemberQueries members,
+    WithheldNames names,
+    Looks looks,
+    TimeProvider clock
+) : IFeature
+{
+    public async Task<Answer<MemberLine[]>> Find(Actor by, FindPeople asked, CancellationToken cancellation)
+    {
+        var words = PlainText.Clean(asked.Words);
+        if (words.Length == 0 || PlainText.CodePoints(words) > MemberFinder.WordsMost)
+        {
+            return Array.Empty<MemberLine>();
+        }
+
+        var paths = DeskScope.PathsOf(by);
+        if (asked.Node is not null)
+        {
+            if (
+                !Shape.Id(asked.Node)
+                || await organisation.Node(asked.Node, cancellation) is not { } node
+                || Rights.AskPersonnel(by, node.Path) is not null
+            )
+            {
+                return Rulebook.NotFound;
+            }
+
+            paths = [node.Path];
+        }
+
+        var files = paths is [] ? [] : await Shown(by, await finder.InFiles(paths, words, cancellation), cancellation);
+        foreach (var path in paths.Where(path => files.Any(it => it.Path.StartsWith(path, StringComparison.Ordinal))))
+        {
+            if (
+                await looks.NoteAsync(by.Member, MemberActions.Look, NodePaths.Upwards(path)[0], "search") is
+                { } refusal
+            )
+            {
+                return refusal;
+            }
+        }
+
+        var comrades = asked.Node is null
+            ? await Shown(by, await finder.InNode(by.Node, words, cancellation), cancellation)
+            : [];
+        return (await members.WithStanding(files, clock.Now(), cancellation))
+            .UnionBy(comrades.Select(static it => it with { Category = null, Relation = null }), static it => it.Member)
+            .ToArray();
+    }
+
+    private async Task<MemberLine[]> Shown(Actor by, IReadOnlyList<MemberLine> lines, CancellationToken cancellation)
+    {
+        var withheld = await names.AmongAsync(
+            by,
+            [.. lines.Select(static it => new Subject(it.Member, it.Path))],
+            cancellation
+        );
+        return [.. lines.Where(it => !withheld.Contains(it.Member))];
+    }
+}

@@ -1,0 +1,27 @@
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Supervision;
+
+/// <summary>The two lists of the page 久未参加, one sheet each.</summary>
+internal static class UnseenWorkbook
+{
+    public static byte[] Write(UnseenView view, HubCalendar calendar)
+    {
+        using var file = new MemoryStream();
+        using (var book = new WorkbookWriter(file, "久未参加"))
+        {
+            book.Row(["姓名", "组织", "上次到会", "此后未参加的次数"]);
+            Array.ForEach(view.Lines, it => book.Row([NameOf(it.Name), it.NodeName, DayOf(it.LastPresent), it.Missed]));
+            book.Sheet("上次无故缺席");
+            book.Row(["姓名", "会议日期"]);
+            Array.ForEach(view.Absent, it => book.Row([NameOf(it.Name), DayOf(it.At)]));
+        }
+
+        return file.ToArray();
+
+        string DayOf(DateTimeOffset? at) => at is { } known ? $"{calendar.DateOf(known):yyyy-MM-dd}" : "";
+    }
+
+    private static string NameOf(string name) => name.Length > 0 ? name : RollTable.Withheld;
+}
