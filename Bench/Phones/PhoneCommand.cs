@@ -118,7 +118,9 @@ internal static class PhoneCommand
                     hurries.Add(
                         await VisitAsync(network, signedIn: true, static visit => EnterAsync(visit, TimeSpan.Zero))
                     );
-                    whole.Add(await VisitAsync(network, signedIn: true, static visit => visit.OpenAsync("today-chat")));
+                    whole.Add(
+                        await VisitAsync(network, signedIn: true, static visit => visit.OpenAsync("study-feature"))
+                    );
                     signIn.Add(
                         await VisitAsync(network, signedIn: false, static visit => visit.OpenAsync("sign-in-submit"))
                     );

@@ -14,7 +14,7 @@ public sealed class ActivityStoryTests(DemoHub hub)
         await Task.WhenAll(phone.ReturnAsync(hub.SignIns[1]), secretary.ReturnAsync(hub.SignIns[4]));
         await phone.GoAsync("/");
         await phone.At("nav-branch").ClickAsync();
-        await phone.At("branch-activities").ClickAsync();
+        await phone.At("tab-all").ClickAsync();
         await phone.At("activity-propose").ClickAsync();
         await phone.At("plan-title").FillAsync("夜班安全分享会");
         await phone.At("plan-place").FillAsync("三号门");

@@ -15,11 +15,11 @@ public sealed class AppealTests(DemoHub hub)
         await desk.ReturnAsync(hub.SignIns[0]);
         await desk.GoAsync("/org/cases");
 
-        await phone.GoAsync("/me");
-        await phone.At("me-services").ClickAsync();
-        await Expect(phone.At("entry-appeal")).ToBeVisibleAsync();
+        await phone.GoAsync("/branch");
+        await phone.At("tab-services").ClickAsync();
+        await Expect(phone.At("to-appeal")).ToBeVisibleAsync();
         await phone.ShootAsync("services");
-        await phone.At("entry-appeal").ClickAsync();
+        await phone.At("to-appeal").ClickAsync();
         await phone.At("appeal-other").ClickAsync();
         await phone.At("appeal-body").SelectOptionAsync(new Microsoft.Playwright.SelectOptionValue { Index = 1 });
         await phone.At("appeal-day").FillAsync("2020-05-04");

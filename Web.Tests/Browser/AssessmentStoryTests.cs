@@ -37,7 +37,9 @@ public sealed class AssessmentStoryTests(DemoHub hub)
         await secretary.ShootAsync("finding-plan");
         await secretary.At("step-confirm").ClickAsync();
         await Expect(secretary.At("finding-state").Last).ToContainTextAsync(secretary.Says("认可", "agree"));
-        await secretary.At("tab-files").ClickAsync();
+        await secretary.TapAsync("place-back");
+        await secretary.At("audit-line").WaitForAsync();
+        await secretary.TapAsync("place-back", "to-files");
         await secretary.At("file").ClickAsync();
         await Expect(secretary.At("goal")).ToHaveCountAsync(2);
         await Look.LookAsync(secretary, "secretary-file", ".button");

@@ -13,7 +13,7 @@ public sealed class BookingStoryTests(DemoHub hub)
         await using var desk = await hub.VisitAsync("booking-desk", phone: false);
         await Task.WhenAll(phone.ReturnAsync(hub.SignIns[1]), desk.ReturnAsync(hub.SignIns[0]));
         await Task.WhenAll(phone.GoAsync("/services"), desk.GoAsync("/org/rota"));
-        await phone.At("entry-appointments").ClickAsync();
+        await phone.At("to-appointments").ClickAsync();
         await phone.At("duty-link").Last.ClickAsync();
         await phone.At("slot-free").First.ClickAsync();
         await Expect(phone.At("appointment-state")).ToHaveTextAsync(phone.Says("已预约", "Booked"));

@@ -27,12 +27,10 @@ public sealed class CodeStoryTests(DemoHub hub) : IClassFixture<DemoHub>
         // The member's deputy; for the branch's secretary, somebody above.
         await officer.ReturnAsync(hub.SignIns[phone ? 5 : 6]);
         await officer.GoAsync("/org");
-        await officer.At("org-members").ClickAsync();
+        await officer.OpenPlaceAsync("members");
         var name = await NameOfAsync(hub.SignIns[phone ? 1 : 4]);
         await officer.At("file-words").FillAsync(name);
-        await officer.At("file-search").ClickAsync();
-        await officer.At("file-line").First.WaitForAsync();
-        await officer.At("file-line").First.ClickAsync();
+        await officer.At("file-line").Filter(new() { HasText = name }).First.ClickAsync();
         await officer.At("code-ask").WaitForAsync();
         await officer.ShootAsync("file");
         await officer.CheckAccessAsync("file");

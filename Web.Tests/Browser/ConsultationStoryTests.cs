@@ -47,8 +47,8 @@ public sealed class ConsultationStoryTests(DemoHub hub)
 
     private static async Task Ask(Visitor member)
     {
-        await member.GoAsync("/me");
-        await member.At("ask-link").ClickAsync();
+        await member.GoAsync("/services");
+        await member.At("to-ask").ClickAsync();
         await member.At("ask-desk").WaitForAsync();
         await member.At("ask-start").ClickAsync();
         await member.At("ask-subject").FillAsync(Subject);
@@ -114,7 +114,7 @@ public sealed class ConsultationStoryTests(DemoHub hub)
                     .Filter(new LocatorFilterOptions { HasText = member.Says("转交给", "handed it over") })
             )
             .ToHaveCountAsync(1);
-        await deputy.At("nav-desk").ClickAsync();
+        await deputy.OpenPlaceAsync("desk");
         await Expect(deputy.At("matter-consultation")).ToContainTextAsync(Subject);
         await deputy.At("matter-consultation").GetByRole(AriaRole.Link).ClickAsync();
         await deputy.ConsultAsync("要的，复印件即可。");

@@ -38,7 +38,7 @@ public sealed class ContactStoryTests(DemoHub hub)
         await Expect(contact.At("filed-late")).ToBeVisibleAsync();
 
         // The request of the contact before needs the new one's consent too.
-        await secretary.At("tab-attestations").ClickAsync();
+        await secretary.TapAsync("place-back", "to-attestations");
         await ActAsync(contact, "consent");
         await ActAsync(secretary, "consent");
         await bank.Page.GotoAsync((await contact.At("attestation-open").GetAttributeAsync("href"))!);

@@ -18,7 +18,7 @@ public sealed class DataTests(DemoHub hub)
         await using var desk = await hub.VisitAsync("data", phone: false);
         await desk.ReturnAsync(hub.SignIns[6]);
         await desk.GoAsync("/org");
-        await desk.At("org-import").ClickAsync();
+        await desk.OpenPlaceAsync("members", "to-import");
         var root = await RootAsync(desk);
         await desk.At("import-file").SetInputFilesAsync(Workbook(root, "13800000x01"));
         await Expect(desk.At("import-problem")).ToContainTextAsync("新党员");
@@ -59,7 +59,7 @@ public sealed class DataTests(DemoHub hub)
         await using var officer = await hub.VisitAsync("corrections", phone: false);
         await member.ReturnAsync(hub.SignIns[1]);
         await member.GoAsync("/me");
-        await member.At("me-data").ClickAsync();
+        await member.TapAsync("to-profile", "to-data");
         var download = await member.Page.RunAndWaitForDownloadAsync(() => member.At("my-data-download").ClickAsync());
         using (var zip = ZipFile.OpenRead(await download.PathAsync()))
         {
@@ -96,7 +96,7 @@ public sealed class DataTests(DemoHub hub)
         await using var phone = await hub.VisitAsync("qr", phone: true);
         await phone.ReturnAsync(hub.SignIns[1]);
         await phone.GoAsync("/me");
-        await phone.Page.Locator(".page a[href^='/branch/']").First.ClickAsync();
+        await phone.At("nav-branch").ClickAsync();
         await phone.At("qr-show").ClickAsync();
         var address = await phone.At("qr").GetAttributeAsync("data-address");
         Assert.Equal(phone.Page.Url, address);

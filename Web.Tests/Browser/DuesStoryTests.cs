@@ -16,8 +16,7 @@ public sealed class DuesStoryTests(DemoHub hub)
         foreach (var device in new[] { other, phone })
         {
             await device.ReturnAsync(hub.SignIns[1]);
-            await device.GoAsync("/me");
-            await Expect(device.At("me-number")).ToBeVisibleAsync();
+            await device.GoAsync("/");
             await Expect(device.At("dues-card")).ToContainTextAsync(device.Says("应缴 50.00 元", "¥50.00 due"));
         }
 

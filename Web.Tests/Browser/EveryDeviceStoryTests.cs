@@ -95,7 +95,6 @@ public sealed class EveryDeviceStoryTests(SmallHub hub) : IClassFixture<SmallHub
         await chair.SayAsync("现在表决。");
         await member.SeeAsync("room-message", "现在表决。");
 
-        await chair.Page.GetByRole(AriaRole.Link, new() { Name = "主持台" }).ClickAsync();
         await chair.At("vote-new").ClickAsync();
         await chair.At("vote-title").FillAsync("每周三集中学习");
         await chair.At("vote-method-open").CheckAsync();

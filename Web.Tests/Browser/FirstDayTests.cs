@@ -41,13 +41,8 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await secretary.At("not-set-up").WaitForAsync();
 
         await NameAsync(secretary, link, "青禾党支部");
-        await ImportAsync(
-            secretary,
-            Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files", "02-roster-branch-list.xlsx")
-        );
-        // This roster names no secretary.
-        await PressAsync(secretary.At("setup-candidate").Filter(new LocatorFilterOptions { HasText = "林望舒" }));
-        await SignInAsync(secretary, people: "3");
+        await FoundBranchAsync(secretary);
+        await Expect(Navigation.EntriesOf(secretary)).ToHaveCountAsync(12);
 
         await InviteAndMeetAsync(
             secretary,
@@ -128,6 +123,17 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await secretary.At("setup-roster").WaitForAsync();
     }
 
+    private async Task FoundBranchAsync(Visitor secretary)
+    {
+        await ImportAsync(
+            secretary,
+            Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files", "02-roster-branch-list.xlsx")
+        );
+        // This roster names no secretary.
+        await PressAsync(secretary.At("setup-candidate").Filter(new LocatorFilterOptions { HasText = "林望舒" }));
+        await SignInAsync(secretary, people: "3");
+    }
+
     private async Task ImportAsync(Visitor secretary, string file)
     {
         _clicks++;
@@ -189,6 +195,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await LookAsync(secretary, "first-day");
         await PressAsync(secretary.At("first-day-confirm"));
         await second.At("now-quiet").WaitForAsync();
+        await Expect(Navigation.EntriesOf(second)).ToHaveCountAsync(_studies ? 5 : 4);
 
         await MeetAsync(secretary, [first, second], expected);
         Assert.InRange(_clicks, 1, ClicksMost);
@@ -205,11 +212,6 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         }
 
         await Expect(secretary.Page).ToHaveURLAsync(Gathering());
-        if (secretary.Page.Url.Contains("/room/", StringComparison.Ordinal))
-        {
-            await PressAsync(secretary.Page.Locator("main a[href^='/console/']"));
-        }
-
         await PressAsync(secretary.At("poll-make"));
         await TypeAsync(secretary.At("poll-title"), "下次学习安排在哪天");
         await TypeAsync(secretary.At("poll-option-text").Nth(0), "周三");
@@ -283,6 +285,6 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         }
     }
 
-    [GeneratedRegex("/(room|console)/g-")]
+    [GeneratedRegex("/console/g-")]
     private static partial Regex Gathering();
 }

@@ -163,7 +163,6 @@ public sealed class MembersMeetingStoryTests(SmallHub hub) : IClassFixture<Small
         await Chair.At("summon-kind-branchMeeting").CheckAsync();
         await Chair.At("summon-topic").FillAsync("接收预备党员和换届选举");
         await Chair.At("summon-submit").ClickAsync();
-        await Chair.Page.GetByRole(AriaRole.Link, new() { Name = "主持台" }).ClickAsync();
         await Chair.At("vote-panel").WaitForAsync();
         var console = new Uri(Chair.Page.Url).AbsolutePath;
         await Task.WhenAll(

@@ -16,8 +16,7 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         await using var desk = await hub.VisitAsync("operator", phone: false);
         await desk.SignInAsync(hub.SignIns[6]);
-        await desk.At("nav-desk").ClickAsync();
-        await desk.At("org-operate").ClickAsync();
+        await desk.OpenPlaceAsync("settings", "tab-operate");
         await Expect(desk.At("operate-rooms")).ToHaveTextAsync("0");
         await desk.ShootAsync("operate-quiet");
 

@@ -90,7 +90,7 @@ public sealed class OrganisationTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         var (first, second) = ($"{name}一党支部", $"{name}二党支部");
         await visitor.GoAsync("/org");
-        await visitor.At("org-tree").ClickAsync();
+        await visitor.OpenPlaceAsync("settings", "tab-tree");
         await visitor.At("tree-node").Nth(3).WaitForAsync();
         await visitor.At("tree-node").First.ClickAsync();
         await Found(visitor, $"{name}旧名党支部");

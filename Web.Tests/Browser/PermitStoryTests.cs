@@ -33,9 +33,9 @@ public sealed class PermitStoryTests(DemoHub hub)
         await phone.GoAsync("/");
         await Task.WhenAll(phone.Page.EvaluateAsync(Counter), desk.Page.EvaluateAsync(Counter));
 
-        await phone.At("nav-me").ClickAsync();
-        await phone.At("me-services").ClickAsync();
-        await phone.At("entry-requests").ClickAsync();
+        await phone.At("nav-branch").ClickAsync();
+        await phone.At("tab-services").ClickAsync();
+        await phone.At("to-requests").ClickAsync();
         await Expect(phone.At("service").First).ToBeVisibleAsync();
         await phone.ShootAsync("directory");
         await phone.At("service").Filter(new() { HasText = "装修许可" }).ClickAsync();

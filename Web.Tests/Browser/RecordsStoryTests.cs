@@ -24,10 +24,10 @@ public sealed class RecordsStoryTests(DemoHub hub)
         var mine = new LocatorFilterOptions { HasText = "夜班交接单减到一页" };
         await secretary.At("result-line").Filter(mine).GetByTestId("result-confirm").ClickAsync();
         await Expect(member.At("result-line").Filter(mine)).ToContainTextAsync(secretary.Name);
-        await secretary.At("records-ledger").ClickAsync();
+        await secretary.At("place-back").ClickAsync();
         await Expect(secretary.At("ledger-results")).ToContainTextAsync("夜班交接单减到一页");
 
-        await secretary.At("records-bulletins").ClickAsync();
+        await secretary.At("to-bulletins").ClickAsync();
         await secretary.At("bulletin-draft").ClickAsync();
         await Expect(secretary.At("bulletin-facts")).ToContainTextAsync("夜班交接单减到一页");
         await secretary.At("bulletin-words").FillAsync($"感谢{member.Name}。");

@@ -15,7 +15,7 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.ReturnAsync(hub.SignIns[2]);
         await english.ReturnAsync(hub.SignIns[2]);
         await phone.GoAsync("/me");
-        await phone.At("me-rights").ClickAsync();
+        await phone.TapAsync("to-profile", "to-rights");
         await Expect(phone.Page.Locator("[data-right~=vote]"))
             .ToContainTextAsync(phone.Says("正式组织关系", "formal membership"));
         await Expect(phone.Page.Locator("[data-testid=me-allowed] [data-right=attend]")).ToHaveCountAsync(1);
@@ -25,7 +25,7 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await Expect(english.Page.Locator("[data-right~=vote]"))
             .ToContainTextAsync(english.Says("正式组织关系", "formal membership"));
 
-        await phone.At("rights-privacy").ClickAsync();
+        await phone.TapAsync("place-back", "to-privacy");
         await phone.At("privacy-officers").CheckAsync();
         await phone.At("privacy-name").FillAsync("王小明");
         await phone.At("privacy-add").ClickAsync();
@@ -49,7 +49,7 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await member.At("rights-place").First.WaitForAsync();
 
         await desk.GoAsync("/org");
-        await desk.At("org-offices").ClickAsync();
+        await desk.OpenPlaceAsync("members", "tab-offices");
         await desk.At("office-line").First.WaitForAsync();
         await desk.At("office-appoint").ClickAsync();
         await desk.At("appoint-role").SelectOptionAsync("instructor");

@@ -101,7 +101,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
         await desk.At("duty-summon").ClickAsync();
         await TakeUpAsync("duty", "支委会");
         await desk.At("duty-summon").ClickAsync();
-        await desk.At("org-meetings").WaitForAsync();
+        await desk.At("to-cases").WaitForAsync();
 
         await HoldAsync();
         await OpenDeskAsync();
@@ -112,14 +112,14 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
                 .Locator("input:checked")
                 .First.WaitForAsync(new LocatorWaitForOptions { State = WaitForSelectorState.Attached });
             await desk.At("minutes-sign").ClickAsync();
-            await desk.At("org-meetings").WaitForAsync();
+            await desk.At("to-cases").WaitForAsync();
         }
 
         GoTo(Calendar.At(_month.Next.First, new TimeOnly(8, 30)));
         await OpenDeskAsync();
         await TakeUpAsync("form", "月度报告");
-        await Expect(desk.At("ratio-duties")).ToContainTextAsync("2 ÷ 2");
-        await Expect(desk.At("ratio-attendance")).ToContainTextAsync("3 ÷ 3");
+        await Expect(desk.At("ratio-duties")).ToContainTextAsync("2/2");
+        await Expect(desk.At("ratio-attendance")).ToContainTextAsync("3/3");
         Assert.Empty(await Look.EverywhereAsync(desk, "report"));
         await desk.At("report-send").ClickAsync();
         await desk.At("report-sent").WaitForAsync();

@@ -14,14 +14,14 @@ public sealed class StatisticsTests(DemoHub hub) : IClassFixture<DemoHub>
         await using var root = await hub.VisitAsync("root-desk", phone: false);
         await root.ReturnAsync(hub.SignIns[6]);
         await root.GoAsync("/org");
-        await root.At("org-stats").ClickAsync();
+        await root.OpenPlaceAsync("records", "tab-stats");
         await Expect(root.At("stats-members")).ToHaveTextAsync("10,730");
         await Expect(root.At("stats-registered")).ToHaveTextAsync("2,309");
         await Expect(root.At("stats-unregistered")).ToHaveTextAsync("8,421");
-        await Expect(root.At("ratio-registered")).ToContainTextAsync("2,309 ÷ 10,730");
+        await Expect(root.At("ratio-registered")).ToContainTextAsync("2,309/10,730");
         await Expect(root.Page.Locator("canvas")).ToHaveCountAsync(4);
         await Expect(root.At("target-now")).ToHaveTextAsync("21.5%");
-        await Expect(root.At("target").First).ToContainTextAsync("2,309 ÷ 10,730");
+        await Expect(root.At("target").First).ToContainTextAsync("2,309/10,730");
         await Expect(root.At("unit").First).ToContainTextAsync("党建示范配送站");
         await root.At("ratio-registered").GetByRole(AriaRole.Button).ClickAsync();
         await Expect(root.At("definition")).ToContainTextAsync(root.Says("正式组织关系", "formal membership"));

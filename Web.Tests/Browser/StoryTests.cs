@@ -136,9 +136,7 @@ public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await Expect(phone.At("room-back")).ToHaveAccessibleNameAsync("返回");
         await phone.GoAsync("/points");
         await phone.At("points-entry").Nth(1).WaitForAsync();
-        await phone.GoAsync("/me");
-        await Expect(phone.At("me-points").Locator("b")).Not.ToHaveTextAsync("–");
-        await Expect(phone.At("me-next").Locator("b")).Not.ToHaveTextAsync("–");
+        await phone.GoAsync("/me/rights");
         await phone.At("me-right").First.WaitForAsync();
     }
 

@@ -18,7 +18,7 @@ public sealed class TalkStoryTests(DemoHub hub)
         await desk.GoAsync("/org/cases");
 
         await phone.GoAsync("/services");
-        await phone.At("entry-mediation").ClickAsync();
+        await phone.At("to-mediation").ClickAsync();
         await phone.At("mediation-new").ClickAsync();
         await phone.At("mediation-labour").CheckAsync(new() { Force = true });
         await phone.At("mediation-second").FillAsync("顺达物流");

@@ -34,7 +34,7 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
         await committee.ReturnAsync(hub.SignIns[0]);
         await target.ReturnAsync(hub.SignIns[7]);
         await source.GoAsync("/org");
-        await source.At("org-transfers").ClickAsync();
+        await source.OpenPlaceAsync("members", "tab-transfers");
         await source.Page.GetByText(source.Says("没有等待办理的转接", "No transfer is waiting")).WaitForAsync();
         await target.GoAsync("/org/transfers");
         await target.Page.GetByText(target.Says("没有等待办理的转接", "No transfer is waiting")).WaitForAsync();
@@ -163,8 +163,8 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
 
     private static async Task<string> TargetNameAsync(Visitor target)
     {
-        await target.GoAsync("/me");
-        var name = await target.Page.Locator("dd.path a").TextContentAsync();
+        await target.GoAsync("/branch");
+        var name = await target.Page.Locator("main h1").TextContentAsync();
         await target.GoAsync("/org/transfers");
         return name ?? "";
     }
@@ -172,7 +172,7 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
     private static async Task<string> ApplyAsync(Visitor member, string target)
     {
         await member.GoAsync("/me");
-        await member.At("me-transfer").ClickAsync();
+        await member.At("to-transfer").ClickAsync();
         await member.At("transfer-start").WaitForAsync();
         await member.At("transfer-start").ClickAsync();
         await member.At("target").First.WaitForAsync();

@@ -25,7 +25,7 @@ public sealed class TrialTests(DemoHub hub)
         await chair.ReturnAsync(hub.SignIns[4]);
         await phone.ReturnAsync(hub.SignIns[1]);
         await phone.GoAsync("/");
-        await phone.At("now-search").WaitForAsync();
+        await phone.At("search-open").WaitForAsync();
         await Expect(phone.Page.Locator("[role=status] .lines")).ToHaveCountAsync(0);
 
         await chair.GoAsync("/summon?trial=1");

@@ -72,7 +72,7 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
         await using var root = await hub.VisitAsync($"texts-{(phone ? 360 : 1440)}", phone, phone ? "zh-CN" : "en-GB");
         await root.ReturnAsync(hub.SignIns[6]);
         await root.GoAsync("/org");
-        await root.At("org-texts").ClickAsync();
+        await root.OpenPlaceAsync("settings", "tab-policies", "to-texts");
         await Expect(root.At($"version-{document}-1")).ToContainTextAsync("SHA-256");
         await root.At($"publish-{document}").ClickAsync();
         await root.At("publish-review").ClickAsync();
@@ -94,7 +94,7 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
     private static async Task Found(Visitor founder)
     {
         await founder.At("nav-branch").ClickAsync();
-        await founder.At("branch-groups").ClickAsync();
+        await founder.At("tab-groups").ClickAsync();
         await founder.At("virtual-found").WaitForAsync();
         await founder.Page.GetByText(founder.Says("还没有加入", "None yet")).WaitForAsync();
         var started = Stopwatch.GetTimestamp();
@@ -168,7 +168,7 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
     private static async Task Assign(Visitor root, Visitor founder)
     {
         await root.GoAsync("/org");
-        await root.At("org-virtual").ClickAsync();
+        await root.OpenPlaceAsync("below", "tab-virtual");
         await root.At("supervised-queue").CheckAsync();
         var line = root.At("supervised-line").Filter(new LocatorFilterOptions { HasText = Name });
         await Expect(line).ToHaveCountAsync(1);

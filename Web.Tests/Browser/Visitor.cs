@@ -114,6 +114,22 @@ internal sealed partial class Visitor : IAsyncDisposable
                 new object[] { path, (int)Chromium.Patience }
             );
 
+    /// <summary>Opens an officer's place, from the side bar or, on a phone, from Today; then follows these links.</summary>
+    public async Task OpenPlaceAsync(string place, params string[] testIds)
+    {
+        await TapAsync(Page.ViewportSize!.Width < 768 ? ["nav-now", $"now-{place}"] : [$"nav-{place}"]);
+        await TapAsync(testIds);
+    }
+
+    /// <summary>Follows links by their test ids, one after the other.</summary>
+    public async Task TapAsync(params string[] testIds)
+    {
+        foreach (var testId in testIds)
+        {
+            await At(testId).First.ClickAsync();
+        }
+    }
+
     /// <summary>
     /// Sends the form that calls a gathering. In the demo it calls so many people that the page asks once more.
     /// </summary>
@@ -225,7 +241,7 @@ internal sealed partial class Visitor : IAsyncDisposable
     [GeneratedRegex("Failed to load resource|net::ERR_|WebSocket")]
     private static partial Regex Expected();
 
-    [GeneratedRegex("/(room|console)/g-")]
+    [GeneratedRegex("/console/g-")]
     private static partial Regex Gathering();
 
     [GeneratedRegex("/sign-in")]

@@ -146,7 +146,7 @@ export default defineConfig({
           groups: [
             { name: 'early', test: /\/src\/early\.ts|vite\/preload-helper/ },
             { name: 'shell', tags: ['$initial'] },
-            { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
+            { name: 'common', test: /\/src\/shared\/(?!pages\/|places\/|.*\.(zh|en)\.ts)/ },
             { name: 'room', test: /\/src\/member\/gatherings\/room\/Room\.vue/ },
             { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
           ],

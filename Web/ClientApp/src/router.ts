@@ -5,6 +5,7 @@ import Loading from '@/shared/components/Loading.vue'
 import { useWords } from '@/shared/i18n'
 import { routesOf } from '@/shared/routes'
 import { pageFault, showFault } from '@/shared/shell/pageFault'
+import { loadSitemap } from '@/shared/shell/sitemap'
 import { useSession } from '@/shared/stores/session'
 
 const REST = 'rest'
@@ -70,7 +71,8 @@ router.beforeEach(async (to) => {
     return { name: 'sign-in', query: to.path === '/' ? {} : { to: to.fullPath } }
   if (session.first && to.name !== session.first) return { name: session.first }
   if (session.state === 'in' && to.name === 'sign-in') return ownPath(to.query.to)
-  if (to.meta.words) await useWords(to.meta.words)
+  const isPlaced = session.governs || (to.name !== 'now' && to.name !== 'sign-in' && !to.meta.full)
+  await Promise.all([useWords(to.meta.words ?? []), isPlaced && loadSitemap(session.governs)])
   if (to.meta.officer && session.state === 'in' && !session.opens(to.meta.posts)) return { name: 'now' }
   return true
 })

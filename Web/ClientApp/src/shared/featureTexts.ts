@@ -3,11 +3,11 @@
  * words as `zh` and `en`. The pages collect one export at a time by glob. A query such as `?zh` makes that export a module
  * of its own, so it is bundled with the page's words in that language and costs no request.
  */
-import type { MatterKind, NoticeKind, NoticeView } from '@/shared/api/schema'
+import type { MatterKind, NoticeKind, NoticeView, OptionalPart } from '@/shared/api/schema'
 import type { useFormat } from '@/shared/format/useFormat'
 
 /** The entries of the audit's filter, by what stands before the dot of an action. They are listed from low to high `order`. */
-export type AuditKinds = Record<string, { order: number; zh: string; en: string }>
+export type AuditKinds = Record<string, { order: number; part?: OptionalPart; zh: string; en: string }>
 
 export interface NoticeDisplay {
   /** Where the line leads. */

@@ -1,5 +1,5 @@
-import { mount, RouterLinkStub } from '@vue/test-utils'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { disableAutoUnmount, enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import AnswerText from '@/member/cases/AnswerText.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import Thread from '@/member/cases/Thread.vue'
@@ -19,6 +19,9 @@ function line(entry: Partial<CaseEntryView>) {
   return mount(Thread, { props: { view }, global }).text()
 }
 
+// A composer that stays mounted would take the files that later tests paste.
+enableAutoUnmount(afterEach)
+afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useLocale('en')
   await withKinds(useWords(['cases', 'requests']))

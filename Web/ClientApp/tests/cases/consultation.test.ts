@@ -116,7 +116,7 @@ describe('QuestionRow', () => {
     const late = row(thread({ waitingSince: serverNow() - 25 * HOUR, head: 3 }))
     expect(late.text()).toContain('王芳')
     expect(late.text()).toContain('已等 1 天 1 小时')
-    expect(late.text()).toContain('超了 1 小时')
+    expect(late.text()).toContain('已逾期 1 小时')
     expect(late.text()).toContain('新')
     expect(late.find('[data-testid=consultation-state]').attributes('data-urgency')).toBe('late')
   })

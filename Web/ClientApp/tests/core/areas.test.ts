@@ -1,9 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { admin } from '@/admin'
-import { routes as later } from '@/later'
-import { routes as officer } from '@/officer'
-import { router } from '@/router'
 
 const AREAS = [
   'core',
@@ -54,11 +51,8 @@ describe('the folders', () => {
     expect(repeated(files.map((path) => path.split('/').at(-2)))).toEqual([])
   })
 
-  it.each(['link', 'tab', 'tile', 'entry', 'admin'] as const)('do not decide the order of any %s', (menu) => {
-    const routes = [...router.options.routes, ...later, ...officer, ...admin.children!]
-    const places = routes
-      .flatMap((route) => route.meta?.[menu] ?? [])
-      .map((entry) => ('under' in entry ? `${entry.under} ${entry.order}` : entry.order))
+  it("do not decide the order of the operator's pages", () => {
+    const places = admin.children!.flatMap((route) => route.meta?.admin?.order ?? [])
     expect(places).not.toEqual([])
     expect(repeated(places)).toEqual([])
   })

@@ -1,6 +1,6 @@
-import { mount } from '@vue/test-utils'
+import { disableAutoUnmount, enableAutoUnmount, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { RouterLinkStub } from '@vue/test-utils'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
@@ -36,6 +36,9 @@ const refusal = {
   fields: { topic: { rule: 'topic.long', zh: '主题太长', en: 'Topic too long' } },
 }
 
+// A composer that stays mounted would take the files that later tests paste.
+enableAutoUnmount(afterEach)
+afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useWords(['votes', 'ask', 'console'])
   await useLocale('en')
@@ -149,7 +152,7 @@ describe('WaitingRow', () => {
   })
   it('says by how much it is late', () => {
     const it = row({ since: serverNow() - 73 * HOUR, due: serverNow() - 25 * HOUR })
-    expect(text(it)).toBe('等了3 天补贴算不算基数？超了 25 小时')
+    expect(text(it)).toBe('等了3 天补贴算不算基数？已逾期 25 小时')
     expect(it.classes()).toContain('late')
   })
   it('counts down to what only has a date', () => {
@@ -184,18 +187,20 @@ describe('Gates', () => {
 })
 
 describe('NamedSeats', () => {
-  const hall = mount(NamedSeats, {
-    props: {
-      people: [
-        { id: 'a', name: '赵敏', state: 'here' },
-        { id: 'b', name: '钱进', state: 'empty' },
-        { id: 'c', name: '', state: 'empty' },
-        { id: 'd', name: '孙立', state: 'excused' },
-      ],
-    },
-    global: global(),
-  })
+  const seats = () =>
+    mount(NamedSeats, {
+      props: {
+        people: [
+          { id: 'a', name: '赵敏', state: 'here' },
+          { id: 'b', name: '钱进', state: 'empty' },
+          { id: 'c', name: '', state: 'empty' },
+          { id: 'd', name: '孙立', state: 'excused' },
+        ],
+      },
+      global: global(),
+    })
   it('calls the owner of an empty seat, and nobody else', async () => {
+    const hall = seats()
     for (const seat of hall.findAll('[data-testid=seat]')) await seat.trigger('click')
     expect(hall.emitted('remind')?.flat()).toMatchObject([{ id: 'b' }])
   })
@@ -224,7 +229,10 @@ describe('rows of the room', () => {
       mount(OutboxRow, { props: { item, over }, global: global() })
         .findAll('button')
         .map((it) => it.text())
-    expect([buttons(false), buttons(true)]).toEqual([['重试', '删除'], ['删除']])
+    expect([buttons(false), buttons(true)]).toEqual([
+      ['重试', '删除'],
+      ['复制文字', '删除'],
+    ])
   })
   it('say which poll has ended', () => {
     const item = { kind: 'pollClosed', seq: 9, at: 0, to: 4 } as const

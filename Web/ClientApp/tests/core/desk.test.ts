@@ -1,13 +1,14 @@
-import { enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
+import { disableAutoUnmount, enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia } from 'pinia'
-import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { MatterView } from '@/shared/api/schema'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { DeskName, MatterView } from '@/shared/api/schema'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import Matter from '@/officer/org/Matter.vue'
 import Org from '@/officer/org/Org.vue'
 import { useDesk } from '@/shared/stores/desk'
 import { serverNow } from '@/shared/live/clock'
+import { loadSitemap } from '@/shared/shell/sitemap'
 import { useSession } from '@/shared/stores/session'
 import { eventually } from '../eventually'
 
@@ -28,11 +29,12 @@ const row = (matter: Partial<MatterView>) =>
       },
       first: true,
     },
-    global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } },
+    global: { plugins: [i18n, createPinia()], stubs: { RouterLink: RouterLinkStub } },
   })
 const leadsTo = (matter: Partial<MatterView>) => row(matter).findComponent(RouterLinkStub).props('to')
 
 enableAutoUnmount(afterEach)
+afterAll(disableAutoUnmount)
 beforeAll(async () => {
   await useLocale('zh')
   await useWords(['org'])
@@ -49,17 +51,8 @@ describe('what waits for an officer', () => {
   it('says how long it waits, and past the limit by how much', () => {
     const late = row({ since: Date.now() - 5 * DAY, due: Date.now() - 2 * DAY })
     expect(late.classes()).toContain('late')
-    expect(late.text()).toContain('超了 2 天')
+    expect(late.text()).toContain('已逾期 2 天')
     expect(late.text()).toContain('傅梓超')
-  })
-  it('names a single member who was not seen, with one look however often the desk is read', async () => {
-    const fetch = vi.fn(async () => Response.json({ name: '周海燕' }))
-    vi.stubGlobal('fetch', fetch)
-    row({ kind: 'unseen', count: 2 })
-    const line = row({ kind: 'unseen', id: 'm-1', title: undefined })
-    await eventually(() => expect(line.text()).toContain('周海燕长期没有参加组织生活'))
-    await line.setProps({ matter: { ...line.props('matter') } })
-    expect(fetch).toHaveBeenCalledOnce()
   })
   it('does not pretend to have counted more than a page', () => {
     expect(row({ kind: 'correction', count: 200 }).text()).toContain('99+')
@@ -78,16 +71,20 @@ describe('the desk', () => {
       id: 'x',
       theirs: false,
     }))
-  function open(matters: MatterView[], nodes: string[]) {
-    vi.stubGlobal('fetch', () => new Promise(() => undefined))
+  function open(matters: MatterView[], nodes: string[], names: DeskName[] = []) {
+    const fetch = vi.fn(async (path: string) =>
+      path === '/api/desk/names' ? Response.json(names) : new Promise<never>(() => undefined),
+    )
+    vi.stubGlobal('fetch', fetch)
     const pinia = createPinia()
     useSession(pinia).me = {
-      offices: nodes.map((node) => ({ node, role: 'secretary', nodeName: `支部${node}` })),
+      nodePath: [],
+      offices: nodes.map((node) => ({ node, role: 'secretary', kind: 'branch', nodeName: `支部${node}` })),
     } as never
     const desk = useDesk(pinia)
     desk.matters = matters
-    const stubs = { RouterLink: RouterLinkStub, Tools: true, Next: true }
-    return { desk, page: mount(Org, { global: { plugins: [i18n, pinia], stubs } }) }
+    const stubs = { RouterLink: RouterLinkStub, Next: true }
+    return { desk, fetch, page: mount(Org, { global: { plugins: [i18n, pinia], stubs } }) }
   }
 
   it('shows seven lines by post, each with one button, and the rest behind 更多', async () => {
@@ -105,12 +102,39 @@ describe('the desk', () => {
       ['支部b-1', 5],
     ])
   })
+  it('names the person and the matter, with one look however often the lines are read', async () => {
+    const line = { node: 'b-1', count: 1, own: 1, late: 0, theirs: false, named: true }
+    const lines: MatterView[] = [
+      { ...line, kind: 'unseen', id: 'm-1' },
+      { ...line, kind: 'development', id: 'm-2', variant: 'probationOver', count: 3 },
+    ]
+    const { page, desk, fetch } = open(
+      lines,
+      ['b-1'],
+      [
+        { kind: 'unseen', node: 'b-1', id: 'm-1', name: '周海燕' },
+        { kind: 'development', node: 'b-1', id: 'm-2', name: '贾伟平' },
+      ],
+    )
+    await eventually(() => expect(page.text()).toContain('周海燕长期没有参加组织生活'))
+    expect(page.text()).toContain('贾伟平预备期已满，请讨论转正，另有 2 件')
+    desk.matters = lines.map((it) => ({ ...it }))
+    await page.vm.$nextTick()
+    expect(fetch.mock.calls.filter(([path]) => path === '/api/desk/names')).toHaveLength(1)
+  })
+  it('filters its lines by the place that they belong to', async () => {
+    await loadSitemap(true)
+    const { page } = open(linesOf('b-1').slice(0, 2), ['b-1'])
+    expect(page.findAll('.choice').map((it) => it.text())).toEqual(['全部', '会议', '党员'])
+    await page.find('[data-testid=org-only-members]').setValue()
+    expect(page.findAll('li').map((it) => it.attributes('data-testid'))).toEqual(['matter-transfer'])
+  })
   it('counts only the reader’s own in its heading, and still shows the rest', () => {
     const mixed = { ...linesOf('b-1')[0]!, own: 2 }
     const missed = { ...mixed, kind: 'dutyMissed' as const, count: 92, own: 0, theirs: true }
     expect(open([mixed, missed], ['b-1']).page.find('h1').text()).toBe('有 2 件事等你')
     const { page } = open([missed], ['b-1'])
-    expect(page.find('h1').text()).toBe('工作台')
+    expect(page.find('h1').text()).toBe('待办')
     expect(page.text()).toContain('92 项任务未完成')
   })
   it('reads itself again as a deadline passes, and only then', async () => {

@@ -10,6 +10,7 @@ import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import Item from '@/member/study/Item.vue'
+import ColumnRow from '@/member/study/ColumnRow.vue'
 import TodayStudy from '@/member/study/TodayStudy.vue'
 import { eventually } from '../eventually'
 
@@ -87,15 +88,21 @@ describe('a screen reader', () => {
     expect(page.text()).toBe('正在载入')
   })
 
-  it('hears on 今天 where each link leads', async () => {
+  it('hears where each link to an item leads', async () => {
     useStudy().week = { items: [item], pick: item, corrected: [], interests: [] } as never
     const { shown } = await show(TodayStudy)
 
-    expect(shown.findAll('h2').map((it) => it.text())).toEqual(['预备期', '本周学习'])
+    expect(shown.findAll('h2').map((it) => it.text())).toEqual(['预备期'])
     const about = (id: string) =>
       document.getElementById(shown.get(`[data-testid=${id}] a`).attributes('aria-describedby')!)?.textContent
     expect(about('study-feature')).toBe('预备期')
-    expect(about('column-basics')).toBe('党建基本常识')
+  })
+
+  it('hears which column an item belongs to', async () => {
+    const { shown: column } = await show(ColumnRow, { column: 'basics', items: [item] })
+    expect(document.getElementById(column.get('a').attributes('aria-describedby')!)?.textContent).toBe(
+      '党建基本常识',
+    )
   })
 
   it('finds one title on an item, lands on the reply it came for, and hears that a 心得 was published', async () => {

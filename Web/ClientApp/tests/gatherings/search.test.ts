@@ -13,7 +13,9 @@ beforeAll(async () => {
 
 it('shows what it finds, however often Enter is pressed meanwhile', async () => {
   const answers: ((page: Response) => void)[] = []
-  vi.stubGlobal('fetch', () => new Promise((answer) => answers.push(answer)))
+  vi.stubGlobal('fetch', async (path: string) =>
+    path === '/api/search' ? new Promise((answer) => answers.push(answer)) : Response.json([]),
+  )
   const page = mount(Search, { global: { plugins: [i18n], stubs: { RouterLink: true } } })
   const [field, form] = [page.get('input'), page.get('form')]
   await field.setValue('夜班')

@@ -11,11 +11,11 @@ import { put, useStudy } from '@/shared/stores/study'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import Offline from '@/member/now/Offline.vue'
-import { checkSavedChat, readSaved, useSaved } from '@/member/now/saved'
+import { readSaved, useSaved } from '@/member/now/saved'
 import { topicsFirst } from '@/member/now/topics'
 import ColumnRow from '@/member/study/ColumnRow.vue'
 import { ProseText } from '@/member/study/ProseText'
-import { COLUMNS, columnsOfToday, isReminding } from '@/member/study/columns'
+import { COLUMNS, columnsOf, isReminding } from '@/member/study/columns'
 import { blocksOf, spokenOf } from '@/member/study/prose'
 import { arrive, branches, merge, reread } from '@/member/study/useReflections'
 import { difference } from '@/officer/study/difference'
@@ -138,13 +138,12 @@ describe('Today', () => {
     withCopy()
     const session = useSession()
     session.$patch({ me: { member: 'm-1', offices: [] } })
-    useSaved('recent', () => [{ what: '上周党课' }])
     useSaved('transfers', () => [{ what: '转往二支部' }])
     useSaved('later', () => [{ what: '志愿活动' }])
     useSaved('sessions', () => [{ what: '支部大会' }])
     const page = mount(Offline, { global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
     expect(page.text()).toMatch(
-      /连接已断开.*支部大会.*kept.*同感.*转往二支部.*志愿活动.*上周党课.*今天就到这里/s,
+      /连接已断开.*支部大会.*同感.*转往二支部.*志愿活动.*今日一读old.*今天就到这里/s,
     )
     session.ended()
     expect(readSaved()).toEqual({})
@@ -163,20 +162,7 @@ describe('Today', () => {
     await vi.dynamicImportSettled()
     await flushPromises()
     expect(page.text().match(/党费/g)).toHaveLength(1)
-    expect(page.text()).toMatch(/党费.*08:00.*kept/s)
-  })
-  it('drops the saved chat lines once the member has left that group', async () => {
-    withCopy()
-    useSession().$patch({ me: { member: 'm-1', offices: [] } })
-    useSaved('chat', () => ({ id: 'chat-l-1', rows: [{ what: '周六见' }] }))
-    const chats = [{ id: 'chat-b-1' }, { id: 'chat-l-1' }]
-    vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ chats })))
-    onTestFinished(() => void vi.unstubAllGlobals())
-    await checkSavedChat()
-    expect(readSaved().chat?.rows).toHaveLength(1)
-    chats.pop()
-    await checkSavedChat()
-    expect(readSaved()).toEqual({ member: 'm-1' })
+    expect(page.text()).toMatch(/党费.*08:00.*今日一读/s)
   })
   it('drops a withdrawn item and its replies from the offline copy', () => {
     withCopy().push({ kind: 'gone', id: 'kept' })
@@ -206,12 +192,12 @@ describe('Today', () => {
   })
   it("has all seven columns, with the member's topics first", () => {
     const items = ['pick', 'other', 'mine'].map((id) => brief(id))
-    const columns = columnsOfToday({ items, pick: items[0], onTopic: ['mine'] })
+    const columns = columnsOf({ items, pick: items[0], onTopic: ['mine'] })
     expect(columns.map((it) => it.items.map(({ id }) => id).join())).toEqual([
       '',
       '',
       '',
-      'mine,other,pick',
+      'mine,pick,other',
       '',
       '',
       '',

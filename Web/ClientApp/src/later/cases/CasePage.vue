@@ -12,6 +12,5 @@ useNotice(['desk'], () => shown.value?.load())
 <template>
   <div class="page narrow stack">
     <Case ref="shown" :door="{ id }" heading="h1" />
-    <RouterLink to="/services" class="link" data-testid="case-all">{{ $t('cases.title') }}</RouterLink>
   </div>
 </template>

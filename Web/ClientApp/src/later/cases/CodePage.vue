@@ -4,6 +4,7 @@ import { readCase } from '@/member/cases/api'
 import Case from '@/member/cases/Case.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import OwnCode from './OwnCode.vue'
 
 /** For people without an account. The code stays in this page: it is in no address and no storage. */
@@ -21,7 +22,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
     <OwnCode kind="code" :code="code" @replaced="code = $event" />
   </div>
   <form v-else class="page narrow stack" @submit.prevent="submit">
-    <h1>{{ $t('cases.code.title') }}</h1>
+    <PageTitle />
     <p class="quiet">{{ $t('cases.code.lead') }}</p>
     <label class="field">
       <span>{{ $t('cases.code.label') }}</span>

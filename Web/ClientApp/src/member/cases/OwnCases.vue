@@ -9,7 +9,7 @@ import CaseRow from './CaseRow.vue'
 import { withKinds } from './kinds'
 
 /** The page of one kind: what it is for, the way to a new case in the slot, and the reader's own. */
-const props = defineProps<{ kind: CaseKind; title: string; lead: string; empty: string }>()
+const props = defineProps<{ kind: CaseKind; lead: string; empty: string }>()
 const list = useList(async () => ({
   items: (await withKinds(get('/api/me/cases'))).items.filter((it) => it.kind === props.kind),
 }))
@@ -17,7 +17,7 @@ useNotice(['case'], list.load)
 </script>
 
 <template>
-  <ListPage :title="title" :lead="lead" :list="list" :empty="empty">
+  <ListPage :lead="lead" :list="list" :empty="empty">
     <template #filters><slot /></template>
     <template #default="{ items }">
       <ul class="list card">

@@ -5,9 +5,45 @@ export const kinds: DeskKinds = {
 }
 
 export const zh = {
-  case: { one: '1 件诉求等你办理', many: '{n} 件诉求等你办理', act: '去办理', line: '' },
+  case: {
+    named: '{name}提的事等你办理',
+    appeal: {
+      named: '{name}提出申诉，等你办理',
+    },
+    mediation: {
+      named: '{name}申请调解',
+    },
+    suggestion: {
+      named: '{name}提了一条建议',
+    },
+    service: {
+      named: '{name}请组织帮忙办事',
+    },
+    one: '1 件诉求等你办理',
+    many: '{n} 件诉求等你办理',
+    act: '去办理',
+    line: '',
+  },
 }
 
 export const en: typeof zh = {
-  case: { one: 'A case is waiting for you', many: '{n} cases are waiting for you', act: 'Handle', line: '' },
+  case: {
+    named: '{name}’s case is waiting for you',
+    appeal: {
+      named: '{name} has appealed',
+    },
+    mediation: {
+      named: '{name} asks for mediation',
+    },
+    suggestion: {
+      named: '{name} has made a suggestion',
+    },
+    service: {
+      named: '{name} asks for help with an agency',
+    },
+    one: 'A case is waiting for you',
+    many: '{n} cases are waiting for you',
+    act: 'Handle',
+    line: '',
+  },
 }

@@ -1,11 +1,10 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Requests and services',
+  about: 'What is it about?',
+  mine: 'My requests',
   report: 'Report misconduct',
   reportLine: 'Opens a page of its own. It is not linked to your account, and is never listed here.',
-  mine: 'My cases',
-  none: 'No cases yet. Once you file one above, you will see here how it stands, who has it and when the answer is due.',
   kinds: {
     appeal: 'Appeal',
     service: 'Service request',
@@ -137,8 +136,6 @@ const words: typeof zh = {
     earlier: '{n} earlier version | {n} earlier versions',
   },
   code: {
-    link: 'Open a case with a code',
-    title: 'Open a case with a code',
     lead: 'Enter the code of 20 characters that the counter or the mediator gave you. You need no account.',
     label: 'Code',
     open: 'Open',
@@ -161,15 +158,14 @@ const words: typeof zh = {
     title: 'Cases',
     running: 'To do',
     done: 'Answered or closed',
-    none: 'No cases are waiting.',
+    none: 'No case waits. Suggestions, mediations and appeals that members raise under Branch › Ask for help are listed here by deadline.',
     noneDone: 'No case has been answered or closed yet.',
     lateBelow: '{n} case is late below. | {n} cases are late below.',
     more: 'Show more',
-    choose: 'Choose a case from the list.',
+    choose: 'Choose a case to see its history, its deadline and the next step.',
     back: 'Back to the list',
   },
   limits: {
-    title: 'Time limits',
     lead: 'A change applies to cases filed from its start, never to running ones. The secretary of the top level makes it.',
     names: {
       appeal: 'Appeals (except against sanctions)',

@@ -3,6 +3,7 @@ import { computed, ref, watch, watchEffect } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import type { DuesRefund } from '@/shared/api/schema'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import AskSheet from './AskSheet.vue'
 import BaseSheet from './BaseSheet.vue'
 import BigAmount from './BigAmount.vue'
@@ -52,7 +53,7 @@ function correct() {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('dues.mine') }}</h1>
+    <PageTitle />
     <Loaded v-slot="{ data }" :figures="dues">
       <section class="card main stack" data-testid="dues-state" :data-state="state">
         <div v-if="state === 'due' && bill">
@@ -66,6 +67,7 @@ function correct() {
           <p v-if="state && ['confirming', 'unpriced', 'elsewhere', 'locked'].includes(state)" class="quiet">
             {{ t(`dues.lines.${state}`) }}
           </p>
+          <p v-else-if="!state" class="quiet">{{ t('dues.noneLine') }}</p>
         </div>
         <button
           v-if="bill"

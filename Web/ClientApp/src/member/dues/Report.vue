@@ -7,6 +7,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Loaded from './Loaded.vue'
 import { figure, useMoney } from './money'
 import SelectField from './SelectField.vue'
@@ -51,7 +52,7 @@ function rowsOf(source: SourceReport) {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('dues.report.title') }}</h1>
+    <PageTitle />
     <Loaded v-slot="{ data }" :figures="report">
       <StateBlock v-if="!data.reports.length" class="card" :text="t('dues.report.none')" />
       <template v-else>

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  dues: { order: 130, zh: '党费', en: 'Dues' },
+  dues: { order: 130, part: 'dues', zh: '党费', en: 'Dues' },
 }
 
 export const zh = {

@@ -1,4 +1,6 @@
 export default {
+  noneLine:
+    'Once the finance officer has set your base, this page shows what is due each month, how it is worked out, and your receipts.',
   title: 'Dues',
   mine: 'My dues',
   yuan: '¥{n}',
@@ -230,7 +232,6 @@ export default {
     granted: 'To the level below',
   },
   report: {
-    title: 'Dues and funds report',
     none: 'The report appears here once the first year is closed.',
     open: '{year} is not closed yet, so the figures can still change.',
     presentBy: '{year}, to be presented to the members by {t}.',

@@ -1,4 +1,5 @@
 export default {
+  noneLine: '财务核定你的党费基数以后，每月应交多少、怎么算的和收据都在这里。',
   title: '党费',
   mine: '我的党费',
   yuan: '{n} 元',
@@ -227,7 +228,6 @@ export default {
     granted: '补助下级',
   },
   report: {
-    title: '党费公开',
     none: '第一个年度结账后，报告会在这里公开。',
     open: '{year} 年还没有结账，数字还会变。',
     presentBy: '{year} 年度，应在 {t}前向党员报告。',

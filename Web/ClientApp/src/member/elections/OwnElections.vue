@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Overview from './Overview.vue'
 
 const session = useSession()
@@ -7,7 +8,7 @@ const session = useSession()
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ $t('elections.title') }}</h1>
+    <PageTitle />
     <Overview v-if="session.me" :node="session.me.node" />
   </div>
 </template>

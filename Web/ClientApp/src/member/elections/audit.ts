@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  election: { order: 560, zh: '选举', en: 'Elections' },
+  election: { order: 560, part: 'elections', zh: '选举', en: 'Elections' },
 }
 
 export const zh = {

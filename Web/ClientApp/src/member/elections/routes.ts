@@ -4,10 +4,7 @@ export default [
   {
     path: '/elections',
     component: () => import('./OwnElections.vue'),
-    meta: {
-      words: ['posts', 'evaluations'],
-      link: { under: 'branch', order: 25, zh: '选举与评议', en: 'Elections and evaluation' },
-    },
+    meta: { words: ['posts', 'evaluations'] },
   },
   {
     path: '/elections/:id',

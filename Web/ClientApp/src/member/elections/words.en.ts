@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Elections and evaluation',
   one: 'Committee election',
   lead: 'Members suggest names, the level above consents, and the members’ meeting votes.',
   none: 'Nothing yet. You will be notified when one starts.',
@@ -94,7 +93,6 @@ const words: typeof zh = {
   secret:
     'Your ballot is secret and can’t be changed. If everyone votes alike, the result reveals each vote.',
   undelivered: 'Not delivered. Please try again',
-  approvals: 'Approvals',
   approvalsLead: 'Oldest first.',
   noApprovals: 'Nothing is waiting. Candidates, results and admissions from below will appear here.',
 }

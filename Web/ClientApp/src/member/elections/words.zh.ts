@@ -1,5 +1,4 @@
 export default {
-  title: '选举与评议',
   one: '换届选举',
   lead: '党员推荐，上级同意，党员大会选举。',
   none: '还没有记录。发起后会通知你。',
@@ -86,7 +85,6 @@ export default {
   cancelLine: '现任班子不变。党员会看到你写的理由。',
   secret: '无记名，提交后不能更改。若全体一致，结果即公开每个人的票。',
   undelivered: '未送达，请重试',
-  approvals: '下级报批',
   approvalsLead: '等得最久的在前。',
   noApprovals: '没有等你批复的事。下级报来候选人、选举结果或发展党员的决议时，会出现在这里。',
 }

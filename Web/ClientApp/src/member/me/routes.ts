@@ -1,3 +1,12 @@
 import type { RouteRecordRaw } from 'vue-router'
 
-export default [{ path: '/me', name: 'me', component: () => import('./Me.vue') }] satisfies RouteRecordRaw[]
+export default [
+  { path: '/me', name: 'me', component: () => import('./Me.vue') },
+  { path: '/me/profile', component: () => import('./Profile.vue') },
+  {
+    path: '/me/requests',
+    component: () => import('./Requests.vue'),
+    meta: { words: ['cases', 'ask', 'data', 'transfer', 'month', 'training'] },
+  },
+  { path: '/me/settings', component: () => import('./Settings.vue') },
+] satisfies RouteRecordRaw[]

@@ -6,7 +6,8 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
-import SummonButton from '@/shared/shell/SummonButton.vue'
+import HeadTools from '@/shared/shell/HeadTools.vue'
+import { sitemap } from '@/shared/shell/sitemap'
 import { useConsultations } from '@/shared/stores/consultations'
 import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
@@ -17,7 +18,6 @@ import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
 import { prepareToday } from './read'
-import RecentRow from './RecentRow.vue'
 import { useSaved } from './saved'
 import Sessions from './Sessions.vue'
 import { topicsFirst } from './topics'
@@ -26,17 +26,12 @@ import { topicsFirst } from './topics'
 const CensusCard = defineAsyncComponent(async () => (await import('./cards')).CensusCard)
 const Notices = defineAsyncComponent(async () => (await import('./cards')).Notices)
 const Underway = defineAsyncComponent(async () => (await import('./cards')).Underway)
-const StudyNews = defineAsyncComponent(async () => (await import('./cards')).StudyNews)
-const TodayChat = defineAsyncComponent({
-  loader: async () => (await import('./cards')).TodayChat,
-  loadingComponent: Loading,
-  delay: 0,
-})
 // The worker keeps no officers' pages, so without the network there is no block.
 const FirstDay = defineAsyncComponent(() =>
   import('@/officer/organisation/invite/today').then((it) => it.firstDay()).catch(() => () => null),
 )
-const MOST_RECENT = 3
+/** Today is short: of each kind it shows this many. The rest is under 会议, 通知 and 我的申请. */
+const MOST_ROWS = 1
 const { t, term, day, clock } = useFormat()
 const today = useNow()
 const { connection } = useLive()
@@ -61,17 +56,11 @@ const later = computed(() =>
   topicsFirst(
     view.value?.planned.filter(isNextOfItsSeries).slice(view.value.live.length ? 0 : 1) ?? [],
     study.week?.interests ?? [],
-  ),
-)
-const recent = computed(() =>
-  (view.value?.recent ?? []).filter(
-    (it, index) => index < MOST_RECENT || (it.state === 'closed' && it.mine?.officer),
-  ),
+  ).slice(0, MOST_ROWS),
 )
 const rowOf = (it: Brief) => ({ what: it.topic, line: lineOf(it) })
 useSaved('sessions', () => view.value?.live.map(rowOf))
 useSaved('later', () => view.value?.planned.map(rowOf))
-useSaved('recent', () => view.value && recent.value.map(rowOf))
 useSaved('answers', () =>
   answered.value.map((it) => ({ what: t('now.answered', { who: it.officerName ?? it.nodeName }) })),
 )
@@ -97,16 +86,13 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
       <header class="row">
         <h1>{{ t('now.title') }}</h1>
         <p class="quiet">{{ day(today) }}</p>
-        <SummonButton data-testid="summon-open" />
-        <div class="tools">
-          <RouterLink to="/search" class="icon" :aria-label="t('nav.search')" data-testid="now-search"
-            ><Icon name="search"
-          /></RouterLink>
+        <HeadTools>
           <RouterLink to="/me/notices" class="icon" :aria-label="t('nav.notices')" data-testid="now-notices"
             ><Icon name="bell"
           /></RouterLink>
-        </div>
+        </HeadTools>
       </header>
+      <component :is="sitemap.OfficePlaces" v-if="sitemap && session.governs" />
       <Urgent />
       <template v-if="!view">
         <StateBlock v-if="now.refusal" :refusal="now.refusal" retry @retry="now.load" />
@@ -125,15 +111,13 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         :node="session.keeps"
         :primary="!view.live.length && !view.planned.length && !study.week?.pick"
       />
-      <DuesCard v-if="view" today />
-      <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" />
+      <TodayStudy v-if="!view && now.refusal && session.has('study')" primary />
+      <DuesCard v-if="view && session.has('dues')" today />
     </div>
     <div v-if="view" class="stack side">
-      <StudyNews :items="study.news" :bulletins="study.week?.bulletins" />
-      <TodayChat />
       <ul class="list">
         <ConcernRow
-          v-for="it in answered"
+          v-for="it in answered.slice(0, MOST_ROWS)"
           :key="it.id"
           :what="it.subject"
           :line="t('now.answered', { who: it.officerName ?? it.nodeName })"
@@ -142,7 +126,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           data-testid="now-answered"
         />
         <ConcernRow
-          v-for="it in study.week?.replies"
+          v-for="it in study.week?.replies.slice(0, MOST_ROWS)"
           :key="`${it.item}/${it.seq}`"
           :what="t('now.replied', { who: it.name })"
           :line="it.text || t('room.voice')"
@@ -151,7 +135,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           data-testid="now-replied"
         />
       </ul>
-      <Notices />
+      <Notices :most="view.live.length ? 1 : 2" />
       <CensusCard />
       <ul class="list">
         <Underway />
@@ -165,12 +149,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           data-testid="now-later"
         />
       </ul>
-      <section v-if="recent.length" class="stack">
-        <h2>{{ t('now.recent') }}</h2>
-        <ul class="list">
-          <RecentRow v-for="brief in recent" :key="brief.id" :brief="brief" />
-        </ul>
-      </section>
+      <TodayStudy v-if="session.has('study')" :primary="!view?.live.length" />
       <p class="small quiet end">{{ t('now.end') }}</p>
     </div>
   </div>
@@ -181,25 +160,17 @@ header {
   align-items: baseline;
   gap: 4px 12px;
 }
-.summon {
-  align-self: center;
-}
 .tools {
   align-self: center;
-  display: flex;
-  margin: -4px -8px -4px auto;
-}
-.today > :last-child:not(:first-child) {
-  gap: 20px;
-}
-/* What follows the chat would be pushed down when the chat arrives. */
-.side > [role='status'] ~ * {
-  visibility: hidden;
+  margin-block: -4px;
 }
 /* A hall that is filling up says more than that nothing is planned. */
 .state:has(+ section .seats),
 .list:empty {
   display: none;
+}
+.today {
+  row-gap: 12px;
 }
 .end {
   text-align: center;
@@ -210,11 +181,13 @@ header {
     display: none;
   }
 }
-@media (min-width: 1200px) {
-  /* The side bar and this page have them. */
-  header .button.summon,
-  .tools {
-    display: none;
+@media (max-width: 767px) {
+  .side :deep([data-testid='notices']) {
+    gap: 4px;
+    padding-block: 8px 12px;
+  }
+  .today :deep(.card.main .seats) {
+    max-width: 15rem;
   }
 }
 </style>

@@ -2,7 +2,6 @@
 import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
 import OfflineDues from '@/member/dues/OfflineCard.vue'
-import NewsList from '@/member/study/NewsList.vue'
 import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
@@ -12,12 +11,12 @@ import { readSaved } from './saved'
 const { t, day, clock } = useFormat()
 const study = useStudy()
 study.recall()
-const { sessions, dues, chat, answers, notices, census, transfers, later, recent } = readSaved()
+const { sessions, dues, answers, notices, census, transfers, later } = readSaved()
 const replies = study.week?.replies.map((it) => ({
   what: t('now.replied', { who: it.name }),
   line: it.text || t('room.voice'),
 }))
-const below = [chat?.rows, answers, replies, notices, census, transfers, later].flatMap((rows) => rows ?? [])
+const below = [answers, replies, notices, census, transfers, later].flatMap((rows) => rows ?? [])
 </script>
 
 <template>
@@ -31,17 +30,10 @@ const below = [chat?.rows, answers, replies, notices, census, transfers, later].
       <ConcernRow v-for="(row, index) in sessions" :key="index" v-bind="row" />
     </ul>
     <OfflineDues v-if="dues?.unpaid" />
-    <TodayStudy undated />
-    <NewsList :items="study.news" />
     <ul v-if="below.length" class="list">
       <ConcernRow v-for="(row, index) in below" :key="index" v-bind="row" />
     </ul>
-    <section v-if="recent?.length" class="stack">
-      <h2>{{ t('now.recent') }}</h2>
-      <ul class="list">
-        <ConcernRow v-for="(row, index) in recent" :key="index" v-bind="row" />
-      </ul>
-    </section>
+    <TodayStudy undated />
     <p class="small quiet">{{ t('now.end') }}</p>
   </div>
   <OfflineDues v-else-if="dues?.unpaid" />

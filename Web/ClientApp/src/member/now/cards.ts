@@ -1,6 +1,4 @@
 /** What other features show further down on Today. It comes after the top of the page, as one file. */
 export { default as CensusCard } from '@/member/registry/census/CensusCard.vue'
-export { default as TodayChat } from '@/member/gatherings/chat/TodayChat.vue'
 export { default as Notices } from '@/member/notifications/notices/Notices.vue'
-export { default as StudyNews } from '@/member/study/NewsList.vue'
 export { default as Underway } from '@/member/registry/transfer/Underway.vue'

@@ -1,6 +1,7 @@
 import type zh from './first.zh'
 
 const words: typeof zh = {
+  minutes: 'Minutes',
   title: 'Today',
   running: 'On now',
   trial: 'This is a trial: no attendance, points or minutes are kept.',
@@ -19,12 +20,7 @@ const words: typeof zh = {
   reason: 'Reason',
   reasonHint: 'For example: travelling, on duty',
   sendExcuse: 'Send excuse',
-  recent: 'Recent',
   replied: '{who} answered you',
-  minutes: 'Minutes',
-  draft: 'Minutes to sign',
-  attended: 'Attended',
-  missed: 'Not attended',
   quietTitle: 'Nothing is planned',
   quiet: 'As soon as a gathering starts, you can take your seat here.',
   summonFirst: 'Call a gathering',

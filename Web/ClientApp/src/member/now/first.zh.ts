@@ -1,4 +1,5 @@
 export default {
+  minutes: '纪要',
   title: '今天',
   running: '正在开',
   trial: '这是试开：不记出勤和积分，没有纪要。',
@@ -17,12 +18,7 @@ export default {
   reason: '请假原因',
   reasonHint: '例如：出差、值班',
   sendExcuse: '提交请假',
-  recent: '最近',
   replied: '{who}回复了你',
-  minutes: '纪要',
-  draft: '纪要待签署',
-  attended: '已参加',
-  missed: '未参加',
   quietTitle: '现在没有安排',
   quiet: '一有闪聚，这里就能入座。',
   summonFirst: '召集一次闪聚',

@@ -9,7 +9,6 @@ export function readToday(): Promise<TodayView> {
   return (asked = getTogether('/api/today', {
     now: '/api/now',
     study: '/api/study',
-    chats: '/api/chats',
     censuses: '/api/censuses',
   }))
 }

@@ -1,9 +1,8 @@
 import { watchEffect } from 'vue'
-import { get } from '@/shared/api/http'
 import { deviceStorage } from '@/shared/storage'
 import { OFFLINE_TODAY, useSession } from '@/shared/stores/session'
 
-type Part = 'sessions' | 'answers' | 'notices' | 'census' | 'transfers' | 'later' | 'recent'
+type Part = 'sessions' | 'answers' | 'notices' | 'census' | 'transfers' | 'later'
 export interface SavedRow {
   what: string
   line?: string
@@ -12,7 +11,6 @@ interface Saved extends Partial<Record<Part, SavedRow[]>> {
   member?: string
   /** Never the amount: it reveals the member's pay, and the copy can be read without signing in. */
   dues?: { state?: string; unpaid: boolean; at: number }
-  chat?: { id: string; rows: SavedRow[] } | null
 }
 
 export const readSaved = () => JSON.parse(deviceStorage.getItem(OFFLINE_TODAY) ?? '{}') as Saved
@@ -27,16 +25,4 @@ export function useSaved<K extends Exclude<keyof Saved, 'member'>>(part: K, valu
     const own = saved.member === member ? saved : { member }
     deviceStorage.setItem(OFFLINE_TODAY, JSON.stringify({ ...own, [part]: shown }))
   })
-}
-
-export function forgetChat(id: string): void {
-  const { chat, ...rest } = readSaved()
-  if (chat?.id === id) deviceStorage.setItem(OFFLINE_TODAY, JSON.stringify(rest))
-}
-
-/** Drops the saved chat lines if the member is no longer in that group. */
-export async function checkSavedChat(): Promise<void> {
-  const id = readSaved().chat?.id
-  const own = id && (await get('/api/chats').catch(() => undefined))
-  if (own && !own.chats.some((it) => it.id === id)) forgetChat(id)
 }

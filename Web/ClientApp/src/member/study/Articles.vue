@@ -53,12 +53,7 @@ const stateOf = (it: OwnArticle) =>
 </script>
 
 <template>
-  <ListPage
-    :title="t('study.articles')"
-    :lead="t('study.articlesLine')"
-    :list="list"
-    :empty="t('study.noArticles')"
-  >
+  <ListPage :lead="t('study.articlesLine')" :list="list" :empty="t('study.noArticles')">
     <template #default="{ items }">
       <ul class="card list" data-testid="articles">
         <li v-for="it in items" :key="it.id">

@@ -10,6 +10,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { TOPICS } from './columns'
 
 /** What the member wants to see first, and which organisations beyond their own. */
@@ -41,7 +42,7 @@ const save = useSubmit(async () => {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('study.choices') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!choices" :rows="6" />
     <form v-else class="stack" @submit.prevent="save.submit" @change="saved = false">

@@ -9,6 +9,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** Five questions a day, one after the other. Each answer is stored as it is tapped, and nobody else sees it. */
 const { t, day } = useFormat()
@@ -40,7 +41,7 @@ onMounted(() => deal())
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('study.quiz.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal && !view" :refusal="refusal" retry @retry="deal()" />
     <Loading v-else-if="!view" :rows="5" />
     <StateBlock

@@ -11,9 +11,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import LessonsCard from '@/member/study/lessons/LessonsCard.vue'
-import SearchLink from '@/member/gatherings/search/SearchLink.vue'
 import ColumnRow from './ColumnRow.vue'
-import { COLUMNS, isRead, publishes } from './columns'
+import { columnsOf, isRead, publishes } from './columns'
 import Feature from './Feature.vue'
 import NewsList from './NewsList.vue'
 
@@ -41,12 +40,7 @@ async function load() {
 onMounted(load)
 watch(asked, load)
 
-const columns = computed(() =>
-  COLUMNS.map((column) => ({
-    column,
-    items: week.value?.items.filter((it) => it.column === column) ?? [],
-  })).filter((it) => it.items.length),
-)
+const columns = computed(() => (week.value ? columnsOf(week.value).filter((it) => it.items.length) : []))
 const mayPublish = computed(() => publishes(session.me?.offices ?? []).length > 0)
 const done = computed(() => columns.value.filter((it) => it.items.some(isRead)).length)
 const next = computed(() => columns.value.find((it) => it.items.some((one) => !isRead(one)))?.column)
@@ -62,7 +56,6 @@ const span = computed(() =>
 <template>
   <div class="page with-side">
     <div class="stack">
-      <SearchLink />
       <header v-if="week" class="spread">
         <div>
           <h1>{{ t(asked ? 'study.earlier' : 'study.title') }}</h1>
@@ -114,15 +107,6 @@ const span = computed(() =>
           >{{ t('study.before') }}</RouterLink
         >
         <RouterLink v-if="asked" class="link" to="/study">{{ t('study.now') }}</RouterLink>
-        <RouterLink class="link" to="/study/quiz" data-testid="study-quiz">{{
-          t('study.quiz.title')
-        }}</RouterLink>
-        <RouterLink class="link" to="/study/training">{{ t('study.training') }}</RouterLink>
-        <RouterLink class="link" to="/study/articles" data-testid="study-articles">{{
-          t('study.articles')
-        }}</RouterLink>
-        <RouterLink class="link" to="/study/choices">{{ t('study.choices') }}</RouterLink>
-        <RouterLink v-if="mayPublish" class="link" to="/org/study">{{ t('study.desk.title') }}</RouterLink>
       </nav>
       <LessonsCard v-if="week" />
     </div>
@@ -130,6 +114,9 @@ const span = computed(() =>
 </template>
 
 <style scoped>
+h1 {
+  font-size: 1.1875rem;
+}
 header {
   align-items: end;
 }

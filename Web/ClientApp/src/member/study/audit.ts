@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  study: { order: 670, zh: '学习内容', en: 'Study items' },
+  study: { order: 670, part: 'study', zh: '学习内容', en: 'Study items' },
 }
 
 export const zh = {

@@ -36,13 +36,9 @@ export const isRead = (it: StudyBrief) => it.read > 0 && (it.place >= DONE || it
 export const isBegun = (it: StudyBrief) => it.read > 0 && !isRead(it)
 export const minutesLeft = (it: StudyBrief) => Math.max(1, Math.round(it.minutes * (1 - it.place / 1000)))
 
-/** The seven columns for Today: items on the member's topics first, and today's pick last, since it has its own card. */
-export function columnsOfToday({
-  items,
-  pick,
-  onTopic,
-}: Pick<StudyWeek, 'items' | 'pick'> & Partial<StudyWeek>) {
-  const rank = (it: StudyBrief) => (it.id === pick?.id ? 2 : onTopic?.includes(it.id) ? 0 : 1)
+/** The seven columns, in each the items on the member's topics first. */
+export function columnsOf({ items, onTopic }: Pick<StudyWeek, 'items'> & Partial<StudyWeek>) {
+  const rank = (it: StudyBrief) => (onTopic?.includes(it.id) ? 0 : 1)
   return COLUMNS.map((column) => ({
     column,
     items: items.filter((it) => it.column === column).sort((a, b) => rank(a) - rank(b)),

@@ -8,13 +8,13 @@ export const kinds: DeskKinds = {
 export const zh = {
   platform: {
     one: '《{title}》要在其他平台手动删除',
-    many: '{n} 篇要在其他平台手动删除，《{title}》在前',
+    many: '《{title}》等 {n} 篇要在其他平台手动删除',
     act: '去处理',
     line: '更正或撤回没能同步过去',
   },
   study: {
     one: '《{title}》等你处理',
-    many: '{n} 篇学习内容等你处理，《{title}》在前',
+    many: '《{title}》等 {n} 篇学习内容等你处理',
     act: '去看',
     line: '审核、会签或答复投稿',
   },

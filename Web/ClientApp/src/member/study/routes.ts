@@ -8,7 +8,6 @@ export default [
     path: '/study/choices',
     name: 'study-choices',
     component: () => import('./Choices.vue'),
-    meta: { link: { order: 20, zh: '学习主题和关注', en: 'Study topics and follows' } },
   },
   { path: '/study/studios/:id', name: 'study-studio', component: () => import('./Studio.vue'), props: true },
   {
@@ -16,6 +15,6 @@ export default [
     name: 'study-item',
     component: () => import('./Item.vue'),
     props: true,
-    meta: { words: ['lessons'] },
+    meta: { ownHeader: true, words: ['lessons'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -11,6 +11,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Either from '@/shared/pages/Either.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import AgencyClocks from '@/officer/services/agencies/AgencyClocks.vue'
 import Pools from '@/officer/services/agencies/Pools.vue'
 
@@ -30,12 +32,13 @@ const list = useKeptList(
 )
 const { items, next, refusal } = list
 useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
+const session = useSession()
 </script>
 
 <template>
   <div class="page split" :class="{ chosen: id }">
     <div class="stack">
-      <h1>{{ t('cases.desk.title') }}</h1>
+      <PageTitle />
       <Either
         v-model="done"
         :label="t('cases.desk.title')"
@@ -45,8 +48,8 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
       <p v-if="lateBelow" class="quiet" data-testid="late-below">
         {{ t('cases.desk.lateBelow', { n: count(lateBelow) }) }}
       </p>
-      <Pools />
-      <AgencyClocks :cases="items ?? []" />
+      <Pools v-if="session.has('services')" />
+      <AgencyClocks v-if="session.has('services')" :cases="items ?? []" />
       <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
       <Loading v-if="!items && !refusal" :rows="5" />
       <StateBlock
@@ -65,15 +68,6 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
         />
       </ol>
       <button v-if="next" type="button" class="button" @click="list.more">{{ t('cases.desk.more') }}</button>
-      <RouterLink to="/services/requests?counter" class="link" data-testid="counter">{{
-        t('agencies.counter')
-      }}</RouterLink>
-      <RouterLink to="/org/agencies" class="link" data-testid="agencies">{{
-        t('agencies.title')
-      }}</RouterLink>
-      <RouterLink to="/org/case-limits" class="link" data-testid="case-limits">{{
-        t('cases.limits.title')
-      }}</RouterLink>
     </div>
     <div class="stack">
       <template v-if="id">

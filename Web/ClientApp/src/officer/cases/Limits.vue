@@ -6,14 +6,17 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
+import { useSession } from '@/shared/stores/session'
 
 /** The time limits that are policy, each with its versions. */
 const { t, date } = useFormat()
+const OF_SERVICES: CaseLimit[] = ['service', 'servicePart']
+const session = useSession()
 const maySet = ref(false)
 const list = useList(async () => {
   const view = await get('/api/case-limits')
   maySet.value = view.maySet
-  return { items: view.limits }
+  return { items: view.limits.filter((it) => session.has('services') || !OF_SERVICES.includes(it.name)) }
 })
 const form = ref<{ name: CaseLimit; days: number; starts: string; source: string }>()
 const limit = (of: CaseLimitView, n: number) => t(`cases.limits.units.${of.today.unit}`, { n })
@@ -26,7 +29,7 @@ async function save(requestId: string) {
 </script>
 
 <template>
-  <ListPage :title="t('cases.limits.title')" :lead="t('cases.limits.lead')" :list="list" empty="">
+  <ListPage :lead="t('cases.limits.lead')" :list="list" empty="">
     <template #default="{ items }">
       <ul class="list card">
         <li v-for="it in items" :key="it.name" class="stack" data-testid="case-limit">

@@ -9,6 +9,7 @@ import { monthFromNow, rateText, useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import MonthField from '@/member/dues/MonthField.vue'
 import TextField from '@/shared/pages/TextField.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useFigures } from '@/member/dues/useFigures'
 import AccountFields from './AccountFields.vue'
 
@@ -45,7 +46,7 @@ async function save(requestId: string) {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('funds.policy.title') }}</h1>
+    <PageTitle />
     <Loaded v-slot="{ data }" :figures="all">
       <div v-if="data.maySet" class="row">
         <button

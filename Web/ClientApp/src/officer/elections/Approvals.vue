@@ -15,7 +15,6 @@ watch(() => desk.matters, list.load)
 <template>
   <ListPage
     v-slot="{ items }"
-    :title="$t('elections.approvals')"
     :lead="$t('elections.approvalsLead')"
     :list="list"
     :empty="$t('elections.noApprovals')"

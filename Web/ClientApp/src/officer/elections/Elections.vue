@@ -4,13 +4,14 @@ import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 const { nodes, node, refusal, load } = useDeskNode()
 </script>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ $t('elections.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!nodes" />
     <template v-else>

@@ -1,47 +1,63 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
-import { get } from '@/shared/api/http'
-import type { MatterView } from '@/shared/api/schema'
+import { computed } from 'vue'
+import { decideCorrection } from '@/member/registry/data/api'
+import type { DeskName, MatterView } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useNow } from '@/shared/live/clock'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import { useDesk } from '@/shared/stores/desk'
 import { pathOf } from './matters'
 import { useLineWords } from './useLineWords'
 
 /** Matters of one kind that wait, as one row with the next step. */
-const props = defineProps<{ matter: MatterView; first: boolean }>()
+const props = defineProps<{ matter: MatterView; who?: DeskName; first: boolean }>()
 const { t, day } = useFormat()
 const { word, what } = useLineWords()
+const now = useNow()
+const desk = useDesk()
 const limit = computed(() => {
-  const { due, count } = props.matter
+  const { due } = props.matter
+  if (!due) return word(props.matter, 'line')
   // A time limit that ends at midnight is over with the day before.
-  return due ? t(count > 1 ? 'org.firstBy' : 'org.by', { day: day(due - 1) }) : word(props.matter, 'line')
+  return due < now.value ? undefined : t('org.by', { day: day(due - 1) })
 })
 
-// A look at this name is on record, so it is asked for once, and only for a line that is shown.
-const name = ref('')
-const unseen = computed(() => props.matter.kind === 'unseen' && props.matter.count === 1 && props.matter.id)
-watch(
-  unseen,
-  async (id) => {
-    name.value = ''
-    const read = id && (await get('/api/unseen/{id}/name', { id }).catch(() => undefined))
-    if (read && id === unseen.value) name.value = read.name
-  },
-  { immediate: true },
+/** The row shows the whole request, so one tap grants it. */
+const isNewPhone = computed(
+  () => props.matter.kind === 'correction' && props.matter.variant === 'phone' && props.who,
 )
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  await decideCorrection(props.who!.id, requestId, true, '')
+  renew()
+  await desk.load()
+})
 </script>
 
 <template>
   <WaitingRow
     :since="matter.since"
     :due="matter.due"
-    :what="name ? word({ ...matter, title: name }, 'named') : what(matter)"
+    :what="what(matter, who)"
     :limit="limit"
     :theirs="matter.theirs"
     :data-testid="`matter-${matter.kind}`"
   >
-    <RouterLink class="button slim" :class="{ primary: first }" :to="pathOf(matter)">{{
+    <button
+      v-if="isNewPhone"
+      type="button"
+      class="button slim"
+      :class="{ primary: first }"
+      :aria-busy="busy"
+      data-testid="matter-confirm"
+      @click="submit"
+    >
+      {{ word(matter, 'confirm') }}
+    </button>
+    <RouterLink class="button slim" :class="{ primary: first && !isNewPhone }" :to="pathOf(matter)">{{
       word(matter, 'act')
     }}</RouterLink>
+    <RefusalNote :refusal="refusal" />
   </WaitingRow>
 </template>

@@ -5,10 +5,6 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNowStore } from '@/shared/stores/now'
 
 /** The gathering that the officer leads now, or else the next one. */
-defineProps<{
-  /** Says so if there is none. */
-  always?: boolean
-}>()
 const { t, term, dayClock } = useFormat()
 const now = useNowStore()
 const next = computed(() => {
@@ -40,5 +36,5 @@ onMounted(() => now.view || now.load())
       }}</RouterLink>
     </div>
   </section>
-  <p v-else-if="always && now.view" class="card quiet">{{ t('org.nonePlanned') }}</p>
+  <p v-else-if="now.view" class="card quiet">{{ t('org.nonePlanned') }}</p>
 </template>

@@ -1,29 +1,44 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
+import type { MatterView } from '@/shared/api/schema'
 import { tellRead } from '@/shared/api/own'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
-import Tools from '@/shared/pages/Tools.vue'
-import SummonButton from '@/shared/shell/SummonButton.vue'
+import { locate } from '@/shared/places/locate'
+import { sitemap } from '@/shared/shell/sitemap'
 import { useDesk } from '@/shared/stores/desk'
 import { useSession } from '@/shared/stores/session'
 import Matter from './Matter.vue'
 import Next from './Next.vue'
 import PutOff from './PutOff.vue'
-import { atLeast, byPost, changesBetween, LINES_MOST } from './matters'
+import { atLeast, byPost, changesBetween, LINES_MOST, listOf } from './matters'
+import { useNames } from './useNames'
 
-/** What waits for the officer, the least time left first; beside it the next gathering and the way to everything else. */
+/** What waits for the officer, the least time left first; beside it the next gathering. */
 const session = useSession()
 const desk = useDesk()
 const now = useNow()
-const { t, day } = useFormat()
+const { t } = useFormat()
 const all = ref(false)
 const lines = computed(() => desk.matters ?? [])
 const waiting = computed(() => lines.value.reduce((sum, it) => sum + it.own, 0))
 const posts = computed(() => new Map(session.me?.offices.map((it) => [it.node, it.nodeName])))
-const groups = computed(() => byPost(all.value ? lines.value : lines.value.slice(0, LINES_MOST)))
+const nameOf = useNames(() => lines.value)
+
+/** A line is of the kind of the place that it leads to. */
+const placeOf = (line: MatterView) =>
+  locate(sitemap.value?.places ?? [], session, listOf(line))?.place.key ?? 'desk'
+const filters = computed(() =>
+  (sitemap.value?.places ?? [])
+    .map((it) => it.key)
+    .filter((key) => lines.value.some((it) => placeOf(it) === key)),
+)
+const chosen = ref('')
+watch(filters, (left) => left.some((it) => it === chosen.value) || (chosen.value = ''))
+const shown = computed(() => lines.value.filter((it) => !chosen.value || placeOf(it) === chosen.value))
+const groups = computed(() => byPost(all.value ? shown.value : shown.value.slice(0, LINES_MOST)))
 
 // Notices tell what people do. This is for lines that time alone brings.
 const AGAIN_MS = 60_000
@@ -41,19 +56,21 @@ onMounted(() => {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <header>
-        <div class="spread">
-          <h1>{{ waiting ? t('org.waits', { n: atLeast(waiting) }) : t('org.title') }}</h1>
-          <SummonButton data-testid="org-summon" />
-        </div>
-        <p class="quiet">
-          {{
-            [day(now), posts.size === 1 && session.offices[0]?.nodeName, waiting && t('org.order')]
-              .filter(Boolean)
-              .join(t('waiting.comma'))
-          }}
-        </p>
-      </header>
+      <h1 :class="{ 'sr-only': !waiting }">
+        {{ waiting ? t('org.waits', { n: atLeast(waiting) }) : t('nav.desk') }}
+      </h1>
+      <div v-if="filters.length > 1" class="choices" role="radiogroup" :aria-label="t('org.filter')">
+        <label v-for="it in ['', ...filters]" :key="it" class="choice">
+          <input
+            v-model="chosen"
+            type="radio"
+            name="kind"
+            :value="it"
+            :data-testid="`org-only-${it || 'all'}`"
+          />
+          <span>{{ t(!it ? 'org.all' : it === 'desk' ? 'org.own' : `nav.${it}`) }}</span>
+        </label>
+      </div>
       <StateBlock
         v-if="desk.refusal"
         :title="desk.matters && t('org.old')"
@@ -68,29 +85,33 @@ onMounted(() => {
         :title="t('org.nothing')"
         :text="t('org.nothingLine')"
       />
-      <Next v-if="desk.matters && !lines.length" always />
       <div class="stack" aria-live="polite">
         <section v-for="[node, matters] in groups" :key="node" data-testid="org-post">
-          <h2 :class="{ 'sr-only': posts.size < 2 }">{{ posts.get(node) ?? t('org.title') }}</h2>
+          <h2 :class="{ 'sr-only': posts.size < 2 }">{{ posts.get(node) ?? t('nav.desk') }}</h2>
           <ol>
-            <Matter v-for="it in matters" :key="it.kind" :matter="it" :first="it === lines[0]" />
+            <Matter
+              v-for="it in matters"
+              :key="it.kind"
+              :matter="it"
+              :who="nameOf(it)"
+              :first="it === lines[0]"
+            />
           </ol>
         </section>
       </div>
       <button
-        v-if="!all && lines.length > LINES_MOST"
+        v-if="!all && shown.length > LINES_MOST"
         type="button"
         class="button"
         data-testid="org-more"
         @click="all = true"
       >
-        {{ t('org.more', { n: lines.length - LINES_MOST }) }}
+        {{ t('org.more', { n: shown.length - LINES_MOST }) }}
       </button>
       <PutOff :posts="posts" />
     </div>
     <aside class="stack">
-      <Next v-if="lines.length" />
-      <Tools testid="org" />
+      <Next />
     </aside>
   </div>
 </template>
@@ -102,16 +123,13 @@ ol {
 section > h2 {
   padding-bottom: 6px;
 }
-aside {
-  gap: 28px;
-}
 .page :deep(h2) {
   font-size: 0.9375rem;
 }
-@media (min-width: 1200px) {
-  /* The side bar has it. */
-  header .button.summon {
-    display: none;
-  }
+h1 {
+  font-size: 1.1875rem;
+}
+.choice span {
+  padding-inline: 12px;
 }
 </style>

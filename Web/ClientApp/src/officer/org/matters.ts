@@ -10,6 +10,9 @@ const kinds: DeskKinds = Object.assign({}, ...features)
 export const pathOf = ({ kind, count, id, to }: MatterView): string =>
   (count > 1 ? kinds[kind]?.list : undefined) ?? to ?? kinds[kind]?.page?.(id) ?? kinds[kind]?.list ?? '/org'
 
+/** The page that has all matters of the line's kind, where there is one. */
+export const listOf = (line: MatterView): string => (kinds[line.kind]?.list ?? pathOf(line)).split('?')[0]!
+
 /** The hub reads at most a page of each kind. */
 export const atLeast = (count: number): string => (count > 99 ? '99+' : `${count}`)
 

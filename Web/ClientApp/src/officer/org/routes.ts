@@ -8,17 +8,5 @@ export default [
     component: () => import('./Org.vue'),
     meta: { officer: true, posts: POSTS },
   },
-  {
-    path: '/org/meetings',
-    component: () => import('./Meetings.vue'),
-    meta: {
-      officer: true,
-      posts: ['operations'],
-      tile: {
-        order: 1,
-        zh: ['会议', '召集，以及已安排和刚结束的会议'],
-        en: ['Meetings', 'Call a gathering, and see those that are planned or just over'],
-      },
-    },
-  },
+  { path: '/org/meetings', redirect: '/meetings' },
 ] satisfies RouteRecordRaw[]

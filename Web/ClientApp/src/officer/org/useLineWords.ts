@@ -1,13 +1,19 @@
-import type { MatterView } from '@/shared/api/schema'
+import type { DeskName, MatterView } from '@/shared/api/schema'
 import { useI18n } from '@/shared/i18n'
 import { atLeast } from './matters'
 
-/** What a line of the desk says: the words of its variant where it has some, else those of its kind. */
+/** What a line of the inbox says: the words of its variant where it has some, else those of its kind. */
 export function useLineWords() {
   const { t, te } = useI18n()
-  function word({ kind, variant, title, count }: MatterView, key: string) {
+  function word({ kind, variant, title, count }: MatterView, key: string, who?: DeskName) {
     const special = `org.${kind}.${variant}.${key}`
-    return t(te(special) ? special : `org.${kind}.${key}`, { title, n: atLeast(count) })
+    return t(te(special) ? special : `org.${kind}.${key}`, { ...who, title, n: atLeast(count) })
   }
-  return { word, what: (line: MatterView) => word(line, line.count > 1 ? 'many' : 'one') }
+  /** With a name, the line is about the most urgent matter and counts the rest. */
+  function what(line: MatterView, who?: DeskName) {
+    if (!who || !te(`org.${line.kind}.named`)) return word(line, line.count > 1 ? 'many' : 'one')
+    const first = word(line, 'named', who)
+    return line.count > 1 ? t('org.andMore', { first, n: atLeast(line.count - 1) }) : first
+  }
+  return { word, what }
 }

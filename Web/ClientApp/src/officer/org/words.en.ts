@@ -2,22 +2,19 @@ import { joinWords, type Words } from '@/shared/i18n/translate'
 import type { own as zh } from './words.zh'
 
 const own: typeof zh = {
-  title: 'Desk',
+  andMore: '{first}, and {n} more',
+  filter: 'Show one kind',
+  all: 'All',
+  own: 'Answers',
   waits: '1 thing waits for you | {n} things wait for you',
   nothing: 'Nothing to do today',
   nothingLine: 'Questions, requests and declarations appear here.',
-  order: 'the most urgent first',
   by: 'due {day}',
-  firstBy: 'the first is due {day}',
   console: 'Open the console',
   now: 'Under way',
   old: 'These lines are from the last reading and may have changed',
   more: 'More ({n})',
-  summon: 'Call a gathering',
-  coming: 'Under way and planned',
   nonePlanned: 'No gathering is planned yet.',
-  lately: 'Ended lately',
-  allMeetings: 'See the year’s ledger',
   off: {
     one: 'Put a line off',
     count: '{n} put off',

@@ -1,22 +1,19 @@
 import { joinWords, type Words } from '@/shared/i18n/translate'
 
 export const own = {
-  title: '工作台',
+  andMore: '{first}，另有 {n} 件',
+  filter: '只看一类',
+  all: '全部',
+  own: '答复',
   waits: '有 {n} 件事等你',
   nothing: '今天没有要办的事',
   nothingLine: '有人提问、申请或申报时，会出现在这里。',
-  order: '最急的在前',
   by: '{day}到期',
-  firstBy: '最早的{day}到期',
   console: '进主持台',
   now: '正在进行',
   old: '下面是上次读到的，可能已有变化',
   more: '更多（{n}）',
-  summon: '召集',
-  coming: '进行中和已安排',
   nonePlanned: '还没有安排下一次活动。',
-  lately: '最近结束',
-  allMeetings: '看全年台账',
   off: {
     one: '暂缓一件事',
     count: '已暂缓 {n} 项',
@@ -26,7 +23,7 @@ export const own = {
     deadline: '到期时',
     do: '暂缓',
     back: '现在恢复',
-    returns: '{at}回到工作台',
+    returns: '{at}回到待办',
   },
 }
 

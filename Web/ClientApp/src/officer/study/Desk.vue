@@ -12,6 +12,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { studyId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { COLUMNS, publishes } from '@/member/study/columns'
 
 /** A node's week: what stands in which column on which day, and how far it has got. */
@@ -114,7 +115,7 @@ async function keep(requestId: string) {
 <template>
   <div class="page desk stack">
     <header class="row">
-      <h1>{{ t('study.desk.title') }}</h1>
+      <PageTitle />
       <select
         v-if="nodes.length > 1 || isBelow"
         v-model="node"
@@ -252,9 +253,6 @@ async function keep(requestId: string) {
   flex-wrap: wrap;
   column-gap: 10px;
 }
-header h1 {
-  margin-right: auto;
-}
 header .input {
   width: auto;
   max-width: 100%;
@@ -303,7 +301,6 @@ header .input {
   display: none;
 }
 @media (max-width: 767px) {
-  header h1,
   .week b {
     order: -1;
     width: 100%;

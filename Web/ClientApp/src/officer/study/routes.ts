@@ -6,19 +6,13 @@ export default [
     path: '/org/study',
     name: 'org-study',
     component: () => import('./Desk.vue'),
-    meta: {
-      posts: ['publicist'],
-      tile: {
-        order: 26,
-        zh: ['内容台', '编写、审核和发布每周学习'],
-        en: ['Content desk', 'Write, review and release the weekly reading'],
-      },
-    },
+    meta: { posts: ['publicist'] },
   },
   {
     path: '/org/study/:id',
     name: 'org-study-item',
     component: () => import('./Work.vue'),
+    meta: { ownHeader: true },
     props: true,
   },
 ] satisfies RouteRecordRaw[]

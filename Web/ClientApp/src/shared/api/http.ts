@@ -68,10 +68,10 @@ export function getAhead<P extends Route<'get'>>(route: P) {
 /** Asks one route for what several are about to be asked. `parts` names the route that each field stands for. */
 export function getTogether<P extends Route<'get'>>(
   route: P,
-  parts: Record<keyof Answer<paths[P]['get']>, Route<'get'>>,
+  parts: Partial<Record<keyof Answer<paths[P]['get']>, Route<'get'>>>,
 ) {
   const whole = read(route) as Promise<Record<string, unknown>>
-  for (const [field, path] of Object.entries<string>(parts)) {
+  for (const [field, path] of Object.entries(parts as Record<string, string>)) {
     const part = whole.then((it) => it[field])
     hold(path, part)
   }

@@ -61,7 +61,7 @@ export function isTransient(refusal: Refusal): boolean {
 
 /** Refusals that stay however often one tries. */
 export function isLasting(refusal: Refusal): boolean {
-  return refusal.rule.startsWith('right.') || refusal.rule === 'request.not-found'
+  return refusal.rule.startsWith('right.') || ['request.not-found', 'part.off'].includes(refusal.rule)
 }
 
 export function isRefusal(value: unknown): value is Refusal {

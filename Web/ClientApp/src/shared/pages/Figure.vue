@@ -8,7 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useDefinitions } from './useDefinitions'
 
 /**
- * One figure of the catalogue: its name, the percentage or "—", and numerator ÷ denominator. The name opens its
+ * One figure of the catalogue: its name, the percentage or "—", and its two numbers. The name opens its
  * definition and its time. The slot takes a remark.
  */
 const props = defineProps<{
@@ -36,7 +36,7 @@ const open = ref(false)
   <div class="ratio" :data-testid="`ratio-${ratio.definition}`">
     <button type="button" class="link" @click="open = true">{{ name }}</button>
     <span class="figure">{{ percent(ratio.tenths) }}</span>
-    <span class="quiet small">{{ count(ratio.numerator) }} ÷ {{ count(ratio.denominator) }} <slot /></span>
+    <span class="quiet small">{{ count(ratio.numerator) }}/{{ count(ratio.denominator) }} <slot /></span>
     <RouterLink v-if="to" class="link small" :to="to">
       {{ say(WORDS.facts) }}<span class="sr-only">{{ name }}</span>
     </RouterLink>

@@ -1,15 +1,19 @@
 <script setup lang="ts" generic="T">
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import type { List } from './useList'
 
 /** A page with one list: what it is, filters, and the rows, or why there are none. */
 const props = defineProps<{
-  title: string
+  /** For a page that the sitemap does not name. */
+  title?: string
   lead?: string
   list: List<T>
   /** Said where the list has no rows. */
   empty: string
+  /** How rows come to be there. The slot `next` takes the step towards it. */
+  how?: string
   /** Asks for a word to search for; what it says stands in the field. */
   search?: string
   searchTestid?: string
@@ -22,7 +26,8 @@ const { word, items, next, refusal } = props.list
 <template>
   <div class="page narrow stack">
     <slot name="above" />
-    <h1>{{ title }}</h1>
+    <h1 v-if="title">{{ title }}</h1>
+    <PageTitle v-else />
     <p v-if="lead" class="quiet">{{ lead }}</p>
     <slot name="filters" />
     <input
@@ -36,7 +41,9 @@ const { word, items, next, refusal } = props.list
     />
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="list.load" />
     <Loading v-else-if="!items" :rows="5" />
-    <StateBlock v-else-if="!items.length" class="card" :text="empty" />
+    <StateBlock v-else-if="!items.length" class="card" :title="how && empty" :text="how ?? empty"
+      ><slot name="next"
+    /></StateBlock>
     <slot v-if="items?.length" :items="items" />
     <button v-if="next" type="button" class="button" @click="list.more">{{ more }}</button>
     <slot name="below" />

@@ -1,16 +1,16 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, provide, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Loading from '@/shared/components/Loading.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useWide } from '@/shared/components/useWide'
 import { deviceStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import { useArrival } from './arrive'
 import NavBar from './NavBar.vue'
 import { pageFault } from './pageFault'
+import { HERE, loadSitemap, sitemap } from './sitemap'
 import SummonBanner from './SummonBanner.vue'
 import Unreachable from './Unreachable.vue'
 import UpdatePrompt from './UpdatePrompt.vue'
@@ -18,17 +18,29 @@ import UpdatePrompt from './UpdatePrompt.vue'
 const route = useRoute()
 const router = useRouter()
 const session = useSession()
-const Beside = defineAsyncComponent(() => import('./Beside.vue'))
+const SwitchedOff = defineAsyncComponent(() => import('@/shared/places/SwitchedOff.vue'))
 const UnsentLine = defineAsyncComponent(() => import('./UnsentLine.vue'))
 const live = useLive()
 const main = ref<HTMLElement>()
 const arrival = useArrival(main)
 const reload = () => location.reload()
-const wide = useWide(1200)
 const nav = computed(() => session.state === 'in' && !session.me?.mustChange && !route.meta.bare)
 /** A device that was signed in last time keeps the side bar's place free, so that the page does not move. */
 const expectsNav = computed(() => session.state === 'unknown' && deviceStorage.getItem(OFFLINE_WEEK) !== null)
+const here = computed(() => sitemap.value?.locate(sitemap.value.places, session, route.path))
+provide(HERE, here)
 
+addEventListener('keydown', (event) => {
+  if (event.key !== 'k' || !(event.ctrlKey || event.metaKey) || !nav.value) return
+  event.preventDefault()
+  void router.push('/search').then(() => document.querySelector<HTMLElement>('[role=search] input')?.focus())
+})
+
+// Somebody may be appointed while the app is open.
+watch(
+  () => session.governs,
+  (governs) => governs && loadSitemap(true).catch(() => undefined),
+)
 watch(
   () => [session.state, session.first] as const,
   ([state, first]) => {
@@ -44,10 +56,7 @@ watch(
 <template>
   <a class="skip" href="#main">{{ $t('app.skip') }}</a>
   <p class="sr-only" aria-live="polite">{{ arrival }}</p>
-  <div
-    class="frame"
-    :class="{ nav: nav || expectsNav, full: route.meta.full, rail: route.meta.full || route.meta.rail }"
-  >
+  <div class="frame" :class="{ nav: nav || expectsNav, full: route.meta.full, rail: route.meta.full }">
     <NavBar v-if="nav" />
     <div class="content">
       <UpdatePrompt v-if="!route.meta.bare" />
@@ -58,9 +67,15 @@ watch(
         <UnsentLine v-if="!route.meta.full && live.queued && live.status === 'live'" />
       </template>
       <StateBlock v-if="pageFault" :refusal="pageFault" retry data-testid="page-fault" @retry="reload" />
+      <component
+        :is="sitemap!.PlaceHeader"
+        v-if="nav && here && !here.isOff && !route.meta.full && !route.meta.ownHeader"
+        :here="here"
+      />
       <main id="main" ref="main" tabindex="-1">
         <Unreachable v-if="session.state === 'unknown' && session.away" />
         <div v-else-if="session.state === 'unknown'" class="page"><Loading :rows="6" /></div>
+        <SwitchedOff v-else-if="here?.isOff" />
         <RouterView v-else v-slot="{ Component }">
           <component
             :is="Component"
@@ -69,7 +84,6 @@ watch(
           />
           <div v-else class="page"><Loading :rows="6" /></div>
         </RouterView>
-        <Beside v-if="nav && wide && !route.meta.full && !route.meta.rail" />
       </main>
     </div>
   </div>

@@ -2,72 +2,44 @@
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import Icon from '@/shared/components/Icon.vue'
-import { useConsultations } from '@/shared/stores/consultations'
-import { useDesk } from '@/shared/stores/desk'
 import { useSession } from '@/shared/stores/session'
+import { useBar } from './bar'
+import BarLink from './BarLink.vue'
+import { useHere } from './sitemap'
 import SummonButton from './SummonButton.vue'
-import { TABS } from './tabs'
 
-/** The tab bar of phones, the rail beside a room, the side bar of wide screens. */
+/** The tab bar of phones, the rail beside a room, the side bar of wide screens. Phones have an officer's places on Today. */
 const session = useSession()
-const lists = useConsultations()
-const desk = useDesk()
 const route = useRoute()
-
-const tabs = computed(() => {
-  const node = session.me?.node
-  return [
-    { key: 'now', to: '/', icon: 'today' },
-    { key: 'study', to: '/study', icon: 'book' },
-    { key: 'branch', to: node ? `/branch/${node}` : '/find', icon: 'people' },
-    { key: 'me', to: '/me', icon: 'me', count: lists.unread, says: 'nav.replied' },
-    { key: 'desk', to: '/org', icon: 'desk', count: desk.late, says: 'nav.late' },
-  ] as const
-})
-/** Only the side bar has room for these. */
-const tools = computed(() => {
-  const { isOfficer, opens } = session
-  return (
-    [
-      { key: 'search', to: '/search', icon: 'search', shown: true },
-      { key: 'members', to: '/org/members', icon: 'list', shown: isOfficer },
-      { key: 'meetings', to: '/org/meetings', icon: 'now', shown: opens(['operations']) },
-      { key: 'dues', to: '/org/dues', icon: 'card', shown: opens(['finance']) },
-      { key: 'stats', to: '/stats', icon: 'bars', shown: isOfficer },
-    ] as const
-  ).filter((it) => it.shown)
-})
+const { own, ofOffice } = useBar()
+const { here } = useHere()
+const current = computed(() => (route.name === 'now' ? 'now' : here.value?.place.key))
 </script>
 
 <template>
   <header>
-    <p><img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{ $t('app.name') }}</strong></p>
-    <div class="call"><SummonButton data-testid="nav-summon" /></div>
+    <p class="brand">
+      <img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{ $t('app.name') }}</strong>
+    </p>
     <nav :aria-label="$t('nav.label')">
-      <template v-for="tab in tabs" :key="tab.key">
-        <RouterLink
-          v-if="tab.key !== 'desk' || session.governs"
-          :to="tab.to"
-          :aria-current="route.matched.length && TABS[tab.key].test(route.path) ? 'page' : undefined"
-          :data-testid="`nav-${tab.key}`"
-        >
-          <Icon :name="tab.icon" /><span>{{ $t(`nav.${tab.key}`) }}</span>
-          <b v-if="'count' in tab && tab.count" :data-testid="`nav-${tab.key}-count`">
-            <span aria-hidden="true">{{ tab.count }}</span>
-            <span class="sr-only">{{ $t(tab.says, { n: tab.count }) }}</span>
-          </b>
-        </RouterLink>
-      </template>
-      <RouterLink
-        v-for="tool in tools"
-        :key="tool.key"
-        class="tool"
-        :to="tool.to"
-        :aria-current="route.path.startsWith(tool.to) ? 'page' : undefined"
-        :data-testid="`nav-${tool.key}`"
-      >
-        <Icon :name="tool.icon" /><span>{{ $t(`nav.${tool.key}`) }}</span>
+      <SummonButton class="wide-only" data-testid="nav-summon" />
+      <RouterLink v-if="session.governs" class="wide-only find" to="/search" data-testid="nav-search">
+        <Icon name="search" /><span>{{ $t('nav.search') }}</span><kbd aria-hidden="true">Ctrl K</kbd>
       </RouterLink>
+      <template v-for="(group, at) in [own, ofOffice]" :key="at">
+        <p v-if="at && group.length" class="wide-only tiny quiet office">
+          <span>{{ session.offices[0]?.nodeName }}</span>
+        </p>
+        <BarLink
+          v-for="it in group"
+          :key="it.key"
+          class="entry"
+          :class="{ 'wide-only': at }"
+          :entry="it"
+          :aria-current="current === it.key ? 'page' : undefined"
+          :testid="`nav-${it.key}`"
+        />
+      </template>
     </nav>
   </header>
 </template>
@@ -81,45 +53,19 @@ header {
   border-top: 1px solid var(--line);
   padding-bottom: env(safe-area-inset-bottom);
 }
-p,
-strong,
-.call,
-nav .tool {
-  display: none;
-}
 nav {
   display: flex;
 }
-nav a {
-  position: relative;
-  flex: 1;
-  display: grid;
-  justify-items: center;
-  align-content: center;
-  min-height: 60px;
-  color: var(--ink-2);
-  text-decoration: none;
-  font-size: 0.8125rem;
-  line-height: 1.3;
+strong,
+kbd,
+.office span {
+  display: none;
 }
-nav a[aria-current] {
-  color: var(--ink);
-  font-weight: 600;
-}
-nav a:focus-visible {
-  outline-offset: -4px;
-}
-b {
-  position: absolute;
-  inset: 4px auto auto calc(50% + 8px);
-  min-width: 18px;
-  padding: 0 5px;
-  border-radius: 9px;
-  background: var(--ink);
-  color: var(--paper);
-  font-size: 0.75rem;
-  line-height: 18px;
-  text-align: center;
+@media (max-width: 767px) {
+  .brand,
+  nav > .wide-only {
+    display: none;
+  }
 }
 @media (min-width: 768px) {
   header {
@@ -131,7 +77,7 @@ b {
     background: none;
     overflow-y: auto;
   }
-  p {
+  .brand {
     display: flex;
     align-items: center;
     justify-content: center;
@@ -141,57 +87,71 @@ b {
   }
   nav {
     flex-direction: column;
-    gap: 4px;
+    gap: 2px;
   }
-  nav a {
+  nav > :is(.entry, .find, .button.summon) {
     flex: none;
+    display: grid;
+    justify-items: center;
+    align-content: center;
+    gap: 0;
     min-height: 52px;
+    padding: 0;
     border-radius: var(--r-s);
     font-size: 0.75rem;
+    line-height: 1.3;
   }
-  nav a:hover,
-  nav a[aria-current] {
+  .find {
+    color: var(--ink-2);
+    text-decoration: none;
+  }
+  :is(.entry, .find):is(:hover, [aria-current]) {
     background: var(--sunken);
+  }
+  .office {
+    margin-block: 6px;
+    border-top: 1px solid var(--line);
   }
 }
 @media (min-width: 1200px) {
   :not(.rail) > header {
     padding: 20px 12px;
   }
-  :not(.rail) > header nav {
-    gap: 2px;
-  }
-  :not(.rail) > header p {
+  :not(.rail) > header .brand {
     justify-content: start;
     padding-left: 10px;
   }
-  :not(.rail) > header .call:has(a) {
-    display: grid;
-    height: 2.75rem;
-    margin-bottom: 10px;
-  }
-  :not(.rail) > header strong {
+  :not(.rail) > header :is(strong, kbd),
+  :not(.rail) > header .office span {
     display: block;
   }
-  :not(.rail) > header nav a {
+  :not(.rail) > header nav > :is(.entry, .find, .button.summon) {
     display: flex;
     align-items: center;
     gap: 12px;
     min-height: 2.75rem;
     padding: 0 10px;
     font-size: 0.9375rem;
+    text-align: left;
   }
-  /* The tool itself is here to be marked. */
-  :not(.rail) > header nav:has(.tool[aria-current]) > a:not(.tool) {
-    background: none;
-    color: var(--ink-2);
-    font-weight: 400;
+  :not(.rail) > header nav > .button.summon {
+    gap: 4px;
+    margin-bottom: 6px;
   }
-  :not(.rail) > header b {
+  :not(.rail) > header .find {
+    margin-bottom: 6px;
+  }
+  :not(.rail) > header .office {
+    margin: 14px 10px 2px;
+    border: 0;
+  }
+  :not(.rail) > header kbd,
+  :not(.rail) > header .entry :deep(b) {
     position: static;
     margin-left: auto;
     background: none;
-    color: var(--ink);
+    color: inherit;
+    font-family: inherit;
     font-size: 0.8125rem;
   }
 }

@@ -2,7 +2,7 @@
 import Icon from '@/shared/components/Icon.vue'
 import { useSession } from '@/shared/stores/session'
 
-/** 召集, for whoever may: in the side bar, and at the top of Today and the desk where there is none. */
+/** 召集, for whoever may: in the side bar, and at the top of a page where there is none. */
 const session = useSession()
 </script>
 

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
 import { listenForRefusals } from '@/shared/api/http'
 import { RefusedError, refusalOf } from '@/shared/api/refusal'
+import type { OptionalPart } from '@/shared/api/schema'
 import * as api from '@/shared/api/session'
 import type { Me, Refusal } from '@/shared/api/wire'
 import { draftKey, outboxKey } from '@/shared/live/outboxStore'
@@ -38,6 +39,12 @@ export const useSession = defineStore('session', () => {
   /** Holds a post in the tree; who only leads a virtual branch or life group governs nothing there. */
   const governs = computed(() => me.value?.offices.some((it) => it.node.startsWith('b-')) ?? false)
 
+  /** A branch with nothing above it: nobody asks it for reports, and it has no other secretaries. */
+  const isAlone = computed(() => ['branch', 'jointBranch'].includes(me.value?.nodePath[0]?.kind ?? ''))
+
+  /** Whether an optional part is switched on. What belongs to none always is. */
+  const has = (part?: OptionalPart) => !part || !me.value?.off?.includes(part)
+
   /** The only page that is open while the member has to set a password or a second factor. */
   const first = computed(() =>
     me.value?.mustChange ? (me.value.mustEnrol ? 'account' : 'password') : undefined,
@@ -45,6 +52,7 @@ export const useSession = defineStore('session', () => {
 
   listenForRefusals((error) => {
     if (error.status === 401 && state.value === 'in' && !error.refusal.rule.startsWith('operator.')) ended()
+    if (error.refusal.rule === 'part.off' && state.value === 'in') void load().catch(() => undefined)
     const mustEnrol = error.refusal.rule === 'factor.required'
     if ((mustEnrol || error.refusal.rule === 'password.must-change') && me.value)
       me.value = { ...me.value, mustChange: true, mustEnrol }
@@ -104,6 +112,8 @@ export const useSession = defineStore('session', () => {
     opens,
     governs,
     keeps,
+    isAlone,
+    has,
     load,
     signIn,
     signOut,

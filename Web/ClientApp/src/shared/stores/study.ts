@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
-import { checkSavedChat } from '@/member/now/saved'
-import { askedAt, get } from '@/shared/api/http'
+import { askedAt, get, readAhead } from '@/shared/api/http'
 import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import type { StudyBrief, StudyWeek } from '@/shared/api/schema'
@@ -10,7 +9,7 @@ import { serverNow } from '@/shared/live/clock'
 import { isStudy } from '@/shared/live/ids'
 import { deviceStorage } from '@/shared/storage'
 import { useLive } from './live'
-import { OFFLINE_TODAY, OFFLINE_WEEK, useSession } from './session'
+import { OFFLINE_WEEK, useSession } from './session'
 
 /** Phones ring ten seconds after an emergency that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
@@ -47,7 +46,11 @@ export const useStudy = defineStore('study', () => {
     try {
       const { answer, at, heard, stale } = await live.connection.readDuring(
         'study',
-        () => get('/api/study'),
+        // The week of a hub without study is empty, and only Today's answer has it.
+        () =>
+          session.has('study') || readAhead.has('/api/study')
+            ? get('/api/study')
+            : get('/api/today').then((it) => it.study),
         askedAt('/api/study'),
       )
       week.value = answer
@@ -125,12 +128,9 @@ export const useStudy = defineStore('study', () => {
     keep()
   }
   live.connection.on('notice', ({ kind, id }) => {
-    if (kind === 'virtual-branch' || kind === 'transfer') void checkSavedChat()
     if (kind === 'answered' && isStudy(id) && week.value) void load()
   })
   live.connection.onUp(() => {
-    // The member may have left a group on another device.
-    if (deviceStorage.getItem(OFFLINE_TODAY) && !BUSY_PAGES.test(location.pathname)) void checkSavedChat()
     if (week.value) {
       if (live.connection.missedNews(readAt)) void load()
       return

@@ -18,7 +18,7 @@ const typing = ref(false)
 </script>
 
 <template>
-  <ListPage :title="$t('appeals.title')" :lead="$t('appeals.lead')" :list="list" :empty="$t('appeals.none')">
+  <ListPage :lead="$t('appeals.lead')" :list="list" :empty="$t('appeals.none')">
     <template #default="{ items }">
       <ul class="list card">
         <DecisionRow v-for="it in items" :key="it.decision.key" :item="it" />

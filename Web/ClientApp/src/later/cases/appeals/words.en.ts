@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Appeal',
   lead: 'You can appeal against a decision about you, however old it is. The level above the body that made it reviews it, without anybody who took part.',
   none: 'The hub holds no decision that you could appeal against. Below you can type in one that was made elsewhere, such as a sanction or an appraisal.',
   elsewhere:

@@ -8,12 +8,7 @@ const raising = ref(false)
 </script>
 
 <template>
-  <OwnCases
-    kind="mediation"
-    :title="$t('mediations.title')"
-    :lead="$t('mediations.lead')"
-    :empty="$t('mediations.none')"
-  >
+  <OwnCases kind="mediation" :lead="$t('mediations.lead')" :empty="$t('mediations.none')">
     <button type="button" class="button primary" data-testid="mediation-new" @click="raising = true">
       {{ $t('mediations.raise') }}
     </button>

@@ -27,7 +27,6 @@ async function ask(requestId: string) {
 
 <template>
   <ListPage
-    :title="$t('peers.title')"
     :lead="$t('peers.lead')"
     :list="list"
     :empty="$t(view?.card ? 'peers.none' : 'peers.cardFirst')"
@@ -77,7 +76,7 @@ async function ask(requestId: string) {
         {{ $t('peers.joint', { n: view.joint }) }}
         {{ view.helpful ? $t('peers.helpful', { n: view.helpful }) : '' }}
       </p>
-      <RouterLink to="/services" class="link">{{ $t('peers.cases') }}</RouterLink>
+      <RouterLink to="/me/requests" class="link">{{ $t('peers.cases') }}</RouterLink>
       <CardSheet v-if="editing" :view="view!" @saved="list.load" @close="editing = false" />
       <FormSheet
         v-if="asking"

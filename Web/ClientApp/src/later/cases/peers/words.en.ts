@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Find a secretary',
   lead: 'Those whose offers and needs meet yours come first, then your own level, then your own cluster. They answer within 5 working days.',
   cardFirst: 'Fill in your card to see the other secretaries who take part.',
   none: 'No other secretary was found.',

@@ -8,12 +8,7 @@ const making = ref(false)
 </script>
 
 <template>
-  <OwnCases
-    kind="suggestion"
-    :title="$t('suggestions.title')"
-    :lead="$t('suggestions.lead')"
-    :empty="$t('suggestions.none')"
-  >
+  <OwnCases kind="suggestion" :lead="$t('suggestions.lead')" :empty="$t('suggestions.none')">
     <button type="button" class="button primary" data-testid="suggestion-new" @click="making = true">
       {{ $t('suggestions.make') }}
     </button>

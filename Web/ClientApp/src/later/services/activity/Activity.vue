@@ -44,9 +44,6 @@ function cancel() {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <p>
-        <RouterLink class="link" to="/activities/all">‹ {{ t('activity.title') }}</RouterLink>
-      </p>
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <template v-else>
         <h1>{{ data.brief.title }}</h1>

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  activity: { order: 470, zh: '活动', en: 'Activities' },
+  activity: { order: 470, part: 'activities', zh: '活动', en: 'Activities' },
 }
 
 export const zh = {

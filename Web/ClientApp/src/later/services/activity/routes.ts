@@ -4,7 +4,6 @@ export default [
   {
     path: '/activities/all',
     component: () => import('./Activities.vue'),
-    meta: { tab: { order: 1, zh: '活动', en: 'Activities' } },
   },
   {
     path: '/activities/all/:id',

@@ -1,5 +1,4 @@
 export default {
-  title: 'Activities',
   propose: 'Propose one',
   proposeHint: 'The officers of that organisation will see your name. People can sign up once it has a host.',
   none: 'No activities are coming up. You can propose one.',

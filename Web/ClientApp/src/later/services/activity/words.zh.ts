@@ -1,5 +1,4 @@
 export default {
-  title: '活动',
   propose: '提议活动',
   proposeHint: '所选组织的负责人会看到你的姓名。确定承办单位后，大家就能报名。',
   none: '近期没有活动。你可以提议一个。',

@@ -5,6 +5,7 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Own from './Own.vue'
 import RowLink from '@/later/services/RowLink.vue'
 
@@ -15,7 +16,7 @@ useOpenPage(['slots', 'activity', 'case'], load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('appointments.title') }}</h1>
+    <PageTitle />
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <p v-if="data.limitedUntil" class="card">

@@ -35,7 +35,6 @@ const wait = (waits: boolean) =>
 
 <template>
   <div class="page narrow stack">
-    <RouterLink class="link" to="/services/appointments">‹ {{ t('appointments.all') }}</RouterLink>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.day.agencyName }}</h1>

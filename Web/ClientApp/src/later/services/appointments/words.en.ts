@@ -1,8 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Appointments',
-  all: 'All days of duty',
   days: 'Who is on duty',
   none: 'No agency is on duty in the coming weeks. You can send a request to the service desk instead.',
   free: '{n} free',

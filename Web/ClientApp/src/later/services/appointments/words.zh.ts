@@ -1,6 +1,4 @@
 export default {
-  title: '预约',
-  all: '全部值班',
   days: '谁来值班',
   none: '近期没有部门来值班。要办的事可以在“办事”里提交。',
   free: '余 {n} 个',

@@ -54,9 +54,6 @@ function decide(free: boolean) {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <p>
-        <RouterLink class="link" to="/activities/projects">‹ {{ t('projects.title') }}</RouterLink>
-      </p>
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <template v-else>
         <h1>{{ data.brief.title }}</h1>

@@ -5,7 +5,7 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
-import ActivityTabs from '@/later/services/ActivityTabs.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useOpenPage } from '../useOpenPage'
 import OfferSheet from './OfferSheet.vue'
 import ProjectTag from './ProjectTag.vue'
@@ -19,9 +19,8 @@ const offering = ref(false)
 
 <template>
   <div class="page narrow stack">
-    <ActivityTabs />
     <div class="spread">
-      <h1>{{ t('projects.title') }}</h1>
+      <PageTitle />
       <button
         v-if="data?.units.length"
         type="button"

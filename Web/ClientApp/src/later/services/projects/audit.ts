@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  project: { order: 480, zh: '项目', en: 'Projects' },
+  project: { order: 480, part: 'activities', zh: '项目', en: 'Projects' },
 }
 
 export const zh = {

@@ -4,7 +4,7 @@ export default [
   {
     path: '/activities/projects',
     component: () => import('./Projects.vue'),
-    meta: { tab: { order: 3, zh: '项目', en: 'Projects' }, words: ['activity'] },
+    meta: { words: ['activity'] },
   },
   {
     path: '/activities/projects/:id',

@@ -1,5 +1,4 @@
 export default {
-  title: 'Projects',
   offer: 'Offer one',
   publish: 'Offer',
   none: 'There are no projects yet. Units can claim those that an organisation above offers.',

@@ -1,5 +1,4 @@
 export default {
-  title: '项目',
   offer: '发布项目',
   publish: '发布',
   none: '还没有项目。上级组织发布后，各单位可以认领。',

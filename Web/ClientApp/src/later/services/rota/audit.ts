@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  rota: { order: 510, zh: '值班', en: 'Duty of agencies' },
+  rota: { order: 510, part: 'services', zh: '值班', en: 'Duty of agencies' },
 }
 
 export const zh = {

@@ -45,7 +45,6 @@ async function savePolicy(requestId: string) {
 
 <template>
   <div class="page narrow stack">
-    <RouterLink class="link" to="/activities/venues">‹ {{ t('venues.all') }}</RouterLink>
     <h1>{{ t('venues.circle.title') }}</h1>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>

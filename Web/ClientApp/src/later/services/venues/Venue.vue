@@ -37,7 +37,6 @@ const facts = computed(() => {
 
 <template>
   <div class="page narrow stack">
-    <RouterLink class="link" to="/activities/venues">‹ {{ t('venues.all') }}</RouterLink>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.plan.name }}</h1>

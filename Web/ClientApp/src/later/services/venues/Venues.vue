@@ -5,7 +5,7 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
-import ActivityTabs from '@/later/services/ActivityTabs.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useOpenPage } from '../useOpenPage'
 import Bookings from './Bookings.vue'
 import ImportSheet from './ImportSheet.vue'
@@ -43,8 +43,7 @@ function locate() {
 
 <template>
   <div class="page narrow stack">
-    <ActivityTabs />
-    <h1>{{ t('venues.title') }}</h1>
+    <PageTitle />
     <Bookings v-if="own?.bookings.length" :bookings="own.bookings" :reload="loadOwn" linked />
     <p v-if="data?.units.length" class="row">
       <button type="button" class="button slim" data-testid="venue-add" @click="sheet = 'add'">

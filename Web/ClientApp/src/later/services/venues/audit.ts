@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  venue: { order: 500, zh: '场地', en: 'Venues' },
+  venue: { order: 500, part: 'activities', zh: '场地', en: 'Venues' },
 }
 
 export const zh = {

@@ -4,7 +4,7 @@ export default [
   {
     path: '/activities/venues',
     component: () => import('./Venues.vue'),
-    meta: { tab: { order: 2, zh: '场地', en: 'Venues' }, words: ['activity', 'tables'] },
+    meta: { words: ['activity', 'tables'] },
   },
   {
     path: '/activities/venues/:id',

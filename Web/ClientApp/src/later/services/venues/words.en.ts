@@ -1,8 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Venues',
-  all: 'All venues',
   none: 'There are no venues yet. Each is added by the organisation that keeps it.',
   search: 'Name of a venue',
   near: 'Near me',

@@ -1,6 +1,4 @@
 export default {
-  title: '场地',
-  all: '全部场地',
   none: '还没有场地。党群服务中心和活动站室由所属党组织登记。',
   search: '场地名称',
   near: '离我最近',

@@ -14,7 +14,6 @@ const print = () => window.print()
 <template>
   <div class="page narrow stack">
     <p class="spread tools">
-      <RouterLink class="link" to="/activities/volunteering">‹ {{ t('volunteering.title') }}</RouterLink>
       <button v-if="data" type="button" class="button slim" @click="print">
         {{ t('volunteering.certificate.print') }}
       </button>

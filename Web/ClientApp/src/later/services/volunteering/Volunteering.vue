@@ -13,8 +13,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import AppealLink from '@/shared/pages/AppealLink.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Picker, { type Choice } from '../Picker.vue'
-import ActivityTabs from '@/later/services/ActivityTabs.vue'
 import { hoursOf } from './hours'
 import StintLine from './StintLine.vue'
 import StintSheet from './StintSheet.vue'
@@ -43,9 +43,8 @@ const withdraw = (id: string) =>
 
 <template>
   <div class="page narrow stack">
-    <ActivityTabs />
     <div class="spread">
-      <h1>{{ t('volunteering.title') }}</h1>
+      <PageTitle />
       <select v-model="year" class="input" :aria-label="t('volunteering.year')">
         <option v-for="ago in 5" :key="ago" :value="thisYear + 1 - ago">{{ thisYear + 1 - ago }}</option>
       </select>

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  volunteering: { order: 490, zh: '志愿服务', en: 'Volunteering' },
+  volunteering: { order: 490, part: 'activities', zh: '志愿服务', en: 'Volunteering' },
 }
 
 export const zh = {

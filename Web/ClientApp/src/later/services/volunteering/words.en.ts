@@ -1,6 +1,4 @@
 export default {
-  title: 'Volunteering',
-  desk: 'Activities and volunteering',
   year: 'Year',
   done: 'Front-line stints: {n}',
   doneOf: 'Front-line stints: {n} of {of}',

@@ -1,6 +1,4 @@
 export default {
-  title: '志愿服务',
-  desk: '活动与志愿服务',
   year: '年份',
   done: '一线服务 {n} 次',
   doneOf: '一线服务 {n}/{of} 次',

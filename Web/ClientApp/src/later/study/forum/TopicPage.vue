@@ -61,7 +61,6 @@ const stop = watch(branch, async (first) => {
       />
       <Loading v-else :rows="4" />
     </template>
-    <RouterLink to="/services/forum" class="link">{{ $t('forum.all') }}</RouterLink>
   </div>
 </template>
 

@@ -33,7 +33,7 @@ async function open(requestId: string) {
 </script>
 
 <template>
-  <ListPage :title="t('forum.title')" :list="list" :empty="t('forum.none')" :more="t('cases.desk.more')">
+  <ListPage :list="list" :empty="t('forum.none')" :more="t('cases.desk.more')">
     <template #filters>
       <button
         v-if="places.length"

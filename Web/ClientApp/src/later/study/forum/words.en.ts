@@ -12,7 +12,6 @@ const words: typeof zh = {
   replies: '{n} reply | {n} replies',
   reply: 'Write a reply',
   takeBackLine: 'Nobody will see this text any more.',
-  all: 'All topics',
 }
 
 export default words

@@ -10,5 +10,4 @@ export default {
   replies: '{n} 条回复',
   reply: '说说你的看法',
   takeBackLine: '所有人都不再看到这一条。',
-  all: '全部话题',
 }

@@ -17,6 +17,7 @@ import { useUpload } from '@/member/gatherings/room/useUpload'
 import { useKeptText } from '@/shared/pages/useKeptText'
 import { useConsultations } from '@/shared/stores/consultations'
 import TooLong from '@/shared/components/TooLong.vue'
+import { useSession } from '@/shared/stores/session'
 
 const Attachments = defineAsyncComponent(
   async () =>
@@ -90,6 +91,7 @@ async function submit() {
     busy.value = false
   }
 }
+const session = useSession()
 </script>
 
 <template>
@@ -98,7 +100,11 @@ async function submit() {
     <fieldset class="field" :disabled="asked">
       <legend class="legend">{{ t('ask.topic') }}</legend>
       <div class="choices">
-        <label v-for="it in TOPICS" :key="it" class="choice">
+        <label
+          v-for="it in TOPICS.filter((one) => one !== 'dues' || session.has('dues'))"
+          :key="it"
+          class="choice"
+        >
           <input v-model="topic" type="radio" name="topic" :value="it" />
           <span>{{ t(`ask.topics.${it}`) }}</span>
         </label>

@@ -6,6 +6,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useConsultations } from '@/shared/stores/consultations'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import AskForm from './AskForm.vue'
 import Centre from './Centre.vue'
 import QuestionRow from './QuestionRow.vue'
@@ -25,11 +27,12 @@ const rest = computed(() => all.value.filter((it) => !waiting.value.includes(it)
 const hours = computed(() => Math.round((own.value?.limitSeconds ?? 0) / 3600))
 const asking = ref(false)
 onMounted(lists.load)
+const session = useSession()
 </script>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('ask.title') }}</h1>
+    <PageTitle />
     <template v-if="!own">
       <StateBlock v-if="lists.refusal" :refusal="lists.refusal" retry @retry="lists.load" />
       <Loading v-else :rows="4" />
@@ -76,7 +79,7 @@ onMounted(lists.load)
           </li>
         </ul>
       </section>
-      <Centre />
+      <Centre v-if="session.has('activities')" />
     </template>
   </div>
 </template>

@@ -89,7 +89,7 @@ async function settle() {
         </button>
       </template>
       <RouterLink
-        v-if="!officer && open"
+        v-if="session.has('services') && !officer && open"
         :to="`/services/requests?question=${id}`"
         class="button slim"
         data-testid="consultation-convert"

@@ -5,9 +5,21 @@ export const kinds: DeskKinds = {
 }
 
 export const zh = {
-  consultation: { one: '有人问：{title}', many: '{n} 个提问等答复', act: '答复', line: '' },
+  consultation: {
+    named: '{name}问：{title}',
+    one: '有人问：{title}',
+    many: '{n} 个提问等答复',
+    act: '答复',
+    line: '',
+  },
 }
 
 export const en: typeof zh = {
-  consultation: { one: 'A question: {title}', many: '{n} questions to answer', act: 'Answer', line: '' },
+  consultation: {
+    named: '{name} asks: {title}',
+    one: 'A question: {title}',
+    many: '{n} questions to answer',
+    act: 'Answer',
+    line: '',
+  },
 }

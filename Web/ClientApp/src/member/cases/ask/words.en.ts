@@ -44,7 +44,8 @@ const words: typeof zh = {
   read: 'Read',
   wait: { days: '{d} d {h} h', hours: '{h} h {m} min', minutes: '{m} min' },
   deskTitle: 'Questions waiting for a reply',
-  deskEmpty: 'No questions to answer.',
+  deskEmpty:
+    'No question waits. What members ask in private under Branch › Ask for help comes here, to be answered within 24 hours.',
   deskClosed: 'Closed questions',
   deskClosedEmpty: 'Nothing closed yet.',
   open: 'To do',

@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Suggestions',
   lead: 'Every suggestion has an owner, who answers within 15 working days: done, by a date, or no, with the reason. You can also press and hold one of your chat messages to make it a suggestion.',
   none: 'Suggestions that you make or follow will appear here.',
   make: 'Make a suggestion',

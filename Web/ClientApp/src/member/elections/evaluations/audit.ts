@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  evaluation: { order: 570, zh: '民主评议', en: 'Evaluations' },
+  evaluation: { order: 570, part: 'elections', zh: '民主评议', en: 'Evaluations' },
 }
 
 export const zh = {

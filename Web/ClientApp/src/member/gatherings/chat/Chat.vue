@@ -18,6 +18,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
+import { useSession } from '@/shared/stores/session'
 import Extras from './Extras.vue'
 import FlagsLine from './FlagsLine.vue'
 import Notices from './Notices.vue'
@@ -57,6 +58,7 @@ function shown() {
 watch(last, () => (timer ??= setTimeout(shown, SHOWN_MS)))
 useRead(props.id)
 onUnmounted(shown)
+const session = useSession()
 </script>
 
 <template>
@@ -87,7 +89,7 @@ onUnmounted(shown)
     <template v-else>
       <FlagsLine v-if="officer" :room="room" />
       <Notices :room="room" @react="react" />
-      <SharedLessons :chat="id" />
+      <SharedLessons v-if="session.has('study')" :chat="id" />
       <Conversation
         v-model:reply-to="replyTo"
         :room="room"

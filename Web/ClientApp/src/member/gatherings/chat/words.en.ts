@@ -22,7 +22,6 @@ export default {
   stands: 'Nothing wrong',
   appealNote: 'The organisation above decides. It sees this one message only.',
   // What the organisation in charge decides.
-  heading: 'Flags in chats',
   note: 'Only its members can read a chat. Flagged messages of its leaders, and appeals for hidden messages, are decided by the organisation above. You see that one message only.',
   nothing: 'No message waits for you',
   where: '{node} · {t}',

@@ -22,7 +22,6 @@ export default {
   stands: '没有问题',
   appealNote: '由上级组织处理，只会看到这一条消息。',
   // What the organisation in charge decides.
-  heading: '群聊举报',
   note: '群聊只有成员能看。负责人被举报的消息，和成员对隐藏消息的申诉，由上级组织处理。你只看到这一条。',
   nothing: '现在没有要处理的消息',
   where: '{node} · {t}',

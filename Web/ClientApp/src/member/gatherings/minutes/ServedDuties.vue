@@ -4,6 +4,7 @@ import { get } from '@/shared/api/http'
 import type { Brief } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
 
 /** The duties that the agenda proposes, for the signer to confirm. An amendment can also correct the kind. */
 const props = defineProps<{ brief: Brief; signed: boolean }>()
@@ -20,6 +21,7 @@ watch([proof, kind], ([it]) => {
       ? it?.duties.filter((duty) => duty.chosen).map((duty) => duty.id)
       : undefined
 })
+const session = useSession()
 </script>
 
 <template>
@@ -29,7 +31,7 @@ watch([proof, kind], ([it]) => {
       <option v-for="it in proof.kinds" :key="it" :value="it">{{ term('type', it) }}</option>
     </select>
   </label>
-  <fieldset v-if="duties && proof?.duties.length" data-testid="minutes-duties">
+  <fieldset v-if="session.has('records') && duties && proof?.duties.length" data-testid="minutes-duties">
     <legend class="legend">{{ t('minutes.edit.duties') }}</legend>
     <div class="choices">
       <label v-for="it in proof.duties" :key="it.id" class="choice">

@@ -11,6 +11,6 @@ export default [
   {
     path: '/decisions',
     component: () => import('./Decisions.vue'),
-    meta: { link: { order: 40, zh: '党务公开', en: 'Committee decisions', under: 'branch' } },
+    meta: { words: ['work'] },
   },
 ] satisfies RouteRecordRaw[]

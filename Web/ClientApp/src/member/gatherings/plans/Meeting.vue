@@ -8,6 +8,7 @@ import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
 import OwnReply from './OwnReply.vue'
 import Papers from './Papers.vue'
 import Proposals from './Proposals.vue'
@@ -24,6 +25,7 @@ const fullTitle = ref(false)
 useRead(props.id)
 useNotice(['plan'], load, () => props.id)
 useEvent('news', (news) => news.gathering.id === props.id && void load())
+const session = useSession()
 </script>
 
 <template>
@@ -76,7 +78,7 @@ useEvent('news', (news) => news.gathering.id === props.id && void load())
         <h2>{{ t('plans.agenda') }}</h2>
         <ol v-if="plan.agenda.length" class="agenda" data-testid="meeting-agenda">
           <li v-for="(item, index) in plan.agenda" :key="index">
-            <RouterLink v-if="item.study" class="link" :to="`/study/${item.study}`">{{
+            <RouterLink v-if="session.has('study') && item.study" class="link" :to="`/study/${item.study}`">{{
               item.title
             }}</RouterLink
             ><template v-else>{{ item.title }}</template>

@@ -10,6 +10,7 @@ import { useWide } from '@/shared/components/useWide'
 import { useWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
+import { useSession } from '@/shared/stores/session'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
@@ -51,6 +52,7 @@ const mayWrite = computed(() => isOpen.value && seat.value?.maySpeak !== false &
 const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.study))
 const unsent = computed(() => room.outgoing.value.filter((it) => !it.seq))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
+const session = useSession()
 </script>
 
 <template>
@@ -88,12 +90,15 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
           :room="room"
         />
         <StudiedItem
-          v-if="brief.topic === STUDY_TOPIC || hasMaterial"
+          v-if="session.has('study') && (brief.topic === STUDY_TOPIC || hasMaterial)"
           :key="proceedings.current"
           class="top"
           :gathering="id"
         />
-        <LifeEvaluation v-if="isOpen && brief.type === 'organisationalLife'" :node="brief.node" />
+        <LifeEvaluation
+          v-if="session.has('elections') && isOpen && brief.type === 'organisationalLife'"
+          :node="brief.node"
+        />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"

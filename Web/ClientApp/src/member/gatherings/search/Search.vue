@@ -1,8 +1,11 @@
 <script lang="ts">
 import type { SearchHit } from '@/shared/api/schema'
+import type { Records } from './useDirect'
 
 /** What was found stays for the way back from it, and nowhere else: the next search begins with nothing. */
-let left: { place: unknown; member?: string; words: string; hits?: SearchHit[]; next?: string } | undefined
+let left:
+  | { place: unknown; member?: string; words: string; hits?: SearchHit[]; next?: string; records: Records }
+  | undefined
 </script>
 
 <script setup lang="ts">
@@ -17,9 +20,11 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { talkPath } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
+import Direct from './Direct.vue'
 import Pieces from './Pieces.vue'
+import { useDirect } from './useDirect'
 
-/** Searches all that the member may read, while they type. */
+/** The one search box: pages, people, minutes and all texts that the member may read, while they type. */
 const TYPING_MS = 300
 const { t, date, clock } = useFormat()
 const member = useSession().me?.member
@@ -33,6 +38,8 @@ const busy = ref(false)
 const field = ref<HTMLInputElement>()
 const asked = computed(() => words.value.trim())
 const short = computed(() => asked.value.split(/\s+/).some((it) => /^\p{Script=Han}$/u.test(it)))
+const { pages, records, hasAny, read } = useDirect(asked, back?.records)
+const results = ref<HTMLElement>()
 let turn = 0
 /** What is being looked for. Asked again, it is not begun again: its answer is on the way. */
 let under: string | undefined
@@ -45,6 +52,9 @@ async function search(more = false) {
   under = asked.value
   refusal.value = undefined
   busy.value = !!asked.value && !short.value
+  const direct = more
+    ? undefined
+    : read(busy.value).catch((error) => mine === turn && (refusal.value = refusalOf(error)))
   if (!busy.value) return void (hits.value = next.value = undefined)
   const found = more ? [...(hits.value ?? [])] : []
   const before = found.length
@@ -57,6 +67,8 @@ async function search(more = false) {
       found.push(...page.items)
       after = page.next ?? undefined
     } while (after && found.length === before)
+    await direct
+    if (mine !== turn) return
     hits.value = found
     next.value = after
   } catch (error) {
@@ -73,8 +85,10 @@ onMounted(() => back || field.value?.focus())
 onBeforeUnmount(() => {
   clearTimeout(typing)
   turn++
-  left = { place, member, words: words.value, hits: hits.value, next: next.value }
+  left = { place, member, words: words.value, hits: hits.value, next: next.value, records: records.value }
 })
+
+const toFirst = () => results.value?.querySelector('a')?.focus()
 
 function pathOf(it: SearchHit): string {
   const path = talkPath(it.seq ? `${it.place}/${it.seq}` : it.place)
@@ -97,48 +111,52 @@ function pathOf(it: SearchHit): string {
         maxlength="100"
         :aria-label="t('nav.search')"
         data-testid="search-words"
+        @keydown.down.prevent="toFirst"
       />
     </form>
-    <div class="stack" aria-live="polite" :aria-busy="busy">
+    <div ref="results" class="stack" aria-live="polite" :aria-busy="busy">
       <p v-if="!asked" class="quiet">{{ t('search.hint') }}</p>
-      <p v-else-if="short" class="quiet" data-testid="search-short">{{ t('search.short') }}</p>
-      <StateBlock v-else-if="refusal" :refusal="refusal" retry @retry="search()" />
-      <Loading v-else-if="!hits || (busy && !hits.length)" :rows="5" />
-      <StateBlock
-        v-else-if="!hits.length"
-        data-testid="search-none"
-        :title="t('search.none', { words: asked })"
-        :text="t('search.noneLine')"
-      />
-      <ul v-else class="card list" data-testid="search-list">
-        <li v-for="it in hits" :key="`${it.place}/${it.seq ?? it.file ?? it.at}`">
-          <component
-            :is="it.file ? 'a' : 'RouterLink'"
-            v-bind="it.file ? { href: mediaPath(it.file), download: '' } : { to: pathOf(it) }"
-            data-testid="search-hit"
-          >
-            <Pieces v-if="it.name.length" class="name" :of="it.name" />
-            <Pieces v-if="it.text.length" class="said" :of="it.text" />
-            <span class="tiny quiet">
-              {{
-                [t(`search.kinds.${it.kind}`), it.by, `${date(it.at)} ${clock(it.at)}`]
-                  .filter(Boolean)
-                  .join(' · ')
-              }}
-            </span>
-          </component>
-        </li>
-      </ul>
-      <button
-        v-if="next && hits?.length"
-        type="button"
-        class="button"
-        :disabled="busy"
-        data-testid="search-more"
-        @click="search(true)"
-      >
-        {{ t('act.more') }}
-      </button>
+      <Direct :pages="pages" :records="records" />
+      <template v-if="asked">
+        <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search()" />
+        <p v-else-if="short" class="quiet" data-testid="search-short">{{ t('search.short') }}</p>
+        <Loading v-else-if="!hits || (busy && !hits.length)" :rows="5" />
+        <StateBlock
+          v-else-if="!hits.length && !hasAny"
+          data-testid="search-none"
+          :title="t('search.none', { words: asked })"
+          :text="t('search.noneLine')"
+        />
+        <ul v-else-if="hits.length" class="card list" data-testid="search-list">
+          <li v-for="it in hits" :key="`${it.place}/${it.seq ?? it.file ?? it.at}`">
+            <component
+              :is="it.file ? 'a' : 'RouterLink'"
+              v-bind="it.file ? { href: mediaPath(it.file), download: '' } : { to: pathOf(it) }"
+              data-testid="search-hit"
+            >
+              <Pieces v-if="it.name.length" class="name" :of="it.name" />
+              <Pieces v-if="it.text.length" class="said" :of="it.text" />
+              <span class="tiny quiet">
+                {{
+                  [t(`search.kinds.${it.kind}`), it.by, `${date(it.at)} ${clock(it.at)}`]
+                    .filter(Boolean)
+                    .join(' · ')
+                }}
+              </span>
+            </component>
+          </li>
+        </ul>
+        <button
+          v-if="next && hits?.length"
+          type="button"
+          class="button"
+          :disabled="busy"
+          data-testid="search-more"
+          @click="search(true)"
+        >
+          {{ t('act.more') }}
+        </button>
+      </template>
     </div>
   </div>
 </template>

@@ -1,5 +1,8 @@
 export default {
-  hint: 'Search articles, reflections, chats, gatherings and file names. Put spaces between words; all of them have to be there.',
+  hint: 'Find pages, minutes and texts. Write what you want to do, such as “leave” or “phone”.',
+  people: 'People',
+  pages: 'Pages',
+  minutes: 'Minutes',
   short: 'Each Chinese word needs at least two characters',
   none: 'Nothing found for “{words}”',
   noneLine: 'Try other words. Only what you can read is searched.',

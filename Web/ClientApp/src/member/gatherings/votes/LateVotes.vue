@@ -5,6 +5,7 @@ import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
 
 /** The paper desk of a meeting that was entered later, for its chair and its scrutineers. */
 const VotePanel = defineAsyncComponent(() => import('@/officer/gatherings/votes/VotePanel.vue'))
@@ -12,6 +13,7 @@ const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/M
 const props = defineProps<{ id: string }>()
 const { t, dayClock } = useFormat()
 const { data, refusal, load } = useResource(() => get('/api/gatherings/{id}', { id: props.id }))
+const session = useSession()
 </script>
 
 <template>
@@ -21,7 +23,7 @@ const { data, refusal, load } = useResource(() => get('/api/gatherings/{id}', { 
       <p class="quiet">{{ data.nodeName }} · {{ dayClock(data.opensAt) }}</p>
       <VotePanel v-slot="{ chairs, version }" :gathering="id">
         <MeetingElection
-          v-if="chairs && data.type === 'branchMeeting'"
+          v-if="session.has('elections') && chairs && data.type === 'branchMeeting'"
           :gathering="id"
           :node="data.node"
           :version="version"

@@ -2,7 +2,6 @@ import type zh from './words.zh'
 
 const words: typeof zh = {
   title: 'Votes',
-  rules: 'Voting rules',
   comma: ', ',
   reason: 'Reason',
   base: 'Voters',
@@ -143,7 +142,6 @@ const words: typeof zh = {
     },
   },
   late: {
-    title: 'Enter a past meeting',
     how: 'For a meeting held without Hub in the last 7 days. Record who came, then enter its votes, then sign the minutes.',
     kind: 'Kind of meeting',
     topic: 'Topic',

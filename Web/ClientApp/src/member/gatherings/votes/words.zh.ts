@@ -1,6 +1,5 @@
 export default {
   title: '表决',
-  rules: '表决规则',
   comma: '、',
   reason: '理由',
   base: '应到',
@@ -139,7 +138,6 @@ export default {
     },
   },
   late: {
-    title: '事后录入',
     how: '录入 7 天内在线下召开的会议。先登记到会的人，再录入表决，最后签署纪要。',
     kind: '会议类型',
     topic: '主题',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted, shallowRef } from 'vue'
+import { computed, onMounted, onUnmounted, shallowRef } from 'vue'
 import { tellRead } from '@/shared/api/own'
 import { readNotices, type NoticeLine } from './api'
 import { kinds, reloadEvents, textOf } from './kinds'
@@ -12,13 +12,18 @@ import AppealLink from '@/shared/pages/AppealLink.vue'
 import { useSaved } from '@/member/now/saved'
 
 /** What happened while the member was away: terms that ended, hidden messages, a new sign-in code, answers and mentions. */
-defineProps<{
+const props = defineProps<{
+  /** Only this many of the latest, and the way to the rest. */
+  most?: number
   /** The page already has this title. */
   bare?: boolean
 }>()
 const format = useFormat()
 const { t, dayClock } = format
 const all = shallowRef<NoticeLine[]>([])
+const shown = computed(() =>
+  props.most ? all.value.filter((it, at) => !at || it.new).slice(0, props.most) : all.value,
+)
 // What cannot be read is not there: the screens that these lines lead to say why.
 const load = () =>
   readNotices()
@@ -63,9 +68,18 @@ useSaved('notices', () => lasting().map((it) => ({ what: lineOf(it), line: dayCl
 
 <template>
   <section v-if="all.length" class="card stack" data-testid="notices">
-    <h2 :class="{ 'sr-only': bare }">{{ t('notices.title') }}</h2>
+    <div class="spread" :class="{ 'sr-only': bare }">
+      <h2>{{ t('notices.title') }}</h2>
+      <RouterLink
+        v-if="all.length > shown.length"
+        class="link small"
+        to="/me/notices"
+        data-testid="notices-all"
+        >{{ t('notices.all', { n: all.length }) }}</RouterLink
+      >
+    </div>
     <ul class="list">
-      <li v-for="it in all" :key="`${it.kind}-${it.id}`" :data-testid="`notice-${it.kind}`">
+      <li v-for="it in shown" :key="`${it.kind}-${it.id}`" :data-testid="`notice-${it.kind}`">
         <RouterLink v-if="pathOf(it)" class="link" :to="pathOf(it)!">{{ lineOf(it) }}</RouterLink>
         <p v-else>{{ lineOf(it) }}</p>
         <p v-if="kinds[it.kind]?.canAppeal?.(it)"><AppealLink /></p>

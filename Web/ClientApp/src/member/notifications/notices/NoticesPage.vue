@@ -7,6 +7,8 @@ import MuteButton from '@/shared/components/MuteButton.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import { DuesNotices } from '@/member/dues/lazy'
 import { keepQuiet, readPhone, type OwnPhone } from './api'
 import Notices from './Notices.vue'
@@ -47,13 +49,14 @@ async function set(which: 'starts' | 'ends', event: Event) {
     refusal.value = refusalOf(error)
   }
 }
+const session = useSession()
 </script>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('notices.page') }}</h1>
+    <PageTitle />
     <Notices bare />
-    <DuesNotices />
+    <DuesNotices v-if="session.has('dues')" />
     <StateBlock v-if="refusal && !phone" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!phone" />
     <template v-else>

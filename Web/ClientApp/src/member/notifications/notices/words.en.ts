@@ -2,9 +2,9 @@ import { joinWords, type Words } from '@/shared/i18n/translate'
 import type { own as zh } from './words.zh'
 
 const own: typeof zh = {
+  all: 'All {n}',
   title: 'Notifications',
   new: 'New',
-  page: 'Notifications',
   phone: 'While no page is open',
   order: 'A summons goes to the first of these that can be reached, and never to two.',
   unlinked: 'There is nowhere yet that a summons can reach you.',

@@ -1,9 +1,9 @@
 import { joinWords, type Words } from '@/shared/i18n/translate'
 
 export const own = {
+  all: '全部 {n} 条',
   title: '通知',
   new: '新',
-  page: '通知',
   phone: '没打开页面时',
   order: '召集会发到这里。依次尝试，第一个能收到的会响，不重复发。',
   unlinked: '还没有能收到召集的地方。',

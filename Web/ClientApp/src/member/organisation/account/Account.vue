@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Factors from './Factors.vue'
 import Identities from './Identities.vue'
 
@@ -8,7 +9,7 @@ const session = useSession()
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ $t('account.title') }}</h1>
+    <PageTitle />
     <Factors />
     <button v-if="session.me?.mustEnrol" type="button" class="button" @click="session.signOut(false)">
       {{ $t('me.signOut') }}

@@ -5,6 +5,6 @@ export default [
     path: '/me/account',
     name: 'account',
     component: () => import('./Account.vue'),
-    meta: { link: { order: 45, zh: '登录与安全', en: 'Sign-in and security' } },
+    meta: { words: ['me'] },
   },
 ] satisfies RouteRecordRaw[]

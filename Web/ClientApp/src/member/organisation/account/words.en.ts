@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Sign-in and security',
   needsCode: 'You have no password yet. Ask your branch for a sign-in code; you set one when you use it.',
   noPassword: 'You have no password yet. Set one, so that you can still sign in if you leave the company.',
   setPassword: 'Set a password',

@@ -1,5 +1,4 @@
 export default {
-  title: '登录与安全',
   needsCode: '你还没有自己的密码。请向支部要一个登录码，用它登录后就能设置。',
   noPassword: '你还没有自己的密码。设一个，离开单位以后也能登录。',
   setPassword: '设置密码',

@@ -10,10 +10,7 @@ import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import ClubCard from '@/member/organisation/club/ClubCard.vue'
 import ChatList from '@/member/gatherings/chat/ChatList.vue'
-import AskLink from '@/member/cases/ask/AskLink.vue'
-import SearchLink from '@/member/gatherings/search/SearchLink.vue'
 import { useSession } from '@/shared/stores/session'
-import PageLinks from '@/shared/components/PageLinks.vue'
 import QrButton from '@/member/registry/data/QrButton.vue'
 import Facts from './Facts.vue'
 import Schedule from './Schedule.vue'
@@ -64,21 +61,22 @@ useEvent('news', (news) => {
             <h1>{{ node.name }}</h1>
             <QrButton :path="`/branch/${node.id}`" :what="node.name" kind="branch" />
           </div>
-          <Stars :id="node.id" />
+          <Stars v-if="session.has('assessment')" :id="node.id" />
         </header>
         <Schedule :node="node" @changed="load" />
         <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />
       </template>
     </div>
     <div v-if="node" class="stack">
-      <template v-if="session.me?.node === node.id">
-        <SearchLink />
-        <ChatList />
-        <AskLink />
-        <PageLinks under="branch" />
-      </template>
+      <ChatList v-if="session.me?.node === node.id" />
       <ClubCard :id="node.id" :name="node.name" />
       <Facts :node="node" />
     </div>
   </div>
 </template>
+
+<style scoped>
+h1 {
+  font-size: 1.375rem;
+}
+</style>

@@ -7,6 +7,7 @@ import { useNow } from '@/shared/live/clock'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
 
 /** This month's gatherings, held and to come. Nothing here is marked as late, and nobody as absent. */
 const props = defineProps<{ id: string }>()
@@ -15,7 +16,9 @@ const Life = defineAsyncComponent(() =>
 )
 const { t, say, term, dayClock, yearMonth } = useFormat()
 const now = useNow()
-const { data, load } = useLoaded(() => get('/api/nodes/{id}/this-month', { id: props.id }))
+const { data, load } = useLoaded(async () =>
+  useSession().has('records') ? get('/api/nodes/{id}/this-month', { id: props.id }) : undefined,
+)
 useNotice(['duties'], load, () => props.id)
 // Thousands hear of a gathering above in the same moment, so only the branch's own are read at once.
 useEvent('news', ({ gathering }) => gathering.node === props.id && void load())

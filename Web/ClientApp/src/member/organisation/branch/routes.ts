@@ -1,4 +1,6 @@
 import type { RouteRecordRaw } from 'vue-router'
+import Loading from '@/shared/components/Loading.vue'
+import { useSession } from '@/shared/stores/session'
 
 export default [
   {
@@ -9,5 +11,13 @@ export default [
     // What members founded has a page of its own, which shows this one inside.
     beforeEnter: (to) => (/^[vl]-/.test(String(to.params.id)) ? `/groups/${String(to.params.id)}` : true),
     meta: { words: ['club', 'chat'] },
+  },
+  {
+    path: '/branch',
+    component: Loading,
+    beforeEnter() {
+      const node = useSession().me?.node
+      return node ? `/branch/${node}` : '/find'
+    },
   },
 ] satisfies RouteRecordRaw[]

@@ -6,6 +6,8 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import { kinds, placePath } from './kinds'
 
 /** Organisations near one, what members founded by topic, enterprises by industry: by words and county. */
@@ -42,14 +44,19 @@ onMounted(async () => {
   void search()
   counties.value = await readCounties().catch(() => [])
 })
+const session = useSession()
 </script>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('find.title') }}</h1>
+    <PageTitle />
     <form class="card stack" role="search" @submit.prevent="search()">
       <div class="choices" role="group" :aria-label="t('find.what')">
-        <label v-for="it in kinds" :key="it" class="choice">
+        <label
+          v-for="it in kinds.filter((kind) => kind !== 'enterprise' || session.has('enterprises'))"
+          :key="it"
+          class="choice"
+        >
           <input v-model="kind" type="radio" name="kind" :value="it" :data-testid="`find-${it}`" />
           <span>{{ t(`find.kinds.${it}`) }}</span>
         </label>

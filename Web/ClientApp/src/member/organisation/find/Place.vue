@@ -38,7 +38,6 @@ onMounted(load)
     </template>
     <template v-else>
       <header class="stack head">
-        <RouterLink class="link" to="/find">{{ t('find.title') }}</RouterLink>
         <h1>{{ place.name }}</h1>
         <p class="row">
           <span class="tag">{{ enterprise ? t('find.place.enterprise') : term('kind', place.sort) }}</span>
@@ -83,7 +82,7 @@ onMounted(load)
         <p v-if="!place.mayMove && place.below.length" class="small quiet">{{ t('find.place.below') }}</p>
         <p class="small">
           {{ t('find.place.ask') }}
-          <RouterLink class="link" to="/ask" data-testid="place-ask">{{ t('nav.ask') }}</RouterLink>
+          <RouterLink class="link" to="/ask" data-testid="place-ask">{{ t('find.ask') }}</RouterLink>
         </p>
       </section>
       <section v-if="place.below.length" class="card stack" data-testid="place-below">

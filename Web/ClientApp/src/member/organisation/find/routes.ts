@@ -5,10 +5,7 @@ export default [
     path: '/find',
     name: 'find',
     component: () => import('./Find.vue'),
-    meta: {
-      link: { order: 39, zh: '找组织', en: 'Find an organisation', under: 'branch' },
-      words: ['declare'],
-    },
+    meta: { words: ['declare'] },
   },
   {
     path: '/find/:id',

@@ -1,7 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Find an organisation',
+  ask: 'Ask my branch',
   what: 'What to find',
   kinds: {
     organisation: 'Organisations',

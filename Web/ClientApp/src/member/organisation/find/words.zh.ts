@@ -1,5 +1,5 @@
 export default {
-  title: '找组织',
+  ask: '问支部',
   what: '找什么',
   kinds: { organisation: '党组织', virtual: '虚拟党支部', club: '生活小组', enterprise: '企业' },
   words: {

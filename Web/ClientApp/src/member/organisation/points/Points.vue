@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePoints } from '@/shared/stores/points'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import EntryRow from './EntryRow.vue'
 import RuleBar from './RuleBar.vue'
 
@@ -38,7 +39,7 @@ watch(
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('points.title') }}</h1>
+      <PageTitle />
       <template v-if="!page">
         <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load()" />
         <Loading v-else :rows="5" />

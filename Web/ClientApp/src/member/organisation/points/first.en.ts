@@ -1,7 +1,6 @@
 import type zh from './first.zh'
 
 const words: typeof zh = {
-  title: 'Points',
   today: 'Today',
   month: 'This month',
   total: 'Total',

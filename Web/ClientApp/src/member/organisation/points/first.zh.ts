@@ -1,5 +1,4 @@
 export default {
-  title: '积分',
   today: '今天',
   month: '本月',
   total: '累计',

@@ -5,6 +5,5 @@ export default [
     path: '/points',
     name: 'points',
     component: () => import('./Points.vue'),
-    meta: { link: { order: 5, zh: '积分', en: 'Points' } },
   },
 ] satisfies RouteRecordRaw[]

@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import SecretSheet from './SecretSheet.vue'
 import TokenList from './TokenList.vue'
 import TokenSheet from './TokenSheet.vue'
@@ -30,7 +31,7 @@ const stop = () => del('/api/me/calendar').then(load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('programs.title') }}</h1>
+    <PageTitle />
     <template v-if="data">
       <section class="card stack">
         <h2>{{ t('programs.calendar.title') }}</h2>

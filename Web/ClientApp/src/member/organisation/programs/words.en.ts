@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Calendar and tokens',
   calendar: {
     title: 'Calendar subscription',
     lead: "Your meetings appear in your phone's calendar. It shows only “会议”, the time and the place, never the organisation or the topic.",

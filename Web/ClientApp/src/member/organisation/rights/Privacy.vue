@@ -9,6 +9,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** Who may see that one belongs to the branch, and from whom it is hidden. */
 const AUDIENCES: Audience[] = ['members', 'officers', 'nobody']
@@ -69,7 +70,7 @@ onMounted(load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('rights.privacy.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="failed && !ready" :refusal="failed" retry @retry="load" />
     <Loading v-else-if="!ready" />
     <form v-else class="stack" @submit.prevent="save">

@@ -8,8 +8,9 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import AppealLink from '@/shared/pages/AppealLink.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import FileSteps from '@/member/registry/development/FileSteps.vue'
-import Rights from '@/member/me/Rights.vue'
+import Rights from './Rights.vue'
 
 /** What one may do, place by place, and why not: home first. */
 const { t, term, date } = useFormat()
@@ -36,7 +37,7 @@ const isSetBack = computed(
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('rights.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal && !own" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!own" />
     <template v-else>
@@ -70,9 +71,6 @@ const isSetBack = computed(
         <FileSteps :file="file" />
         <AppealLink v-if="isSetBack" />
       </section>
-      <RouterLink class="button" to="/me/privacy" data-testid="rights-privacy">{{
-        t('rights.privacy.title')
-      }}</RouterLink>
     </template>
   </div>
 </template>

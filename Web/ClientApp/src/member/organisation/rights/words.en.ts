@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'My rights',
   granted: 'With permission from the organisation above, you can vote and elect in this branch until {day}.',
   myOffices: 'My offices',
   until: 'term ends {day}',
@@ -16,7 +15,6 @@ const words: typeof zh = {
     instructor: 'Instructor',
   },
   privacy: {
-    title: 'Who sees me',
     who: 'Who may see me in lists',
     audience: { members: 'Members of my branch', officers: 'Officers only', nobody: 'Nobody' },
     audienceLine: {

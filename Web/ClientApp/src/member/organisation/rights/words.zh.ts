@@ -1,5 +1,4 @@
 export default {
-  title: '我的权利',
   granted: '经上级批准，{day} 前你可以在本支部参加表决、选举。',
   myOffices: '我的职务',
   until: '任期至 {day}',
@@ -14,7 +13,6 @@ export default {
     instructor: '党建指导',
   },
   privacy: {
-    title: '身份公开范围',
     who: '谁可以在名单中看到我',
     audience: { members: '支部成员', officers: '仅负责人', nobody: '不公开' },
     audienceLine: {

@@ -4,7 +4,6 @@ import { useRouter } from 'vue-router'
 import Facts from '@/member/organisation/branch/Facts.vue'
 import Schedule from '@/member/organisation/branch/Schedule.vue'
 import ClubBranches from '@/member/organisation/club/ClubBranches.vue'
-import { forgetChat } from '@/member/now/saved'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -47,7 +46,6 @@ const leaveText = computed(() =>
 async function leave() {
   const last = view.value?.members === 1
   await page.run('leave')
-  forgetChat(chatOf(props.id))
   await session.load().catch(() => undefined)
   if (last) await router.replace('/groups')
 }

@@ -8,6 +8,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** The virtual branches and life groups one belongs to, and the ways to more. */
 const { t, term, count } = useFormat()
@@ -27,7 +28,7 @@ useNotice(['virtual-branch'], () => void load())
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('virtual.title') }}</h1>
+    <PageTitle />
     <p class="quiet">{{ t('virtual.lead') }}</p>
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-if="!own && !refusal" :rows="4" />

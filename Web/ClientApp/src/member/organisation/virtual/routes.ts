@@ -5,14 +5,6 @@ export default [
     path: '/groups',
     name: 'groups',
     component: () => import('./Mine.vue'),
-    meta: {
-      link: {
-        order: 30,
-        zh: '虚拟党支部与生活小组',
-        en: 'Virtual branches and life groups',
-        under: 'branch',
-      },
-    },
   },
   {
     path: '/groups/new/:kind(virtual|life)',

@@ -121,7 +121,6 @@ const words: typeof zh = {
   seen: 'Secretary last took part {d}',
   back: 'Back',
   texts: {
-    title: 'Signed texts',
     lead: 'When there is a new version, everyone it concerns signs it before the next session. Earlier signatures are kept.',
     inForce: 'in force',
     coming: 'in force from {t}',

@@ -114,7 +114,6 @@ export default {
   seen: '书记最近参与 {d}',
   back: '返回',
   texts: {
-    title: '签署文本',
     lead: '发布新版后，要签署的人在下一次活动前须重新签署；已签的旧版仍留存。',
     inForce: '现行',
     coming: '{t} 起生效',

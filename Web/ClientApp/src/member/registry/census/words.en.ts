@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Membership census',
   lead: 'Asks every Party member below where their formal membership is. Answered and unanswered always add up to the headcount.',
   start: 'Start a census',
   node: 'Scope',

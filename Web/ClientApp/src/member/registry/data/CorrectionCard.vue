@@ -24,7 +24,7 @@ const tags = { open: 'ink', applied: 'pine', refused: 'ochre', withdrawn: '' } a
     </p>
     <p v-if="item.member" class="small">{{ item.member }} · {{ item.organisation }}</p>
     <dl>
-      <dt>{{ t('data.desk.was') }}</dt>
+      <dt>{{ t(item.state === 'applied' ? 'data.desk.wasBefore' : 'data.desk.was') }}</dt>
       <dd>{{ was(item) }}</dd>
       <template v-if="item.wanted">
         <dt>{{ t(item.about && !item.meeting ? 'data.desk.now' : 'data.desk.wanted') }}</dt>

@@ -13,6 +13,7 @@ import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Consents from './Consents.vue'
 import CorrectionCard from './CorrectionCard.vue'
 import CorrectionForm from './CorrectionForm.vue'
@@ -40,7 +41,7 @@ async function load() {
       readCorrections(),
       readLooks(),
       get('/api/me/identities'),
-      get('/api/secretary-files', { name: session.me?.name }),
+      session.has('assessment') ? get('/api/secretary-files', { name: session.me?.name }) : [],
     ])
     hasFile.value = files.some((it) => it.member === session.me?.member)
     staffNumber.value = linked.staffNumber
@@ -69,7 +70,7 @@ useNotice(['correction'], load)
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('data.mine.title') }}</h1>
+      <PageTitle />
       <section class="card stack">
         <p class="quiet">{{ t('data.mine.lead') }}</p>
         <p v-if="staffNumber">{{ t('data.fields.staffNumber') }} {{ staffNumber }}</p>

@@ -5,6 +5,6 @@ export default [
     path: '/me/data',
     name: 'my-data',
     component: () => import('./MyData.vue'),
-    meta: { link: { order: 60, zh: '我的数据', en: 'My data' }, words: ['month', 'training'] },
+    meta: { words: ['month', 'training'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -13,6 +13,22 @@ export const zh = {
     line: '须在党委会上逐个表决',
   },
   development: {
+    named: '{name}该办发展党员的下一步了',
+    probationOver: {
+      named: '{name}预备期已满，请讨论转正',
+    },
+    probation: {
+      named: '{name}预备期将满，请准备讨论转正',
+    },
+    applicant: {
+      named: '{name}交了入党申请书，请安排谈话',
+    },
+    activist: {
+      named: '{name}培养已满一年，可讨论列为发展对象',
+    },
+    candidate: {
+      named: '{name}已是发展对象，请讨论接收',
+    },
     one: '有人该办发展党员的下一步',
     many: '{n} 人该办发展党员的下一步',
     act: '看名单',
@@ -28,6 +44,22 @@ export const en: typeof zh = {
     line: 'The committee votes on each one in its meeting',
   },
   development: {
+    named: '{name} is due for the next step to membership',
+    probationOver: {
+      named: '{name}’s probation is over: discuss full membership',
+    },
+    probation: {
+      named: '{name}’s probation ends soon',
+    },
+    applicant: {
+      named: '{name} has applied: arrange a talk',
+    },
+    activist: {
+      named: '{name} has been an activist for a year: consider the next step',
+    },
+    candidate: {
+      named: '{name} is a candidate: discuss admission',
+    },
     one: 'One person is due for the next step to membership',
     many: '{n} people are due for the next step to membership',
     act: 'See who',

@@ -1,9 +1,10 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  how: 'When somebody applies, add them to the roster as an applicant. From then on each step that is due is shown here.',
+  add: 'Add to the roster',
   fullSince: 'Member since {day}',
   choose: 'Choose a person to see the file and record the next step.',
-  title: 'Development',
   due: 'Due within 60 days, or overdue',
   noDue: 'Nothing is due soon.',
   none: 'Nobody',

@@ -1,7 +1,8 @@
 export default {
+  how: '有人交了入党申请书，先把他加进名册，类别写“入党申请人”。此后每一步到期，都会在这里提醒你。',
+  add: '加进名册',
   fullSince: '党龄自 {day} 起计算',
   choose: '选一个人，看经过，记下一步。',
-  title: '发展党员',
   due: '60 天内到期或已超期',
   noDue: '没有即将到期的事项。',
   none: '暂无',
@@ -10,7 +11,7 @@ export default {
   since: '{day} 起',
   in: '{day}（{n} 天后）',
   today: '今天到期',
-  overdue: '超了 {n} 天',
+  overdue: '已逾期 {n} 天',
   step: '办理',
   day: '日期',
   evidence: '依据',

@@ -11,6 +11,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import CardRow from './CardRow.vue'
 import Invited from './Invited.vue'
 import { isClosed } from './stages'
@@ -44,7 +45,7 @@ useNotice(['transfer', 'card'], load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('transfer.title') }}</h1>
+    <PageTitle />
     <template v-if="!own">
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else :rows="4" />

@@ -5,7 +5,6 @@ export default [
     path: '/transfer',
     name: 'transfers',
     component: () => import('./Own.vue'),
-    meta: { link: { order: 21, zh: '转接组织关系', en: 'Transfer my membership' } },
   },
   { path: '/transfer/new', name: 'transfer-new', component: () => import('./Start.vue') },
   {

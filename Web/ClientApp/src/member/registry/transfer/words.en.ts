@@ -1,6 +1,8 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  deskHow:
+    'Members apply under Me › My membership, and their requests come here. If somebody brings a letter from elsewhere, read it first.',
   signed: {
     out: 'Signed letter',
     in: 'Signed receipt',
@@ -186,7 +188,7 @@ const words: typeof zh = {
   },
   all: 'All',
   waiting: 'Waiting for me',
-  deskEmpty: 'No transfer is waiting.',
+  deskEmpty: 'No transfer is waiting',
   pocket: 'Letters not presented',
   invite: {
     send: 'Invite to transfer',
@@ -250,7 +252,6 @@ const words: typeof zh = {
     longAway: 'of these, for six months or longer',
     converted: 'Registered by a transfer',
   },
-  unit: 'Whole unit',
   unitTitle: 'Whole unit (1 member) | Whole unit ({n} members)',
   unitLead: 'Moves everyone in a branch to another one as a single case: all of them, or none.',
   unitList: 'List ({n} members; every view is recorded)',

@@ -1,4 +1,5 @@
 export default {
+  deskHow: '党员在“我 › 组织关系”里申请转出，申请会来到这里。有人拿着别处开的介绍信来，先读取它。',
   signed: {
     out: '电子介绍信',
     in: '电子回执',
@@ -175,7 +176,7 @@ export default {
   },
   all: '全部',
   waiting: '等我办理',
-  deskEmpty: '没有等待办理的转接。',
+  deskEmpty: '没有等待办理的转接',
   pocket: '口袋党员',
   invite: {
     send: '请他转入',
@@ -239,7 +240,6 @@ export default {
     longAway: '其中满六个月',
     converted: '经转接转为在册',
   },
-  unit: '整体转接',
   unitTitle: '整体转接（{n} 人）',
   unitLead: '把一个支部的全部党员作为一件事转到另一个支部：全部转，或者都不转。',
   unitList: '名单（{n} 人，查看留痕）',

@@ -5,8 +5,5 @@ export default [
   {
     path: '/activities',
     redirect: '/activities/all',
-    meta: {
-      link: { order: 41, zh: '活动 · 场地 · 项目', en: 'Activities, venues, projects', under: 'branch' },
-    },
   },
 ] satisfies RouteRecordRaw[]

@@ -6,6 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useList } from '@/shared/pages/useList'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import CallCard from './CallCard.vue'
 import { lessonPath } from './lesson'
 import LessonRows from './LessonRows.vue'
@@ -27,7 +28,7 @@ useNotice(['lesson'], reload)
   <div class="page with-side">
     <div class="stack">
       <header class="spread">
-        <h1>{{ t('lessons.title') }}</h1>
+        <PageTitle />
         <RouterLink class="button primary" to="/study/lessons/new" data-testid="lesson-new">{{
           t('lessons.record')
         }}</RouterLink>

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  lesson: { order: 360, zh: '微党课', en: 'Lessons' },
+  lesson: { order: 360, part: 'study', zh: '微党课', en: 'Lessons' },
 }
 
 export const zh = {

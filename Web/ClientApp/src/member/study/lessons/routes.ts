@@ -2,6 +2,11 @@ import type { RouteRecordRaw } from 'vue-router'
 
 export default [
   { path: '/study/lessons', component: () => import('./Lessons.vue') },
-  { path: '/study/lessons/new', component: () => import('./RecordLesson.vue') },
-  { path: '/study/lessons/:id', component: () => import('./LessonPage.vue'), props: true },
+  { path: '/study/lessons/new', component: () => import('./RecordLesson.vue'), meta: { ownHeader: true } },
+  {
+    path: '/study/lessons/:id',
+    component: () => import('./LessonPage.vue'),
+    meta: { ownHeader: true },
+    props: true,
+  },
 ] satisfies RouteRecordRaw[]

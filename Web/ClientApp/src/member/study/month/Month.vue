@@ -15,6 +15,8 @@ import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { talkPath } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import MistakesCard from './MistakesCard.vue'
 import { monthsBack } from './months'
 
@@ -81,12 +83,17 @@ const state = computed(() => {
         t: date(it.freezesAt),
       })
 })
+const session = useSession()
+const OF_STUDY: MonthFigure[] = ['columns', 'items', 'reflections', 'articles', 'lessons']
+/** What was filed while study was on stays open to dispute. */
+const isKept = (it: MonthLine['figures'][number]) =>
+  session.has('study') || it.count !== 0 || !OF_STUDY.includes(it.figure)
 </script>
 
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('month.title') }}</h1>
+      <PageTitle />
       <StateBlock v-if="refusal && !line" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!line" :rows="8" />
       <section v-else class="card stack">
@@ -106,7 +113,7 @@ const state = computed(() => {
         <template v-else>
           <p class="small quiet" data-testid="month-state">{{ state }}</p>
           <ul class="list figure-list">
-            <li v-for="it in line.figures" :key="it.figure">
+            <li v-for="it in line.figures.filter(isKept)" :key="it.figure">
               <button
                 type="button"
                 class="figure-row"
@@ -167,9 +174,9 @@ const state = computed(() => {
           </ul>
         </template>
       </section>
-      <MyTraining v-if="line" />
-      <LessonsCard v-if="line" own />
-      <MistakesCard v-if="line" />
+      <MyTraining v-if="session.has('study') && line" />
+      <LessonsCard v-if="session.has('study') && line" own />
+      <MistakesCard v-if="session.has('study') && line" />
     </div>
     <div v-if="line?.figures.length" class="stack">
       <section class="card stack">
@@ -184,7 +191,7 @@ const state = computed(() => {
             </p>
           </li>
         </ul>
-        <p class="small quiet">{{ t('month.private') }}</p>
+        <p class="small quiet">{{ t(session.has('study') ? 'month.private' : 'month.privatePlain') }}</p>
       </section>
       <section v-for="it in line.later" :key="it.month" class="card stack" data-testid="month-later">
         <h2>{{ t('month.later', { month: yearMonth(it.month) }) }}</h2>

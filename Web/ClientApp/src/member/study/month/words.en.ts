@@ -1,5 +1,5 @@
 export default {
-  title: 'My month',
+  privatePlain: 'Only these figures are filed, and no points. The details are for your eyes alone.',
   month: 'Month',
   running: 'Filed on {t}. Until then the figures follow what you do.',
   preview: 'This is what will be filed. From {t} it no longer changes.',

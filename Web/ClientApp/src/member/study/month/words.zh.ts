@@ -1,5 +1,5 @@
 export default {
-  title: '我的学习',
+  privatePlain: '备案里只有这些数字，没有积分。明细只有你自己看得到。',
   month: '月份',
   running: '{t}备案。在那之前，数字会随你的参与更新。',
   preview: '这是将要备案的内容，{t}起不再改动。',

@@ -12,6 +12,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { talkPath } from '@/shared/live/ids'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** How long the reader read and listened: for their eyes alone, and theirs to clear. */
 const GOALS = [0, 15, 30, 60]
@@ -59,7 +60,7 @@ async function clear() {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('reading.title') }}</h1>
+      <PageTitle />
       <StateBlock v-if="refusal && !view" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!view" :rows="5" />
       <section v-else class="card stack" data-testid="reading-week">

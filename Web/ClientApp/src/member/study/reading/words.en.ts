@@ -1,5 +1,4 @@
 export default {
-  title: 'My reading time',
   week: 'This week',
   goal: 'How long you want to read each week',
   none: 'No goal',

@@ -1,5 +1,4 @@
 export default {
-  title: '我的阅读时间',
   week: '本周',
   goal: '每周想读多久',
   none: '不设目标',

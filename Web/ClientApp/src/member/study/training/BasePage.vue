@@ -38,9 +38,6 @@ const cancel = (id: string) =>
 
 <template>
   <div class="page narrow stack">
-    <p>
-      <RouterLink class="link" to="/study/training">‹ {{ t('training.title') }}</RouterLink>
-    </p>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.name }}</h1>

@@ -58,9 +58,6 @@ watch(
 <template>
   <div class="page with-side">
     <div class="stack">
-      <p>
-        <RouterLink class="link" to="/study/training">‹ {{ t('training.title') }}</RouterLink>
-      </p>
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <template v-else>
         <h1>{{ data.plan.title }}</h1>

@@ -13,6 +13,7 @@ import HourDispute from './HourDispute.vue'
 import HourEvents from './HourEvents.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useResource } from '@/shared/pages/requests'
+import { useSession } from '@/shared/stores/session'
 
 /** The member's 学时 and certificates, for 我的学习. */
 const YEARS = 5
@@ -27,6 +28,7 @@ const { data, refusal, load } = useResource(async () => {
   return { ...own.hours, certificates: own.certificates, corrections }
 }, [year])
 useNotice(['training', 'correction'], load)
+const session = useSession()
 </script>
 
 <template>
@@ -65,7 +67,9 @@ useNotice(['training', 'correction'], load)
       </div>
       <p class="small quiet">{{ t('training.hours.rule') }}</p>
       <p>
-        <RouterLink class="link" to="/study/training">{{ t('training.find') }}</RouterLink>
+        <RouterLink v-if="session.has('training')" class="link" to="/study/training">{{
+          t('training.find')
+        }}</RouterLink>
       </p>
     </template>
   </section>

@@ -7,6 +7,7 @@ import { useNotice } from '@/shared/live/useNotice'
 import ClassRows from './ClassRows.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useResource } from '@/shared/pages/requests'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** The classes, courses and bases that are open to the member. */
 const { t } = useFormat()
@@ -28,7 +29,7 @@ const groups = computed(() => {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('training.title') }}</h1>
+      <PageTitle />
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <section v-for="(classes, name) in groups" v-else :key="name" class="card stack">
         <h2>{{ t(`training.groups.${name}`) }}</h2>

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  training: { order: 520, zh: '培训', en: 'Training' },
+  training: { order: 520, part: 'training', zh: '培训', en: 'Training' },
 }
 
 export const zh = {

@@ -1,5 +1,4 @@
 export default {
-  title: 'Training',
   find: 'Find a class or course',
   mine: 'My hours and certificates',
   taken: '{n} of {of} places taken',
@@ -160,7 +159,6 @@ export default {
     rule: 'Includes the organisations below. Each person who checked in counts once per class.',
   },
   desk: {
-    title: 'Class desk',
     node: 'Organisation',
     newClass: 'New class',
     newCourse: 'New online course',
@@ -192,7 +190,6 @@ export default {
     idle: 'The code appears here 30 minutes before each half-day.',
   },
   month: {
-    title: 'Monthly hours',
     month: 'Month',
     sessions: 'Sessions',
     disputed: 'Disputed',

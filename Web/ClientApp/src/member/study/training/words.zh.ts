@@ -1,5 +1,4 @@
 export default {
-  title: '培训',
   find: '找培训班和课程',
   mine: '我的学时和证书',
   taken: '已报 {n}/{of} 人',
@@ -160,7 +159,6 @@ export default {
     rule: '含下级组织。签到过的学员每期计 1 人次。',
   },
   desk: {
-    title: '培训管理',
     node: '组织',
     newClass: '新建培训班',
     newCourse: '新建网络课程',
@@ -192,7 +190,6 @@ export default {
     idle: '每个半天开始前 30 分钟，这里会显示签到码。',
   },
   month: {
-    title: '学时月报',
     month: '月份',
     sessions: '当月的组织生活',
     disputed: '有异议',

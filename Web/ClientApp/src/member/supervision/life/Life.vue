@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { fileCorrection } from '@/member/registry/data/api'
 import ExcuseButton from '@/member/now/ExcuseButton.vue'
 import Pending from '@/shared/pages/Pending.vue'
@@ -11,12 +11,15 @@ import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import Attendance from './Attendance.vue'
 
 /** What the branch's record says about the reader: when they were last seen, their talks, and the reviews in their file. */
 defineProps<{
   /** On the branch's page: only for a member who was not seen, and only that. */
   brief?: boolean
 }>()
+const OwnYear = defineAsyncComponent(() => import('@/member/gatherings/meetings/OwnYear.vue'))
 const { t, date, dayClock } = useFormat()
 const { data, refusal, load } = useLoaded(async () => {
   const life = await get('/api/me/life')
@@ -42,7 +45,10 @@ useNotice(['life'], load)
 
 <template>
   <div v-if="!brief || data?.unseen" class="stack" :class="{ 'page narrow': !brief }">
-    <h1 v-if="!brief">{{ t('life.title') }}</h1>
+    <template v-if="!brief">
+      <PageTitle />
+      <OwnYear />
+    </template>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <section class="card stack" data-testid="life">
@@ -107,6 +113,7 @@ useNotice(['life'], load)
           </li>
         </ul>
       </section>
+      <Attendance v-if="!brief" />
       <FormSheet
         v-if="claim"
         :title="t('life.wasThere')"

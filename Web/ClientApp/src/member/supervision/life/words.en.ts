@@ -1,5 +1,8 @@
 export default {
-  title: 'My organisational life',
+  attendance: 'Time spent in gatherings',
+  attended: '{n} attended',
+  spent: '{n} min in all',
+  share: '{n}% of the time',
   unseen: 'We haven’t seen you for a while',
   unseenLine:
     'Gatherings of {name} that you missed without excuse: {n}. The secretary sees the same line. It ends as soon as you come.',

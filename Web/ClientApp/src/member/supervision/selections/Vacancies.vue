@@ -19,13 +19,7 @@ const own = useTemplateRef('own')
 </script>
 
 <template>
-  <ListPage
-    :title="$t('selections.title')"
-    :lead="$t('selections.lead')"
-    :list="list"
-    :empty="$t('selections.none')"
-    :more="$t('act.more')"
-  >
+  <ListPage :lead="$t('selections.lead')" :list="list" :empty="$t('selections.none')" :more="$t('act.more')">
     <template #filters><MemberPart v-if="session.state === 'in'" ref="own" /></template>
     <template #default="{ items }">
       <template v-for="it in items" :key="it.id">

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  selection: { order: 430, zh: '书记选聘', en: 'Selections' },
+  selection: { order: 430, part: 'recruitment', zh: '书记选聘', en: 'Selections' },
 }
 
 export const zh = {

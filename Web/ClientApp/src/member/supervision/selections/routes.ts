@@ -4,6 +4,6 @@ export default [
   {
     path: '/selections',
     component: () => import('./Vacancies.vue'),
-    meta: { open: true, link: { order: 24, zh: '书记选聘', en: 'Vacancies' } },
+    meta: { open: true },
   },
 ] satisfies RouteRecordRaw[]

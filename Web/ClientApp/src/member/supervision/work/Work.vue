@@ -9,12 +9,11 @@ import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
 import { useLoaded } from '@/shared/pages/useLoaded'
 import { useSession } from '@/shared/stores/session'
-import BulletinRows from './BulletinRows.vue'
 import ResultRow from './ResultRow.vue'
 import ResultSheet from './ResultSheet.vue'
 import Statement from './Statement.vue'
 
-/** The member's results, what they state of their work, and the bulletins of their organisations. */
+/** The member's results, what they state of their work, and the bulletins that name them. */
 const { t } = useFormat()
 const session = useSession()
 const list = useList(async (_, from) =>
@@ -22,9 +21,6 @@ const list = useList(async (_, from) =>
 )
 const { data: stated } = useLoaded(() => get('/api/me/work'))
 const { data: namings, load } = useLoaded(() => get('/api/me/namings'))
-const published = useList(async (_, from) =>
-  pageOf(await get('/api/bulletins', { offset: Number(from ?? 0) }), from),
-)
 useNotice(['result'], list.load)
 useNotice(['bulletin'], load)
 const [entering, leaving] = [ref(false), ref('')]
@@ -32,13 +28,7 @@ const leave = () => post('/api/results/{id}/leave', {}, { id: leaving.value }).t
 </script>
 
 <template>
-  <ListPage
-    :title="t('work.title')"
-    :lead="t('work.lead')"
-    :list="list"
-    :empty="t('work.none')"
-    :more="t('act.more')"
-  >
+  <ListPage :lead="t('work.lead')" :list="list" :empty="t('work.none')" :more="t('act.more')">
     <template #filters>
       <button type="button" class="button primary" data-testid="result-new" @click="entering = true">
         {{ t('work.enter') }}
@@ -68,13 +58,6 @@ const leave = () => post('/api/results/{id}/leave', {}, { id: leaving.value }).t
             <p class="small quiet">{{ t(`work.names.${it.agreed ?? 'asked'}`) }}</p>
           </li>
         </ul>
-      </section>
-      <section v-if="published.items.value?.length" class="card stack">
-        <h2>{{ t('work.bulletins') }}</h2>
-        <BulletinRows :items="published.items.value" />
-        <button v-if="published.next.value" type="button" class="button" @click="published.more">
-          {{ t('act.more') }}
-        </button>
       </section>
       <ResultSheet v-if="entering" @close="entering = false" @entered="list.load" />
       <ConfirmSheet

@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Job, results and bulletins',
   lead: 'Once the secretary confirms a result, it goes into the branch’s ledger. Results earn no points.',
   none: 'You have not entered a result yet.',
   enter: 'Enter a result',

@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useLoaded } from '@/shared/pages/useLoaded'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import TransferDraft from './TransferDraft.vue'
 
 /** Members who have left the company while their relation is still here. */
@@ -31,7 +32,7 @@ async function keep(requestId: string) {
 <template>
   <div class="page stack">
     <header>
-      <h1>{{ $t('leavers.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ $t('leavers.lead') }}</p>
     </header>
     <p v-if="drafted" class="card" role="status">{{ $t('leavers.drafted', { name: drafted }) }}</p>

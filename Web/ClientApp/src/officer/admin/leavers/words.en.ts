@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Left the company, not transferred',
   lead: "These members are no longer in the company's directory. Leaving a job is not leaving the Party: membership, vote and password stay.",
   none: 'Nobody has left the company without a transfer.',
   transfer: 'Start a transfer',

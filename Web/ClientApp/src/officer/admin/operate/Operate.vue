@@ -4,6 +4,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Nodes from './Nodes.vue'
 import Outside from './Outside.vue'
 import Rooms from './Rooms.vue'
@@ -17,7 +18,7 @@ const { rooms, nodes, moments, refusal, at, load } = useOperate()
 
 <template>
   <div class="page stack">
-    <h1>{{ t('operate.title') }}</h1>
+    <PageTitle />
     <template v-if="!rooms">
       <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
       <Loading v-else :rows="8" />

@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Operations',
   rooms: 'Gatherings live',
   polling: 'Without WebSocket',
   connections: 'Connections',

@@ -1,5 +1,4 @@
 export default {
-  title: '系统运行',
   rooms: '进行中的闪聚',
   polling: 'HTTP 轮询连接',
   connections: '连接数',

@@ -9,6 +9,7 @@ import Either from '@/shared/pages/Either.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useConsultations } from '@/shared/stores/consultations'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import QuestionRow from '@/member/cases/ask/QuestionRow.vue'
 import LateBelow from './LateBelow.vue'
 
@@ -48,7 +49,7 @@ watch(closed, load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t(closed ? 'ask.deskClosed' : 'ask.deskTitle') }}</h1>
+    <PageTitle />
     <Either
       v-model="closed"
       :label="t('ask.deskTitle')"

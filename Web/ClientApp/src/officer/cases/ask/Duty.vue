@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** When the whole desk is alerted of a question, and who is outside those hours. */
 const { t, date } = useFormat()
@@ -31,7 +32,7 @@ async function save(requestId: string) {
 <template>
   <div class="page narrow stack">
     <header class="stack">
-      <h1>{{ t('ask.duty.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('ask.duty.lead') }}</p>
     </header>
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />

@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Register from './Register.vue'
 import Report from './Report.vue'
 import type { Ask } from './useKey'
@@ -36,7 +37,7 @@ const taking = useSubmit(() => props.ask('take-over', { id: id.value }).then(loa
   <div class="page split" :class="{ chosen }" @input="isQuiet() && load()">
     <div class="stack lists">
       <header class="spread">
-        <h1>{{ t('sealed.title') }}</h1>
+        <PageTitle />
         <button type="button" class="button slim" data-testid="sealed-lock" @click="emit('lock')">
           {{ t('sealed.lock') }}
         </button>

@@ -8,6 +8,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import type { Ask } from './useKey'
 
 /** The passphrase: typing it, setting the first one, changing it, or starting anew without it. */
@@ -30,7 +31,7 @@ const print = () => window.print()
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ $t('sealed.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="failed" class="card" :refusal="failed" retry @retry="load" />
     <Loading v-else-if="!data" :rows="2" />
     <section v-else-if="made" class="card stack">

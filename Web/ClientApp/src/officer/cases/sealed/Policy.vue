@@ -9,6 +9,7 @@ import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Quarters from './Quarters.vue'
 
 /** How often reports are delivered and how long they are kept. */
@@ -27,7 +28,7 @@ async function save(requestId: string) {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('sealed.policy') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!data" :rows="3" />
     <template v-else>

@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Confidential reports',
   lead: {
     unlock: 'Enter your passphrase to read. The page locks after 15 idle minutes.',
     first:

@@ -1,5 +1,4 @@
 export default {
-  title: '举报办理',
   lead: {
     unlock: '输入口令才能看。15 分钟没有操作会自动锁定。',
     first:

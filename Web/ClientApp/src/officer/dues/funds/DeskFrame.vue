@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/shared/api/http'
 import type { MoneyDesk } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Loaded from '@/member/dues/Loaded.vue'
 import SelectField from '@/member/dues/SelectField.vue'
 import { useFigures } from '@/member/dues/useFigures'
@@ -22,7 +23,7 @@ const go = (node: string, to: string) => router.replace({ query: { node, tab: to
 <template>
   <div class="page narrow stack">
     <header>
-      <h1>{{ title }}</h1>
+      <PageTitle />
       <p class="quiet">{{ desk?.name }}</p>
     </header>
     <Loaded v-slot="{ data }" :figures="own">

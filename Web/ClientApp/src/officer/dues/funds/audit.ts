@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  funds: { order: 140, zh: '经费', en: 'Funds' },
+  funds: { order: 140, part: 'dues', zh: '经费', en: 'Funds' },
 }
 
 export const zh = {

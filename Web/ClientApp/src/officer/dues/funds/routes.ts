@@ -4,15 +4,6 @@ export default [
   {
     path: '/org/funds',
     component: () => import('./Funds.vue'),
-    meta: {
-      words: ['dues'],
-      officer: true,
-      posts: ['finance'],
-      tile: {
-        order: 57,
-        zh: ['经费', '余额、收支、对账和结账'],
-        en: ['Funds', 'Balances, spending, statements and closing'],
-      },
-    },
+    meta: { words: ['dues'], officer: true, posts: ['finance'] },
   },
 ] satisfies RouteRecordRaw[]

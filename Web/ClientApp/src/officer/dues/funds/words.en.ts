@@ -210,7 +210,6 @@ export default {
     company: 'Company',
   },
   policy: {
-    title: 'Dues policy',
     new: 'New version',
     newRate: 'Enter a rate',
     version: 'Version {n}, from {t}',

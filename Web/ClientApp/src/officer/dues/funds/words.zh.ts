@@ -199,7 +199,6 @@ export default {
     company: '企业自筹',
   },
   policy: {
-    title: '党费规定',
     new: '发布新版',
     newRate: '登记汇率',
     version: '第 {n} 版，{t}起',

@@ -9,6 +9,7 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** Messages of chats below that this officer decides about, and not a word around them. */
 const { t, dayClock } = useFormat()
@@ -37,7 +38,7 @@ onMounted(load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('chat.heading') }}</h1>
+    <PageTitle />
     <p class="quiet">{{ t('chat.note') }}</p>
     <StateBlock v-if="refusal && !matters" :refusal="refusal" retry @retry="load" />
     <RefusalNote v-else :refusal="refusal" />

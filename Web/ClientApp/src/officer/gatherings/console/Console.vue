@@ -6,6 +6,8 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
+import { plannedMotion } from '@/officer/gatherings/summon/motion'
 import TrialLine from '@/member/gatherings/room/TrialLine.vue'
 import TrialOver from '@/member/gatherings/room/TrialOver.vue'
 import Agenda from './Agenda.vue'
@@ -28,11 +30,13 @@ const TABS = ['roster', 'order', 'stream'] as const
 const { t } = useFormat()
 const view = useConsole(props.id)
 const { brief, counts, refusal, room, state, load } = view
+const planned = computed(() => plannedMotion(view.proceedings.value.agenda, view.proceedings.value.current))
 const wide = useWide(1200)
 const live = computed(() => state.value === 'open')
 const over = computed(() => state.value === 'closed' || state.value === 'signed')
 const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order' : 'roster')
 const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
+const session = useSession()
 </script>
 
 <template>
@@ -75,16 +79,21 @@ const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
               v-if="live && room.holdsVotes.value"
               v-slot="{ chairs, version }"
               :gathering="id"
+              :planned="planned"
               :room="room"
             >
               <MeetingElection
-                v-if="chairs && brief.type === 'branchMeeting'"
+                v-if="chairs && session.has('elections') && brief.type === 'branchMeeting'"
                 :gathering="id"
                 :node="brief.node"
                 :version="version"
               />
             </VotePanel>
-            <LifeEvaluation v-if="live && brief.type === 'organisationalLife'" :node="brief.node" leads />
+            <LifeEvaluation
+              v-if="live && session.has('elections') && brief.type === 'organisationalLife'"
+              :node="brief.node"
+              leads
+            />
             <Queue v-if="live" :room="room" :dropped="view.roster.dropped" />
             <Polls :room="room" :live="live" :over="false" />
             <Decide v-if="live" :room="room" />

@@ -3,6 +3,7 @@ import { defineAsyncComponent, ref } from 'vue'
 import { exportPath } from '@/shared/api/gatherings'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
 import Gists from '@/member/gatherings/agenda/Gists.vue'
 import MinutesPanel from '@/member/gatherings/minutes/MinutesPanel.vue'
 import Figures from './Figures.vue'
@@ -20,6 +21,7 @@ const Charts = defineAsyncComponent(() => import('./Charts.vue'))
 const minutes = ref<InstanceType<typeof MinutesPanel>>()
 const { t } = useFormat()
 const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedings, chairing } = props.view
+const session = useSession()
 </script>
 
 <template>
@@ -40,7 +42,7 @@ const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedin
       <section v-if="counts" class="card stack">
         <h2>{{ t('console.figures') }}</h2>
         <Figures :counts="counts" />
-        <Proof v-if="chairing?.proof" :proof="chairing.proof" />
+        <Proof v-if="session.has('records') && chairing?.proof" :proof="chairing.proof" />
         <div class="row">
           <a class="button slim" :href="exportPath(id, 'csv')" download data-testid="export-csv">{{
             t('console.exportCsv')

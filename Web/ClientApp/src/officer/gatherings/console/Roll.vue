@@ -9,11 +9,13 @@ import Seats from '@/shared/components/Seats.vue'
 import { MOST_SEATS } from '@/shared/components/seats'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow, useNow } from '@/shared/live/clock'
+import { exportPath } from '@/shared/api/gatherings'
 import Course from './Course.vue'
 import Figures from './Figures.vue'
 import NamedSeats, { type Seated } from './NamedSeats.vue'
 import Reach from './Reach.vue'
 import Roster from './Roster.vue'
+import Units from './Units.vue'
 import type { ConsoleView } from './useConsole'
 import { useReach } from './useReach'
 import { isReminded } from './useRoster'
@@ -102,8 +104,14 @@ async function remindAll() {
         :figures="reach.figures.value"
       />
       <RefusalNote :refusal="refusal" />
+      <Units v-if="counts.expected > MOST_SEATS" :id="room.id" :counts="counts" @reminded="reach.read" />
     </template>
     <Roster :roster="roster" :room="room" :live="live" :reach="reach" @remind="remind" />
+    <p v-if="live && !brief?.trial">
+      <a class="link small" :href="exportPath(room.id, 'xlsx')" download data-testid="console-export">{{
+        t('console.exportNow')
+      }}</a>
+    </p>
     <Course v-if="live && timeline" class="course" :timeline="timeline" :expected="counts.expected" />
   </section>
 </template>

@@ -1,6 +1,13 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  units: {
+    title: 'By branch',
+    line: '{inside}/{expected} seated, {excused} excused',
+    remind: 'Remind {n}',
+    reminded: 'Reminded',
+  },
+  exportNow: 'Export the list as it is now',
   figures: 'Attendance',
   expected: 'Expected',
   split: 'By category',

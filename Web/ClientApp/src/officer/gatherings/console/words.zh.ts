@@ -1,8 +1,15 @@
 export default {
+  units: {
+    title: '各支部',
+    line: '在座 {inside}/{expected}，请假 {excused}',
+    remind: '提醒 {n} 人',
+    reminded: '已提醒',
+  },
+  exportNow: '导出此刻的名单',
   figures: '出勤',
   expected: '应到',
   split: '按类别',
-  order: '进程',
+  order: '议程与表决',
   roster: '座席',
   filter: '筛选',
   notJoined: '还没加入',

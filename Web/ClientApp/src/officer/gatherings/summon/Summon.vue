@@ -26,6 +26,7 @@ import AgendaEditor from './AgendaEditor.vue'
 import Delegation from './Delegation.vue'
 import Expected from './Expected.vue'
 import KindChoice from './KindChoice.vue'
+import { withMotion } from './motion'
 import { useOffer } from './useOffer'
 
 const LENGTHS = [15, 30, 45, 60, 90, 120]
@@ -38,8 +39,9 @@ const MANY = 100
 const { t, term, count, dayClock } = useFormat()
 const beside = useWide(1200)
 const router = useRouter()
-/** A proposal of the service desk comes filled in, and so does a trial. */
+/** A proposal of the service desk comes filled in, and so do a trial, a later date and a meeting that is to vote. */
 const filled = useRoute().query as { node?: string; topic?: string; pool?: string; trial?: string }
+const toVote = 'vote' in filled
 const now = useNowStore()
 const session = useSession()
 const nodes = shallowRef<SummonNode[]>()
@@ -52,8 +54,9 @@ const subtree = ref(true)
 const type = ref<GatheringType>('flash')
 const tried = ref(filled.trial === '1')
 const topic = ref(filled.topic ?? (tried.value ? t('summon.trialTopic') : ''))
+const motion = ref('')
 const minutes = ref(DEFAULT_MINUTES)
-const planned = ref(!!filled.pool)
+const planned = ref(!!filled.pool || toVote || 'planned' in filled)
 const opensAt = ref(toField(serverNow() + LEAD_MS))
 const activists = ref(false)
 const guests = ref(false)
@@ -88,7 +91,14 @@ const members = computed(() => (below.value ? node.value?.subtreeMembers : node.
 
 const offered = useOffer(nodeId, type, below, activists)
 const { offer, kind, preview } = offered
-const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal && !trial.value)
+const pickVoting = watch(offer, (next) => {
+  if (!next) return
+  pickVoting.stop()
+  if (toVote) type.value = next.kinds.find((it) => it.votes && !it.refusal)?.type ?? type.value
+})
+const mayFlash = computed(
+  () => type.value === 'flash' && !('planned' in filled) && !kind.value?.refusal && !trial.value,
+)
 const people = computed(() => preview.value?.invited ?? members.value)
 /** People are called by their post, so their units say more than the organisation does. */
 const ofPosts = computed(() =>
@@ -114,10 +124,12 @@ watch(kind, (next) => {
 })
 watch(preview, (next) => next?.names.some((it) => it.member === recorder.value) || (recorder.value = ''))
 const material = shallowRef<StudyBrief[]>()
-onMounted(() =>
-  get('/api/study')
-    .then((week) => (material.value = week.items.filter((it) => it.title)))
-    .catch(() => undefined),
+onMounted(
+  () =>
+    session.has('study') &&
+    get('/api/study')
+      .then((week) => (material.value = week.items.filter((it) => it.title)))
+      .catch(() => undefined),
 )
 const groupStudy = computed(
   () =>
@@ -152,7 +164,7 @@ async function send() {
   now.put(brief)
   // Where this fails, the proposal stays on the desk and can be put away there.
   if (filled.pool) await settlePool(filled.pool).catch(() => undefined)
-  await router.replace(brief.state === 'open' ? `/room/${brief.id}` : `/meeting/${brief.id}`)
+  await router.replace(brief.state === 'open' ? `/console/${brief.id}` : `/meeting/${brief.id}`)
 }
 const { busy, refusal, submit: sendNow } = useSubmit(send)
 async function call(it: Call) {
@@ -177,7 +189,9 @@ function submit() {
     sms: sms.value,
     guests: guests.value && kind.value?.takesGuests,
     place: place.value.trim(),
-    agenda: agenda.value,
+    agenda: toVote
+      ? withMotion(agenda.value, t('summon.voteItem', { motion: motion.value.trim() }))
+      : agenda.value,
     recorder: recorder.value || undefined,
     emergency: urgent.value ? reason.value : undefined,
     opensAt: planned.value ? fromField(opensAt.value) : undefined,
@@ -189,7 +203,7 @@ function submit() {
   <div class="page with-side">
     <div class="stack">
       <header class="spread">
-        <h1>{{ t('summon.title') }}</h1>
+        <h1>{{ t(toVote ? 'summon.vote' : 'planned' in filled ? 'summon.later' : 'summon.title') }}</h1>
         <button
           v-if="node"
           type="button"
@@ -202,6 +216,7 @@ function submit() {
           <Icon name="now" />{{ t('summon.quick', { n: count(members), minutes: DEFAULT_MINUTES }) }}
         </button>
       </header>
+      <p v-if="toVote" class="quiet">{{ t('summon.voteLine') }}</p>
       <template v-if="!nodes">
         <StateBlock v-if="loadRefusal" :refusal="loadRefusal" retry @retry="load" />
         <Loading v-else :rows="6" />
@@ -209,6 +224,23 @@ function submit() {
       <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
       <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
       <form v-else class="stack" @submit.prevent="submit">
+        <div v-if="toVote" class="field">
+          <label for="motion">{{ t('summon.motion') }}</label>
+          <input id="motion" v-model="motion" class="input" required data-testid="summon-motion" />
+          <TooLong :text="motion" :most="LIMITS.topic - t('summon.voteItem', { motion: '' }).length" />
+        </div>
+        <div class="field">
+          <label for="topic">{{ t('summon.topic') }}</label>
+          <input
+            id="topic"
+            v-model="topic"
+            class="input"
+            required
+            :placeholder="t('summon.topicHint')"
+            data-testid="summon-topic"
+          />
+          <TooLong :text="topic" :most="LIMITS.topic" />
+        </div>
         <label v-if="mayTry" class="row check"
           ><input v-model="tried" type="checkbox" data-testid="summon-trial" />{{ t('summon.trial') }}</label
         >
@@ -240,18 +272,6 @@ function submit() {
           </div>
         </fieldset>
         <Expected v-if="preview && !beside" :preview="preview" :with-units="ofPosts" />
-        <div class="field">
-          <label for="topic">{{ t('summon.topic') }}</label>
-          <input
-            id="topic"
-            v-model="topic"
-            class="input"
-            required
-            :placeholder="t('summon.topicHint')"
-            data-testid="summon-topic"
-          />
-          <TooLong :text="topic" :most="LIMITS.topic" />
-        </div>
         <fieldset>
           <legend class="legend">{{ t('agenda.title') }}</legend>
           <AgendaEditor

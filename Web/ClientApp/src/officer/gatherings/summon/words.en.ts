@@ -1,6 +1,12 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  voteLine:
+    'The motion goes on the agenda. In the meeting, open the vote from the console; Hub checks the quorum and counts.',
+  motion: 'Motion',
+  voteItem: 'Vote: {motion}',
+  later: 'Plan a meeting',
+  vote: 'Plan a vote',
   title: 'Call a meeting',
   node: 'Organisation',
   scope: 'Who',

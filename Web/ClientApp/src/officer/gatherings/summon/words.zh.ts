@@ -1,4 +1,9 @@
 export default {
+  voteLine: '事项会列入议程。开会时在主持台点“发起表决”，系统核对人数并计票。',
+  motion: '要表决的事项',
+  voteItem: '表决：{motion}',
+  later: '安排一次会议',
+  vote: '安排表决',
   title: '召集',
   node: '召集哪个组织',
   scope: '范围',
@@ -32,7 +37,7 @@ export default {
   called: '召集谁',
   withBelow: '{name}和所有下级组织的党员',
   onlyHere: '{name}本级的党员',
-  notOffered: '为什么没有别的形式',
+  notOffered: '其他会议类型',
   place: '地点（可不填）',
   recorder: '记录人',
   unnamed: '暂不指定',

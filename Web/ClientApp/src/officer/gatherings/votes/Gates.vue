@@ -3,11 +3,13 @@ import { computed } from 'vue'
 import type { VoteGate, VotingCounts } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
 
 /** Whether enough voters are present, for each kind of vote that this meeting can hold. */
 const props = defineProps<{ counts: VotingCounts; gates: VoteGate[] }>()
 const { t, count } = useFormat()
 const met = computed(() => props.counts.base > 0 && props.counts.present >= props.counts.gate)
+const session = useSession()
 </script>
 
 <template>
@@ -25,7 +27,11 @@ const met = computed(() => props.counts.base > 0 && props.counts.present >= prop
       </p>
       <Bar :share="counts.present / counts.base" :mark="counts.gate / counts.base" />
       <ul class="small">
-        <li v-for="it in gates" :key="it.rule" class="spread">
+        <li
+          v-for="it in gates.filter(({ rule }) => rule !== 'election' || session.has('elections'))"
+          :key="it.rule"
+          class="spread"
+        >
           <span
             >{{ t(`votes.rule.${it.rule}`) }} · {{ t('votes.chair.gate', { n: count(it.present) }) }}</span
           >

@@ -12,6 +12,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { fromField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** 事后录入: records a meeting that was held without the hub, and leads on to its votes or its minutes. */
 const LIVE_ONLY = ['flash', 'jointActivity']
@@ -84,7 +85,7 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
 
 <template>
   <form class="page narrow stack" @submit.prevent="submit" @input="renew">
-    <h1>{{ t('votes.late.title') }}</h1>
+    <PageTitle />
     <p class="quiet">{{ t('votes.late.how') }}</p>
     <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
     <Loading v-else-if="!nodes" />

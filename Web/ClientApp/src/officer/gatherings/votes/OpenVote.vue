@@ -13,6 +13,8 @@ const props = defineProps<{
   topic: string
   subject?: string
   title?: string
+  /** What the agenda says is to be voted on. */
+  planned?: string
   secret?: boolean
   /** A committee also votes on posts and people, under a higher gate. */
   committee?: boolean
@@ -27,7 +29,7 @@ const { data: desk, refusal } = useResource(() => get('/api/gatherings/{id}/vote
 const methods = computed(() => desk.value?.methods.filter((it) => !props.secret || it !== 'open') ?? [])
 const form = ref({
   topic: props.topic,
-  title: '',
+  title: props.planned ?? '',
   method: 'paper' as VoteMethod,
   note: '',
   months: 6,

@@ -14,7 +14,7 @@ import Gates from './Gates.vue'
 import OpenVote from './OpenVote.vue'
 
 /** The chair's side of the votes. A meeting that was entered later has no room. */
-const props = defineProps<{ gathering: string; room?: RoomView }>()
+const props = defineProps<{ gathering: string; room?: RoomView; planned?: string }>()
 const votes = useVotes(props.gathering, props.room)
 const { id, view, refusal, open, ended, counts, load } = votes
 const chairs = computed(() => view.value?.chair && view.value.takesVotes)
@@ -99,6 +99,7 @@ const annul = (reason: string) =>
   <OpenVote
     v-if="opening"
     v-bind="opening"
+    :planned="planned"
     :gathering="id"
     :committee="view?.gates.some((it) => it.rule === 'personnel')"
     @opened="load"

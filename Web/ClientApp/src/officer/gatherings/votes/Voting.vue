@@ -8,6 +8,7 @@ import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Exclusions from './Exclusions.vue'
 import Phones from './Phones.vue'
 import PolicyCard from './PolicyCard.vue'
@@ -36,7 +37,7 @@ useNodeNotices(() => (node.value ? [node.value] : []), ['offices'], load)
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ $t('votes.rules') }}</h1>
+      <PageTitle />
       <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
       <Loading v-else-if="!desk.data.value" />
       <NodePicker v-else v-model="node" :nodes="nodes" />

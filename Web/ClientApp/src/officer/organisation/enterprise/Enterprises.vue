@@ -8,6 +8,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import EnterprisePanel from './Enterprise.vue'
 import RegisterSheet from './RegisterSheet.vue'
 
@@ -64,7 +65,7 @@ watch(typed, () => {
   <div class="page split" :class="{ chosen: id }">
     <div class="stack">
       <div class="spread head">
-        <h1>{{ t('enterprise.title') }}</h1>
+        <PageTitle />
         <button
           type="button"
           class="button"

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  enterprise: { order: 290, zh: '企业', en: 'Enterprises' },
+  enterprise: { order: 290, part: 'enterprises', zh: '企业', en: 'Enterprises' },
 }
 
 export const zh = {

@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Enterprises',
   register: 'Register an enterprise',
   search: 'Find an enterprise by name',
   none: 'No enterprise is registered yet.',

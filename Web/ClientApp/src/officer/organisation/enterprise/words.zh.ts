@@ -1,5 +1,4 @@
 export default {
-  title: '企业登记',
   register: '登记企业',
   search: '按企业名称查找',
   none: '还没有登记企业。',

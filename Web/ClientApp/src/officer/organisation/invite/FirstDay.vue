@@ -189,4 +189,10 @@ h2 {
     background: var(--paper);
   }
 }
+/* A phone has room for one hall, and a meeting's comes first. */
+@media (max-width: 767px) {
+  :global(.card.main ~ [data-testid='first-day'] .seats) {
+    display: none;
+  }
+}
 </style>

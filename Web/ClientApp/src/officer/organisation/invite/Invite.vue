@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import AddressNote from './AddressNote.vue'
 import ClaimList from './ClaimList.vue'
 import GroupCodeSheet from './GroupCodeSheet.vue'
@@ -35,7 +36,7 @@ watch(node, () => route.name === 'org-invite' && invitees.load())
   <div class="page narrow stack invite">
     <SetupSteps v-if="route.query.setup" :at="3" />
     <header>
-      <h1>{{ t('invite.title') }}</h1>
+      <PageTitle />
       <p v-if="joining" class="quiet" data-testid="invite-turnout">
         {{
           t('invite.turnout', {

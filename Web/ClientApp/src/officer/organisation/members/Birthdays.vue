@@ -7,6 +7,7 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 
@@ -35,7 +36,7 @@ watch([desk.node, month], load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('members.birthdays') }}</h1>
+    <PageTitle />
     <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
     <Loading v-else-if="!desk.nodes.value" />
     <template v-else>

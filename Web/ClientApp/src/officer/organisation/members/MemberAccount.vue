@@ -25,10 +25,6 @@ async function save(requestId: string) {
 <template>
   <RefusalNote :refusal="refusal" />
   <template v-if="data">
-    <p v-if="data.department" data-testid="department">
-      <span class="quiet">{{ $t('members.department') }}</span>
-      {{ data.department }}
-    </p>
     <div class="spread">
       <p data-testid="staff-number">
         <span class="quiet">{{ $t('members.staff.title') }}</span>

@@ -1,97 +1,104 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { giveCode, readFile, type DevelopmentFile, type MemberLine } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
-import FormSheet from '@/shared/components/FormSheet.vue'
-import RefusalNote from '@/shared/components/RefusalNote.vue'
-import Sheet from '@/shared/components/Sheet.vue'
+import YearMarks from '@/member/gatherings/meetings/YearMarks.vue'
+import { readFile } from '@/member/organisation/rights/api'
 import FileSteps from '@/member/registry/development/FileSteps.vue'
-import { spaced } from '@/shared/format/number'
+import { get } from '@/shared/api/http'
+import Avatar from '@/shared/components/Avatar.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Pending from '@/shared/pages/Pending.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
 import MemberAccount from './MemberAccount.vue'
+import NewCode from './NewCode.vue'
 
-/** One member's file: who it is, the way to membership, and a new sign-in code for a forgotten password, shown once. */
-const props = defineProps<{ person: MemberLine }>()
+/** One member's file: how to reach them, this year's meetings, the way to membership, and their account. */
+const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: [] }>()
-const { t, term } = useFormat()
-const file = shallowRef<DevelopmentFile>()
-const refusal = ref<Refusal>()
-const asking = ref(false)
-const given = shallowRef<{ code: string; number?: string }>()
-
-const give = async () => {
-  given.value = await giveCode(props.person.member)
-  asking.value = false
-}
-onMounted(async () => {
-  try {
-    file.value = await readFile(props.person.member)
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
-})
+const { t, term, date } = useFormat()
+const { data: file, refusal, load } = useLoaded(() => get('/api/members/{id}/file', { id: props.id }))
+const { data: way, refusal: wayRefusal } = useLoaded(() => readFile(props.id))
+const grouped = (phone: string) => phone.replace(/^(1\d\d)(\d{4})(\d{4})$/, '$1 $2 $3')
 </script>
 
 <template>
   <section class="card main stack" data-testid="file">
     <button type="button" class="link back" @click="emit('close')">{{ t('nav.back') }}</button>
-    <h2>{{ person.name }}</h2>
-    <p class="row">
-      <span v-if="person.category" class="tag ink">{{ term('category', person.category) }}</span>
-      <span v-if="person.relation" class="tag">{{ term('relation', person.relation) }}</span>
-      <span class="small quiet">{{ person.nodeName }}</span>
-    </p>
-    <FileSteps v-if="file && (file.steps.length || file.fullSince)" :file="file" />
-    <RefusalNote :refusal="refusal" />
-    <MemberAccount :key="person.member" :person="person" />
-    <button type="button" class="button" data-testid="code-ask" @click="asking = true">
-      {{ t('members.code.new') }}
-    </button>
-    <p class="small quiet">{{ t('members.code.when') }}</p>
+    <Pending v-if="!file" :refusal="refusal" @retry="load" />
+    <template v-else>
+      <header>
+        <Avatar :id="id" :name="file.person.name" />
+        <div>
+          <h2>{{ file.person.name }}</h2>
+          <p class="small quiet">
+            {{
+              [
+                file.person.category && term('category', file.person.category),
+                file.person.relation && term('relation', file.person.relation),
+                file.person.nodeName,
+              ]
+                .filter(Boolean)
+                .join(t('waiting.comma'))
+            }}
+          </p>
+        </div>
+      </header>
+      <dl class="facts">
+        <div>
+          <dt>{{ t('members.phone') }}</dt>
+          <dd data-testid="file-phone">
+            <a v-if="file.phone" class="link" :href="`tel:${file.phone.replace(/[^\d+]/g, '')}`">{{
+              grouped(file.phone)
+            }}</a>
+            <template v-else>{{ t('members.unknown') }}</template>
+          </dd>
+        </div>
+        <div>
+          <dt>{{ t('members.joined') }}</dt>
+          <dd data-testid="file-joined">{{ file.joinedOn ? date(file.joinedOn) : t('members.unknown') }}</dd>
+        </div>
+        <div v-if="file.department" data-testid="department">
+          <dt>{{ t('members.department') }}</dt>
+          <dd>{{ file.department }}</dd>
+        </div>
+        <div>
+          <dt>{{ t('members.reached') }}</dt>
+          <dd>
+            {{
+              file.person.notJoined
+                ? t('members.waits')
+                : file.ways.map((it) => t(`members.ways.${it}`)).join(t('waiting.comma')) ||
+                  t('members.onlyHere')
+            }}
+          </dd>
+        </div>
+      </dl>
+      <h3>{{ t('members.life') }}</h3>
+      <YearMarks :meetings="file.meetings" :note="t('meetings.own.same')" />
+      <FileSteps v-if="way && (way.steps.length || way.fullSince)" :file="way" />
+      <RefusalNote :refusal="wayRefusal" />
+      <h3>{{ t('members.account') }}</h3>
+      <MemberAccount :person="file.person" />
+      <NewCode :person="file.person" />
+    </template>
   </section>
-  <FormSheet
-    v-if="asking"
-    :title="t('members.code.ask', { name: person.name })"
-    :confirm="t('members.code.give')"
-    testid="code-confirm"
-    :run="give"
-    @close="asking = false"
-  >
-    <p>{{ t('members.code.check') }}</p>
-    <p class="quiet">{{ t('members.code.effect') }}</p>
-  </FormSheet>
-  <Sheet v-else-if="given" :title="t('members.code.of', { name: person.name })" @close="given = undefined">
-    <p class="code" data-testid="code">
-      <span v-for="part in given.code.split('-')" :key="part">{{ part }}</span>
-    </p>
-    <p v-if="given.number">{{ t('members.code.number', { number: spaced(given.number) }) }}</p>
-    <p>{{ t('members.code.read') }}</p>
-    <p class="quiet">{{ t('members.code.once') }}</p>
-    <button type="button" class="button primary wide" data-testid="code-done" @click="given = undefined">
-      {{ t('members.code.done') }}
-    </button>
-  </Sheet>
 </template>
 
+<style scoped src="@/shared/pages/facts.css" />
 <style scoped>
 .back {
   justify-self: start;
 }
-/* Read out by phone: group by group, each sign by itself. */
-.code {
-  display: grid;
-  grid-template-columns: repeat(2, 1fr);
-  gap: 8px;
+header {
+  --face: 3.25rem;
+  display: flex;
+  align-items: center;
+  gap: 14px;
 }
-.code span {
-  padding: 10px 0 10px 0.2em;
-  border-radius: var(--r-m);
-  background: var(--sunken);
-  font-family: ui-monospace, 'DejaVu Sans Mono', monospace;
-  font-size: 1.75rem;
-  font-weight: 600;
-  letter-spacing: 0.2em;
-  text-align: center;
+h2 {
+  font-size: 1.375rem;
+}
+h3,
+.facts {
+  margin-top: 12px;
 }
 </style>

@@ -1,160 +1,142 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
-import { refusalOf } from '@/shared/api/refusal'
-import { findMembers, type MemberLine } from '@/member/organisation/rights/api'
-import type { Refusal } from '@/shared/api/wire'
-import Loading from '@/shared/components/Loading.vue'
-import StateBlock from '@/shared/components/StateBlock.vue'
-import { useFormat } from '@/shared/format/useFormat'
+import { computed, ref } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { findMembers } from '@/member/organisation/rights/api'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
+import { post } from '@/shared/api/http'
+import Avatar from '@/shared/components/Avatar.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useWide } from '@/shared/components/useWide'
+import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import Pending from '@/shared/pages/Pending.vue'
+import { useList } from '@/shared/pages/useList'
 import MemberFile from './MemberFile.vue'
+import { noteOn } from './note'
 
-/** People whose files the officer keeps, and beside them the one that is open. Each look is on record, so names come once they are asked for. */
+/** The roster, and beside it the file that is open. Each look is on record, so no file opens by itself. */
 const { t, term } = useFormat()
+const route = useRoute()
+const router = useRouter()
 const desk = useDeskNode()
-const words = ref('')
+const beside = useWide(1100)
 const sharedPhone = ref(false)
 const notJoined = ref(false)
-const lines = shallowRef<MemberLine[]>()
-const next = ref<string>()
-const busy = ref(false)
-const refusal = ref<Refusal>()
-const open = shallowRef<MemberLine>()
+const { word, items, next, refusal, load, more } = useList(
+  async (words, after) => {
+    const node = desk.node.value
+    if (!node) return { items: [] }
+    if (words && !sharedPhone.value && !notJoined.value)
+      return { items: await post('/api/search/people', { words, node }) }
+    const page = await findMembers(node, words ?? '', after, sharedPhone.value, notJoined.value)
+    return { items: page.lines, next: page.next }
+  },
+  [desk.node, sharedPhone, notJoined],
+)
+const whyNone = computed(() => {
+  if (word.value.trim()) return 'nobody'
+  return sharedPhone.value ? 'noShared' : notJoined.value ? 'allJoined' : 'empty'
+})
 
-async function load(more = false) {
-  busy.value = true
-  try {
-    const page = await findMembers(
-      desk.node.value,
-      words.value.trim(),
-      more ? next.value : undefined,
-      sharedPhone.value,
-      notJoined.value,
-    )
-    lines.value = more ? [...(lines.value ?? []), ...page.lines] : page.lines
-    next.value = page.next
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  } finally {
-    busy.value = false
-  }
-}
-watch(desk.node, () => (lines.value = open.value = undefined))
+/** The open file is in the address, so that the search and the browser's back button lead to it. */
+const open = computed(() => String(route.query.member ?? ''))
+const show = (member?: string) =>
+  router[beside.value || !member ? 'replace' : 'push']({ query: { ...route.query, member } })
 </script>
 
 <template>
   <div class="page split" :class="{ chosen: open }">
     <div class="stack">
-      <h1>{{ t('members.title') }}</h1>
-      <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
-      <Loading v-else-if="!desk.nodes.value" />
+      <PageTitle />
+      <Pending v-if="!desk.nodes.value" :refusal="desk.refusal.value" @retry="desk.load" />
       <template v-else>
         <NodePicker v-model="desk.node.value" :nodes="desk.nodes.value" />
-        <form class="field" @submit.prevent="load()">
-          <label for="file-words">{{ t('members.name') }}</label>
-          <div class="line">
-            <input
-              id="file-words"
-              v-model="words"
-              class="input"
-              maxlength="40"
-              :placeholder="t('members.everyone')"
-              data-testid="file-words"
-            />
-            <button class="button primary" :disabled="busy" data-testid="file-search">
-              {{ t('members.find') }}
-            </button>
-          </div>
-          <label class="row">
-            <input
-              v-model="notJoined"
-              type="checkbox"
-              :disabled="busy"
-              data-testid="file-not-joined"
-              @change="load()"
-            />
-            {{ t('members.notJoined') }}
-          </label>
-          <p v-if="notJoined && lines?.length">
-            <RouterLink class="link small" :to="`/org/invite?node=${desk.node.value}`">{{
-              t('members.invite')
-            }}</RouterLink>
-          </p>
-          <label class="row">
-            <input
-              v-model="sharedPhone"
-              type="checkbox"
-              :disabled="busy"
-              data-testid="file-shared"
-              @change="load()"
-            />
-            {{ t('members.shared') }}
-          </label>
-          <p v-if="sharedPhone" class="small">{{ t('members.sharedLine') }}</p>
-          <p class="small quiet">{{ t('members.noted') }}</p>
-        </form>
-        <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load()" />
-        <StateBlock
-          v-else-if="lines && !lines.length"
-          :text="
-            t(
-              words
-                ? 'members.nobody'
-                : sharedPhone
-                  ? 'members.noShared'
-                  : notJoined
-                    ? 'members.allJoined'
-                    : 'members.nobody',
-            )
-          "
+        <input
+          v-model="word"
+          class="input"
+          type="search"
+          maxlength="40"
+          autocomplete="off"
+          :placeholder="t('members.search')"
+          :aria-label="t('members.search')"
+          data-testid="file-words"
         />
-        <section v-else-if="lines" class="card">
-          <ul class="list">
-            <li v-for="it in lines" :key="it.member">
-              <button
-                type="button"
-                class="person"
-                :aria-pressed="it.member === open?.member"
-                data-testid="file-line"
-                @click="open = it"
-              >
-                <b>{{ it.name }}</b>
-                <span class="small quiet">{{
-                  [it.category && term('category', it.category), it.nodeName].filter(Boolean).join(' · ')
-                }}</span>
-              </button>
-            </li>
-          </ul>
-          <button v-if="next" type="button" class="button slim" :disabled="busy" @click="load(true)">
-            {{ t('act.more') }}
-          </button>
-        </section>
+        <div class="row small only">
+          <label class="row">
+            <input v-model="notJoined" type="checkbox" data-testid="file-not-joined" />{{
+              t('members.notJoined')
+            }}
+          </label>
+          <label class="row">
+            <input v-model="sharedPhone" type="checkbox" data-testid="file-shared" />{{ t('members.shared') }}
+          </label>
+        </div>
+        <p v-if="notJoined && items?.length">
+          <RouterLink class="link small" :to="`/org/invite?node=${desk.node.value}`">{{
+            t('members.invite')
+          }}</RouterLink>
+        </p>
+        <p v-if="sharedPhone" class="small">{{ t('members.sharedLine') }}</p>
+        <Pending v-if="!items || refusal" :refusal="refusal" @retry="load" />
+        <StateBlock v-else-if="!items.length" class="card" :text="t(`members.${whyNone}`)">
+          <RouterLink v-if="whyNone === 'empty'" class="button slim" to="/org/import">{{
+            t('members.import')
+          }}</RouterLink>
+        </StateBlock>
+        <ul v-else class="card people">
+          <li v-for="it in items" :key="it.member">
+            <button
+              type="button"
+              :aria-pressed="it.member === open"
+              data-testid="file-line"
+              @click="show(it.member)"
+            >
+              <Avatar :id="it.member" :name="it.name" />
+              <span>
+                {{ it.name }}
+                <span class="tiny quiet">{{ noteOn(it, term, desk.node.value) }}</span>
+              </span>
+              <span v-if="it.notJoined" class="tag">{{ t('members.waits') }}</span>
+            </button>
+          </li>
+        </ul>
+        <button v-if="next" type="button" class="button slim" @click="more">{{ t('act.more') }}</button>
+        <p class="small quiet">{{ t('members.noted') }}</p>
       </template>
     </div>
     <div>
-      <MemberFile v-if="open" :key="open.member" :person="open" @close="open = undefined" />
+      <MemberFile v-if="open" :id="open" :key="open" @close="show()" />
       <StateBlock v-else :text="t('members.choose')" />
     </div>
   </div>
 </template>
 
 <style scoped>
-.line {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto;
-  gap: 8px;
+.only {
+  gap: 4px 16px;
 }
-.person {
+.people {
+  padding-block: 4px;
+}
+.people button {
   display: flex;
-  flex-wrap: wrap;
-  justify-content: space-between;
   align-items: center;
-  gap: 2px 12px;
+  gap: 12px;
   width: 100%;
-  min-height: 48px;
-  padding: 4px 0;
+  min-height: 3.5rem;
+  padding: 0;
   text-align: left;
+}
+.people button > :nth-child(2) {
+  flex: 1;
+}
+.people .tiny {
+  display: inline-block;
+}
+.people li:has(> [aria-pressed='true']) {
+  margin-block: 0;
+  padding-block: 0;
+  font-weight: 600;
 }
 </style>

@@ -22,6 +22,7 @@ import NodePicker from './NodePicker.vue'
 import VotePolicy from './VotePolicy.vue'
 import { useDeskNode } from './useDeskNode'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** Who holds which post and when terms end; beside it the one chosen, to be ended. */
 const { t, term, date } = useFormat()
@@ -79,7 +80,7 @@ const end = async (reason: string) => {
 <template>
   <div class="page split" :class="{ chosen: open }">
     <div class="stack">
-      <h1>{{ t('offices.title') }}</h1>
+      <PageTitle />
       <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
       <Loading v-else-if="!desk.nodes.value" />
       <template v-else>
@@ -118,9 +119,12 @@ const end = async (reason: string) => {
                 </button>
               </li>
             </ul>
-            <RouterLink class="link" :to="`/org/elections?node=${offices.node}`">{{
-              t('offices.elect')
-            }}</RouterLink>
+            <RouterLink
+              v-if="session.has('elections')"
+              class="link"
+              :to="`/org/elections?node=${offices.node}`"
+              >{{ t('offices.elect') }}</RouterLink
+            >
           </section>
           <section class="card stack">
             <h2>{{ t('offices.due') }}</h2>

@@ -22,8 +22,9 @@ export function useDeskNode() {
       refusal.value = refusalOf(error)
     }
   }
-  watch(node, (id) => {
-    if (id && route.query.node !== id) void router.replace({ query: { ...route.query, node: id } })
+  // Not for the first value: changing the address would cancel a link that was followed meanwhile.
+  watch(node, (id, before) => {
+    if (before && route.query.node !== id) void router.replace({ query: { ...route.query, node: id } })
   })
   onMounted(load)
   return { nodes, node, refusal, load }

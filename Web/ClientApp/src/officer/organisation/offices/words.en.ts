@@ -1,7 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Offices and terms',
   node: 'Organisation',
   fromHere: 'From this organisation',
   sendIn: 'Send somebody in',

@@ -1,5 +1,4 @@
 export default {
-  title: '职务与任期',
   node: '组织',
   fromHere: '本组织的人',
   sendIn: '从其他组织选派',

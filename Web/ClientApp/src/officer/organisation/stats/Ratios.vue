@@ -2,12 +2,14 @@
 import type { Ratio } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 import Figure from '@/shared/pages/Figure.vue'
+import { useSession } from '@/shared/stores/session'
 import { partsOf } from '@/officer/supervision/records/facts'
 import { periodOf } from '@/officer/supervision/records/periods'
 
 /** The figures of today's rosters, and the way to those of a period. */
 defineProps<{ node: string; ratios: Ratio[]; asOf: number }>()
 const { t } = useFormat()
+const session = useSession()
 </script>
 
 <template>
@@ -18,8 +20,12 @@ const { t } = useFormat()
         <Figure :ratio="it" :as-of="asOf" :to="partsOf(node, periodOf('quarter'), it.definition)" />
       </li>
     </ul>
-    <RouterLink class="button" :to="`/org/figures?node=${node}`" data-testid="stats-figures">{{
-      t('stats.ofPeriods')
-    }}</RouterLink>
+    <RouterLink
+      v-if="session.has('records')"
+      class="button"
+      :to="`/org/figures?node=${node}`"
+      data-testid="stats-figures"
+      >{{ t('stats.ofPeriods') }}</RouterLink
+    >
   </section>
 </template>

@@ -7,6 +7,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { mayAnswer } from '@/shared/stores/consultations'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Cells from './Cells.vue'
 import Children from './Children.vue'
 import CoverageCard from './CoverageCard.vue'
@@ -65,7 +66,7 @@ const tiles = computed(() => {
     </template>
     <template v-else>
       <header class="stack">
-        <h1>{{ t('nav.stats') }}</h1>
+        <PageTitle />
         <nav v-if="counts.above.length" class="row small crumbs" :aria-label="t('stats.above')">
           <template v-for="it in counts.above" :key="it.id">
             <RouterLink class="link" :to="{ path: `/stats/${it.id}`, query: { line } }">{{
@@ -90,7 +91,7 @@ const tiles = computed(() => {
           </div>
           <div v-if="session.isOfficer" class="row">
             <RouterLink
-              v-if="counts.kind === 'branch' || counts.kind === 'jointBranch'"
+              v-if="session.has('records') && (counts.kind === 'branch' || counts.kind === 'jointBranch')"
               class="button slim"
               :to="`/org/year/${counts.node}`"
               data-testid="stats-year"

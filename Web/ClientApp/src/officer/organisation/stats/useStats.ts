@@ -15,12 +15,14 @@ import { readDemonstrations, readTargets, type Demonstrations, type Targets } fr
 import type { Refusal } from '@/shared/api/wire'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLive } from '@/shared/stores/live'
+import { useSession } from '@/shared/stores/session'
 
 const SELDOM_MS = 30_000
 
 /** Figures of one node: read, then read again when the hub says that they have changed. */
 export function useStats(node: () => string, line: () => Line) {
   const live = useLive()
+  const session = useSession()
   const counts = shallowRef<NodeCounts>()
   const coverage = shallowRef<Coverage>()
   const growth = shallowRef<Growth>()
@@ -48,10 +50,10 @@ export function useStats(node: () => string, line: () => Line) {
     readAt = Date.now()
     if (!definitions.value.length) definitions.value = await readDefinitions().catch(() => [])
     // On the sector line a superior sees the figures of a node, and nothing else of it.
-    coverage.value = await readCoverage(id).catch(() => undefined)
+    if (session.has('enterprises')) coverage.value = await readCoverage(id).catch(() => undefined)
     growth.value = await readGrowth(id).catch(() => undefined)
-    targets.value = await readTargets(id).catch(() => undefined)
-    units.value = await readDemonstrations(id).catch(() => undefined)
+    if (session.has('enterprises')) targets.value = await readTargets(id).catch(() => undefined)
+    if (session.has('enterprises')) units.value = await readDemonstrations(id).catch(() => undefined)
   }
   const tell = (id: string, on: boolean) =>
     live.connection.invoke('WatchBranch', id, on).catch(() => undefined)

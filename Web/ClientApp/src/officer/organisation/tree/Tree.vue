@@ -6,6 +6,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodePanel from './NodePanel.vue'
 import TreeList from './TreeList.vue'
 import { useTree } from './useTree'
@@ -45,7 +46,7 @@ async function changed(id?: string) {
 <template>
   <div class="page split" :class="{ chosen: id }">
     <div class="stack">
-      <h1>{{ t('tree.title') }}</h1>
+      <PageTitle />
       <section class="card stack" :aria-label="t('tree.title')">
         <div class="choices" role="group" :aria-label="t('tree.lines.label')">
           <label v-for="it in lines" :key="it" class="choice">

@@ -6,14 +6,6 @@ export default [
     name: 'tree',
     component: () => import('./Tree.vue'),
     props: true,
-    meta: {
-      officer: true,
-      split: true,
-      tile: {
-        order: 100,
-        zh: ['组织树', '新建、改名、移动、合并，查看沿革'],
-        en: ['Organisation tree', 'Found, rename, move, merge; see the history'],
-      },
-    },
+    meta: { officer: true, split: true },
   },
 ] satisfies RouteRecordRaw[]

@@ -22,7 +22,6 @@ const list = useList(
 
 <template>
   <ListPage
-    :title="t('virtual.supervised')"
     :list="list"
     :empty="t('virtual.supervisedNone')"
     :search="t('virtual.registerSearch')"

@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import PublishForm from './PublishForm.vue'
 import VersionRow from './VersionRow.vue'
 
@@ -46,7 +47,7 @@ onMounted(load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('virtual.texts.title') }}</h1>
+    <PageTitle />
     <p class="quiet">{{ t('virtual.texts.lead') }}</p>
     <StateBlock v-if="refusal && !all" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!all" :rows="5" />

@@ -11,6 +11,7 @@ import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import CensusPanel from './Census.vue'
 
 /** Every census that reaches the officer's organisation, a form for a new one, and the one chosen. */
@@ -62,7 +63,7 @@ onMounted(load)
 <template>
   <div class="page split" :class="{ chosen: id }">
     <div class="stack">
-      <h1>{{ t('census.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('census.lead') }}</p>
       <section class="card stack">
         <h2>{{ t('census.list') }}</h2>

@@ -10,6 +10,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField } from '@/shared/format/time'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import { useAuditWords } from './useAuditWords'
 
 /** The audit of the officer's organisation and all below it. */
@@ -67,12 +69,13 @@ const facts = (it: AuditEntry) =>
     ['place', it.place],
     ['detail', it.removed ? t('data.audit.removed') : detail(it, names.value)],
   ].filter(([, text]) => text)
+const session = useSession()
 </script>
 
 <template>
   <div class="page split" :class="{ chosen: open }">
     <div class="stack">
-      <h1>{{ t('data.audit.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('data.audit.lead') }}</p>
       <StateBlock v-if="refusal && !page" class="card" :refusal="refusal" retry @retry="load()" />
       <Loading v-else-if="!page" :rows="8" />
@@ -88,7 +91,7 @@ const facts = (it: AuditEntry) =>
             <label for="audit-kind">{{ t('data.audit.kind') }}</label>
             <select id="audit-kind" v-model="kind" class="input" data-testid="audit-kind">
               <option value="">{{ t('data.audit.all') }}</option>
-              <option v-for="(name, it) in kinds()" :key="it" :value="it">{{ name }}</option>
+              <option v-for="(name, it) in kinds(session.has)" :key="it" :value="it">{{ name }}</option>
             </select>
           </div>
           <div class="field">

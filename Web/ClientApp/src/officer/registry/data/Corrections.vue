@@ -39,8 +39,8 @@ const change = (it: Correction) =>
 
 <template>
   <ListPage
-    :title="t('data.desk.title')"
     :list="list"
+    :how="t('data.desk.how')"
     :empty="t(closed ? 'data.desk.closedEmpty' : 'data.desk.empty')"
   >
     <template #filters>

@@ -7,9 +7,12 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 
 /** Tree and rolls as files. */
 const { t } = useFormat()
+const session = useSession()
 const nodes = shallowRef<RollNode[]>()
 const chosen = ref('')
 const numbers = ref(false)
@@ -20,7 +23,7 @@ const files = computed(() => [
   { key: 'book', to: `people.xlsx${tail.value}` },
   { key: 'people', to: `people.csv${tail.value}` },
   { key: 'organisations', to: 'organisations.csv' },
-  { key: 'enterprises', to: 'enterprises.csv' },
+  ...(session.has('enterprises') ? [{ key: 'enterprises', to: 'enterprises.csv' }] : []),
 ])
 
 async function load() {
@@ -37,7 +40,7 @@ onMounted(load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('data.export.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!nodes" :rows="4" />
     <section v-else class="card stack">

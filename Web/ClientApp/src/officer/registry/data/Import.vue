@@ -7,6 +7,7 @@ import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { saveText } from './save'
 
 /** A roster into the hub: look at how it was read, confirm, keep the codes. */
@@ -38,7 +39,7 @@ const fate = async (requestId: string) => (await readImport(requestId)).counts
 
 <template>
   <div class="page stack">
-    <h1>{{ t('data.import.title') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal && !data" class="card" :refusal="refusal" />
     <section v-else-if="done" class="card stack" data-testid="import-done" role="status">
       <h2>{{ t('data.import.done') }}</h2>

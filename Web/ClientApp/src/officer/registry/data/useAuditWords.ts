@@ -3,6 +3,7 @@ import { lower, useDataWords } from '@/member/registry/data/dataWords'
 import { useFormat } from '@/shared/format/useFormat'
 import { useI18n } from '@/shared/i18n'
 import type { AuditKinds } from '@/shared/featureTexts'
+import type { OptionalPart } from '@/shared/api/schema'
 
 const ID = /^[a-z]{1,2}-|^[\w-]{16,}$/
 /** Where a number alone says nothing: it is the place of an entry in its room. */
@@ -27,7 +28,8 @@ export function useAuditWords() {
   const { t, te } = useI18n()
   const { say, dayClock } = useFormat()
   const { listed, action } = useDataWords()
-  const kinds = () => Object.fromEntries(KINDS.map(([kind, name]) => [kind, say(name)]))
+  const kinds = (isOn: (part?: OptionalPart) => boolean = () => true) =>
+    Object.fromEntries(KINDS.filter(([, it]) => isOn(it.part)).map(([kind, name]) => [kind, say(name)]))
 
   function word(kind: string, it: string): string {
     const known = listed('details', `${kind}.${it}`) ?? listed('details', it)

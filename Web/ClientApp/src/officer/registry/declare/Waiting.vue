@@ -11,6 +11,7 @@ import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import AcceptSheet from './AcceptSheet.vue'
 
 /** People who declared that they have no organisation, the longest waiting first; looking is on record. */
@@ -55,7 +56,7 @@ const about = (it: DeclarationLine) =>
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('declare.waiting') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal && !lines" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!lines" as="waiting" />
     <StateBlock v-else-if="!lines.length" :title="t('declare.nobody')" :text="t('declare.nobodyLine')" />

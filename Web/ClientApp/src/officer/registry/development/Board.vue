@@ -9,6 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Person from './Person.vue'
 import { daysTo } from './due'
 
@@ -79,7 +80,7 @@ const needsSomebody = (it: DevelopmentLine) => (it.due ? daysTo(it.due, board.va
 <template>
   <div class="page split" :class="{ chosen: open }">
     <div class="stack">
-      <h1>{{ t('development.title') }}</h1>
+      <PageTitle />
       <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
       <Loading v-else-if="!desk.nodes.value" />
       <template v-else>
@@ -131,7 +132,10 @@ const needsSomebody = (it: DevelopmentLine) => (it.due ? daysTo(it.due, board.va
         @close="open = undefined"
         @done="done"
       />
-      <StateBlock v-else :text="t('development.choose')" />
+      <StateBlock v-else-if="sections.some((it) => it.lines.length)" :text="t('development.choose')" />
+      <StateBlock v-else-if="board" :text="t('development.how')">
+        <RouterLink class="button slim" to="/org/import">{{ t('development.add') }}</RouterLink>
+      </StateBlock>
     </div>
   </div>
 </template>

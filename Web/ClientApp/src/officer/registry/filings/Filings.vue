@@ -7,6 +7,7 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 
 /** What was filed with the officer's organisations: months as sums, and transfers. */
 const FIGURES: readonly MonthFigure[] = [
@@ -39,7 +40,7 @@ onMounted(load)
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('filings.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('filings.lead') }}</p>
       <StateBlock
         v-if="refusal"

@@ -1,5 +1,4 @@
 export default {
-  title: 'Filings',
   lead: 'At midnight to the 2nd you receive the month before, as sums. One person’s figures open only to settle a dispute, and each look is on record.',
   months: 'Months',
   none: 'Filings go to the county committee and the centre on the 2nd. Any you receive will appear here.',

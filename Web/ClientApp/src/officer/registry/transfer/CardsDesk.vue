@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import CardRow from '@/member/registry/transfer/CardRow.vue'
 
 /** Cards of the officer's own branch: given by it, and guests at it. */
@@ -32,7 +33,7 @@ useNotice(['card'], load)
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('transfer.cardsDesk') }}</h1>
+    <PageTitle />
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!cards" :rows="4" />
     <StateBlock v-else-if="!cards.length" class="card" :text="t('transfer.cardsNone')" />

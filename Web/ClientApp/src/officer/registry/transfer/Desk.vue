@@ -18,20 +18,8 @@ const way = (it: Transfer) => `${it.sourceName || t('transfer.outside')} → ${i
 </script>
 
 <template>
-  <ListPage :title="t('transfer.desk')" :list="list" :empty="t('transfer.deskEmpty')">
+  <ListPage :list="list" :empty="t('transfer.deskEmpty')" :how="t('transfer.deskHow')">
     <template #filters>
-      <nav class="row ways">
-        <RouterLink class="link" to="/org/pocket" data-testid="to-pocket">{{
-          t('transfer.pocket')
-        }}</RouterLink>
-        <RouterLink class="link" to="/org/cards" data-testid="to-cards">{{
-          t('transfer.cardsDesk')
-        }}</RouterLink>
-        <RouterLink class="link" to="/org/unit-transfer" data-testid="to-unit">{{
-          t('transfer.unit')
-        }}</RouterLink>
-        <RouterLink class="link" to="/org/letter">{{ t('transfer.signed.read') }}</RouterLink>
-      </nav>
       <Either
         v-model="all"
         :label="t('transfer.desk')"
@@ -39,6 +27,9 @@ const way = (it: Transfer) => `${it.sourceName || t('transfer.outside')} → ${i
         :on="[t('transfer.all'), 'desk-all']"
       />
     </template>
+    <template #next
+      ><RouterLink class="button slim" to="/org/letter">{{ t('transfer.signed.read') }}</RouterLink></template
+    >
     <template #default="{ items }">
       <ul v-if="all" class="list card" data-testid="transfer-desk">
         <li v-for="it in items" :key="it.id"><TransferRow :item="it" /></li>

@@ -12,6 +12,7 @@ import { useQuery } from '@/officer/supervision/coverage/useQuery'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Figure from '@/shared/pages/Figure.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Grids from './Grids.vue'
 import Namesakes from './Namesakes.vue'
 import { pocketBars } from './pocketChart'
@@ -63,8 +64,7 @@ useNotice(['transfer'], load)
     </template>
     <template v-else>
       <header>
-        <RouterLink class="link" to="/org/transfers">{{ t('transfer.desk') }}</RouterLink>
-        <h1>{{ t('transfer.pocket') }}</h1>
+        <PageTitle />
         <p class="quiet">{{ pocket.nodeName }} · {{ dayClock(pocket.at) }}</p>
       </header>
       <div class="columns">

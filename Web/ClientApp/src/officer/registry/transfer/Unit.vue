@@ -7,6 +7,7 @@ import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId, transferId } from '@/shared/live/ids'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import TargetPicker from '@/member/registry/transfer/TargetPicker.vue'
 
 /** A whole branch to another one: first what it would do, then the same as one case. */
@@ -48,8 +49,7 @@ async function submit() {
 <template>
   <div class="page narrow stack">
     <header>
-      <RouterLink class="link" to="/org/transfers">{{ t('transfer.desk') }}</RouterLink>
-      <h1>{{ t('transfer.unit') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('transfer.unitLead') }}</p>
     </header>
     <section class="card stack">

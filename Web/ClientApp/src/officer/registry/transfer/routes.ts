@@ -5,15 +5,7 @@ export default [
     path: '/org/transfers',
     name: 'transfer-desk',
     component: () => import('./Desk.vue'),
-    meta: {
-      words: ['org'],
-      officer: true,
-      tile: {
-        order: 10,
-        zh: ['关系转接', '等我办理的转接，超时的在前；口袋党员、活动证、整体转接'],
-        en: ['Transfers', 'What waits for me, overdue first; letters not presented, cards, whole units'],
-      },
-    },
+    meta: { words: ['org'], officer: true },
   },
   { path: '/org/letter', name: 'letter', component: () => import('./Letter.vue'), meta: { officer: true } },
   {

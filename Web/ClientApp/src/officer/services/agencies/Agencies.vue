@@ -27,7 +27,7 @@ async function add(requestId: string) {
 </script>
 
 <template>
-  <ListPage :title="t('agencies.title')" :lead="t('agencies.lead')" :list="list" :empty="t('agencies.none')">
+  <ListPage :lead="t('agencies.lead')" :list="list" :empty="t('agencies.none')">
     <template #filters>
       <button
         v-if="directory?.keeps.length"

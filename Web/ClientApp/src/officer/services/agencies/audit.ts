@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  agency: { order: 390, zh: '办事目录', en: 'Service directory' },
+  agency: { order: 390, part: 'services', zh: '办事目录', en: 'Service directory' },
 }
 
 export const zh = {

@@ -1,6 +1,4 @@
 export default {
-  title: 'Service directory',
-  counter: 'File at the counter',
   lead: 'Everybody in your organisation and its attached units sees these services. Your committee coordinates their requests.',
   none: 'The directory is empty. Add an agency or a desk, then its services.',
   add: 'Add an agency or desk',

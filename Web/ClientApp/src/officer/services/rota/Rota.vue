@@ -9,6 +9,7 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import RotaSheet from './RotaSheet.vue'
 
 /** The duty of the directories that the officer keeps, and the way to venues. */
@@ -23,7 +24,7 @@ const board = computed(() => kept.value.find((it) => it.id === chosen.value) ?? 
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('rota.title') }}</h1>
+      <PageTitle />
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <StateBlock v-else-if="!board" class="card" :text="t('rota.noAgencies')" />
       <template v-else>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import ReasonSheet, { type Reasoned } from '@/later/services/ReasonSheet.vue'
-import ActivityTabs from '@/later/services/ActivityTabs.vue'
 import StintLine from '@/later/services/volunteering/StintLine.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useAction } from '@/shared/pages/requests'
@@ -11,6 +10,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import Quotas from './Quotas.vue'
 import Shortfall from './Shortfall.vue'
 
@@ -38,8 +38,7 @@ function refuse({ id, name, work }: Stint) {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('volunteering.desk') }}</h1>
-      <ActivityTabs />
+      <PageTitle />
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <section v-else class="card stack">
         <h2>{{ t('volunteering.toConfirm') }}</h2>

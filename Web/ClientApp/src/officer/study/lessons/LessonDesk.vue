@@ -36,7 +36,6 @@ const cancel = () => del('/api/lesson-calls/{id}', { id: cancelling.value! }).th
 
 <template>
   <ListPage
-    :title="t('lessons.title')"
     :lead="t('lessons.desk.lead')"
     :list="list"
     :empty="t('lessons.desk.none')"

@@ -4,14 +4,6 @@ export default [
   {
     path: '/org/lessons',
     component: () => import('./LessonDesk.vue'),
-    meta: {
-      officer: true,
-      posts: ['publicist'],
-      tile: {
-        order: 24,
-        zh: ['微党课', '审核成员录的课，发起征集'],
-        en: ['Lessons', 'Release what members recorded, and call for lessons'],
-      },
-    },
+    meta: { officer: true, posts: ['publicist'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -10,6 +10,8 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import NodeSelect from './NodeSelect.vue'
 import { useNode } from './useNode'
 
@@ -48,12 +50,13 @@ async function exempt(requestId: string) {
 }
 const endExemption = (member: string) =>
   act((requestId) => post('/api/nodes/{id}/training/exemptions', { requestId, member }, { id: node.value }))
+const session = useSession()
 </script>
 
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('training.month.title') }}</h1>
+      <PageTitle />
       <NodeSelect v-model="node" />
       <select
         class="input"
@@ -102,7 +105,9 @@ const endExemption = (member: string) =>
             >
               {{ t('training.month.offerTo', { n: recipients.length }) }}
             </button>
-            <RouterLink v-else class="link" to="/org/classes">{{ t('training.month.noClass') }}</RouterLink>
+            <RouterLink v-else-if="session.has('training')" class="link" to="/org/classes">{{
+              t('training.month.noClass')
+            }}</RouterLink>
           </template>
           <ul data-testid="below-target">
             <li v-for="it in people" :key="it.member">

@@ -57,9 +57,6 @@ async function cancel(requestId: string) {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <p>
-        <RouterLink class="link" to="/org/classes">‹ {{ t('training.desk.title') }}</RouterLink>
-      </p>
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <template v-else>
         <h1>{{ data.plan.title }}</h1>

@@ -8,6 +8,7 @@ import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useList } from '@/shared/pages/useList'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import NodeSelect from './NodeSelect.vue'
 import PolicyCard from './PolicyCard.vue'
 import { useNode } from './useNode'
@@ -39,7 +40,7 @@ const adding = ref(false)
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1>{{ t('training.desk.title') }}</h1>
+      <PageTitle />
       <NodeSelect v-model="node" />
       <Pending v-if="!pages?.[0]" :refusal="refusal" @retry="load" />
       <template v-else>

@@ -4,26 +4,12 @@ export default [
   {
     path: '/org/hours',
     component: () => import('./BranchMonth.vue'),
-    meta: {
-      officer: true,
-      tile: {
-        order: 121,
-        zh: ['学时月报', '当月的组织生活，学时还不够的党员'],
-        en: ['Monthly hours', 'The month’s sessions, and members who are short of hours'],
-      },
-    },
+    meta: { officer: true },
   },
   {
     path: '/org/classes',
     component: () => import('./Classes.vue'),
-    meta: {
-      officer: true,
-      tile: {
-        order: 122,
-        zh: ['培训管理', '培训班、网络课程、基地和证书'],
-        en: ['Class desk', 'Classes, online courses, bases and certificates'],
-      },
-    },
+    meta: { officer: true },
   },
   {
     path: '/org/classes/edit/:id?',

@@ -13,7 +13,6 @@ import { postsOf, useView } from './pages'
 import Reading from './Reading.vue'
 import ScoreCard from './ScoreCard.vue'
 import StepSheet from './StepSheet.vue'
-import AssessmentTabs from './AssessmentTabs.vue'
 import { useWords } from './useWords'
 
 /** An organisation's own score, and those of the organisations that it assesses: by name, never by score. */
@@ -56,7 +55,6 @@ const remarks = (it: Assessed) =>
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="assessment" />
     <header>
       <RouterLink v-if="data?.parent" class="link small" :to="pathOf(data.parent)">{{
         t('assessment.up')
@@ -89,7 +87,11 @@ const remarks = (it: Assessed) =>
               <StarRow v-if="it.stars" :stars="it.stars" />
             </div>
             <p class="small quiet">
-              {{ points(it.score.tenths) }} ({{ Number(it.score.earned.toFixed(3)) }} ÷ {{ it.score.base }})
+              {{
+                it.score.tenths == null
+                  ? points(it.score.tenths)
+                  : t('assessment.points', { n: points(it.score.tenths) })
+              }}
               {{ remarks(it) }}
             </p>
           </li>
@@ -145,9 +147,6 @@ const remarks = (it: Assessed) =>
       <nav class="row actions" :aria-label="t('act.more')">
         <RouterLink class="link" :to="`/org/audits?node=${data.node}`">{{
           t('assessment.audit.title')
-        }}</RouterLink>
-        <RouterLink class="link" to="/org/criteria" data-testid="criteria">{{
-          t('assessment.criteria.title')
         }}</RouterLink>
         <RouterLink v-if="posts.has(data.node)" class="link" :to="`/org/sector-scores/${data.node}`">{{
           t('assessment.sector.title')

@@ -7,7 +7,6 @@ import FindingCard from './FindingCard.vue'
 import { useView } from './pages'
 import Reading from './Reading.vue'
 import StepSheet from './StepSheet.vue'
-import AssessmentTabs from './AssessmentTabs.vue'
 
 /** One audit with its findings. */
 const props = defineProps<{ id: string }>()
@@ -31,7 +30,6 @@ const send = (requestId: string, text: string) =>
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="audits" />
     <h1>
       {{ data ? t('assessment.audit.of', { name: data.audit.nodeName }) : t('assessment.audit.title') }}
     </h1>

@@ -6,7 +6,6 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
 import AuditLine from './AuditLine.vue'
 import { paged, useReload } from './pages'
-import AssessmentTabs from './AssessmentTabs.vue'
 
 /** The audits at the officer's posts and those that they conduct, or all at and below one organisation. */
 const route = useRoute()
@@ -21,13 +20,11 @@ useReload(list.load)
 
 <template>
   <ListPage
-    :title="$t('assessment.audit.title')"
     :lead="$t('assessment.audit.lead')"
     :list="list"
     :empty="$t('assessment.audit.none')"
     :more="$t('act.more')"
   >
-    <template #above><AssessmentTabs at="audits" /></template>
     <template #default="{ items }">
       <ul class="card list">
         <AuditLine v-for="it in items" :key="it.id" :audit="it" />

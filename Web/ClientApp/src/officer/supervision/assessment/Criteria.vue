@@ -7,7 +7,6 @@ import { useFormat } from '@/shared/format/useFormat'
 import CriteriaSheet from './CriteriaSheet.vue'
 import { useView } from './pages'
 import Reading from './Reading.vue'
-import AssessmentTabs from './AssessmentTabs.vue'
 import { useWords } from './useWords'
 
 /** Every version of the criteria, with its source and its start. */
@@ -30,7 +29,6 @@ const basis = (ids: string[]) =>
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="assessment" />
     <h1>{{ t(sector ? 'assessment.sector.criteria' : 'assessment.criteria.title') }}</h1>
     <p class="quiet">{{ t(sector ? 'assessment.sector.rule' : 'assessment.criteria.lead') }}</p>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />

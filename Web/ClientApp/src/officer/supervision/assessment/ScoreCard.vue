@@ -48,7 +48,9 @@ const judge = (requestId: string, fact: string) =>
   <div class="stack">
     <p>
       <b class="figure" data-testid="score">{{ points(score.tenths) }}</b>
-      <span class="quiet sum">{{ Number(score.earned.toFixed(3)) }} ÷ {{ score.base }}</span>
+      <span class="quiet sum">{{
+        t('assessment.pointsOf', { earned: Number(score.earned.toFixed(3)), base: score.base })
+      }}</span>
     </p>
     <p class="small quiet">{{ t('assessment.formula', { at: dayClock(asOf) }) }}</p>
     <ul class="list">

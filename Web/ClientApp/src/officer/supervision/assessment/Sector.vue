@@ -7,7 +7,6 @@ import Pager from './Pager.vue'
 import { useView } from './pages'
 import Reading from './Reading.vue'
 import ScoreCard from './ScoreCard.vue'
-import AssessmentTabs from './AssessmentTabs.vue'
 import { useWords } from './useWords'
 
 /** The scores that an office on the sector line gives by criteria of its own. */
@@ -22,7 +21,6 @@ const { data, refusal, load } = useView(
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="assessment" />
     <h1>{{ $t('assessment.sector.title') }}</h1>
     <p class="quiet">{{ $t('assessment.sector.lead') }}</p>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />

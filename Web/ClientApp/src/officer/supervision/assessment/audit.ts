@@ -1,9 +1,9 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  assessment: { order: 40, zh: '考核', en: 'Assessment' },
-  'branch-audit': { order: 50, zh: '支部审核', en: 'Branch audits' },
-  demonstration: { order: 80, zh: '示范单位', en: 'Demonstration units' },
+  assessment: { order: 40, part: 'assessment', zh: '考核', en: 'Assessment' },
+  'branch-audit': { order: 50, part: 'assessment', zh: '支部审核', en: 'Branch audits' },
+  demonstration: { order: 80, part: 'assessment', zh: '示范单位', en: 'Demonstration units' },
 }
 
 export const zh = {

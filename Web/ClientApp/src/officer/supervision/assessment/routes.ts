@@ -4,14 +4,7 @@ export default [
   {
     path: '/org/assessment',
     component: () => import('./Assessment.vue'),
-    meta: {
-      officer: true,
-      tile: {
-        order: 95,
-        zh: ['考核与任务书', '星级、审核、任务书和书记档案'],
-        en: ['Assessment and tasks', 'Stars, audits, task books and secretaries’ files'],
-      },
-    },
+    meta: { officer: true },
   },
   {
     path: '/org/assessment/:id',

@@ -1,8 +1,9 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  pointsOf: 'points ({earned} of the {base} that count)',
+  points: '{n} points',
   tabs: {
-    title: 'Assessment and tasks',
     assessment: 'Scores',
     audits: 'Audits',
     tasks: 'Task books',
@@ -22,7 +23,7 @@ const words: typeof zh = {
   none: 'This organisation is not assessed in this half-year. Assessment begins with its first whole half-year.',
   own: 'Score, {half}',
   provisional: 'Not confirmed yet, so it follows the facts.',
-  formula: 'Weighted points ÷ the weights that count, as of {at}. Branches submit nothing.',
+  formula: 'The weighted average of the items that count, as of {at}. Branches submit nothing.',
   weight: 'weight {n}',
   unmeasured: 'Not measured, so it leaves the base.',
   unjudged: 'Not judged yet, so it leaves the base.',

@@ -1,6 +1,7 @@
 export default {
+  pointsOf: '分（计入的 {base} 分中得 {earned} 分）',
+  points: '{n} 分',
   tabs: {
-    title: '考核与任务书',
     assessment: '考核',
     audits: '审核',
     tasks: '任务书',
@@ -20,9 +21,9 @@ export default {
   none: '这个组织在这一期不参加考核。考核从成立后第一个完整的半年开始。',
   own: '{half}得分',
   provisional: '尚未确认，随事实变化。',
-  formula: '各项得分按权重相加 ÷ 计入的权重，截至 {at}。支部不用报送材料。',
+  formula: '各项得分的加权平均，截至 {at}。支部不用报送材料。',
   weight: '权重 {n}',
-  unmeasured: '未计量，不计入分母。',
+  unmeasured: '暂不统计，不计入分母。',
   unjudged: '上级还没有评分，暂不计入分母。',
   judge: '评分',
   score: '得分（0 到 100）',

@@ -4,7 +4,6 @@ import { get } from '@/shared/api/http'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import AttestationRow from './AttestationRow.vue'
-import ContactTabs from './ContactTabs.vue'
 
 const list = usePages((skip) => get('/api/attestations', { skip }))
 useNotice(['contact'], list.load)
@@ -12,13 +11,11 @@ useNotice(['contact'], list.load)
 
 <template>
   <ListPage
-    :title="$t('contacts.attestations.title')"
     :lead="$t('contacts.attestations.lead')"
     :list="list"
     :empty="$t('contacts.attestations.none')"
     :more="$t('act.more')"
   >
-    <template #above><ContactTabs /></template>
     <template #filters>
       <p>
         <RouterLink class="link" to="/org/enterprises">{{ $t('contacts.attestations.start') }}</RouterLink>

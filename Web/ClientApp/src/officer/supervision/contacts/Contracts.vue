@@ -11,7 +11,6 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import FileButton from './FileButton.vue'
 import FilingRow from './FilingRow.vue'
 import PolicyCard from './PolicyCard.vue'
-import ContactTabs from './ContactTabs.vue'
 
 /** Filed changes of the reader's own contract, and of those of the secretaries below. */
 const { t } = useFormat()
@@ -33,13 +32,11 @@ const answer = (id: string, objects: boolean) => (requestId: string) =>
 
 <template>
   <ListPage
-    :title="t('contacts.contracts.title')"
     :lead="t('contacts.contracts.lead')"
     :list="list"
     :empty="t('contacts.contracts.none')"
     :more="t('act.more')"
   >
-    <template #above><ContactTabs /></template>
     <template #filters>
       <div v-if="mayFile" class="row"><FileButton @done="list.load" /></div>
     </template>

@@ -14,7 +14,6 @@ import CandidateRow from './CandidateRow.vue'
 import PickButton from './PickButton.vue'
 import RecommendButton from './RecommendButton.vue'
 import ResultCard from './ResultCard.vue'
-import ContactTabs from './ContactTabs.vue'
 
 /** A selection for the committee and the examiners. Other officers see the post, and can recommend somebody. */
 const { id } = defineProps<{ id: string }>()
@@ -45,7 +44,6 @@ const name = (part: ScorePart) => (requestId: string, member?: string) =>
 
 <template>
   <div class="page narrow stack">
-    <ContactTabs />
     <h1>{{ data?.post.title ?? $t('selections.title') }}</h1>
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!data" :rows="6" />

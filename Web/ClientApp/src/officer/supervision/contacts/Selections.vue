@@ -5,7 +5,6 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import PolicyCard from './PolicyCard.vue'
-import ContactTabs from './ContactTabs.vue'
 
 const { t, date } = useFormat()
 const list = usePages((skip) => get('/api/selections', { skip }))
@@ -14,13 +13,11 @@ useNotice(['contact'], list.load)
 
 <template>
   <ListPage
-    :title="t('selections.title')"
     :lead="t('selections.lead')"
     :list="list"
     :empty="t('contacts.selections.none')"
     :more="t('act.more')"
   >
-    <template #above><ContactTabs /></template>
     <template #filters>
       <p><RouterLink class="link" to="/org/enterprises">{{ t('contacts.selections.start') }}</RouterLink></p>
     </template>

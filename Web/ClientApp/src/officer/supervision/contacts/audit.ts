@@ -1,9 +1,9 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  contact: { order: 380, zh: '企业联系人', en: 'Enterprise contacts' },
-  contract: { order: 410, zh: '合同变动备案', en: 'Contract changes' },
-  attestation: { order: 420, zh: '党建证明', en: 'Attestations' },
+  contact: { order: 380, part: 'enterprises', zh: '企业联系人', en: 'Enterprise contacts' },
+  contract: { order: 410, part: 'enterprises', zh: '合同变动备案', en: 'Contract changes' },
+  attestation: { order: 420, part: 'enterprises', zh: '党建证明', en: 'Attestations' },
 }
 
 export const zh = {

@@ -9,14 +9,7 @@ export default [
     // Not for officers only: a secretary still reads their filings after the post has ended.
     path: '/org/contracts',
     component: () => import('./Contracts.vue'),
-    meta: {
-      words,
-      tile: {
-        order: 112,
-        zh: ['企业联络', '合同变动备案、党建证明、书记选聘'],
-        en: ['Enterprise contacts', 'Contract changes, attestations, selecting secretaries'],
-      },
-    },
+    meta: { words },
   },
   {
     path: '/org/attestations',

@@ -1,5 +1,4 @@
 export default {
-  title: 'Enterprise contacts',
   card: {
     title: 'Enterprise contact',
     lead: 'The contact has no account. With a personal link they file contract changes, consent to attestations and take part in selecting a secretary.',
@@ -36,7 +35,6 @@ export default {
     running: 'Selections and filings that have begun keep the old figures.',
   },
   contracts: {
-    tab: 'Contracts',
     title: 'Contract changes',
     lead: "A change to a secretary's contract is filed before it takes effect, and the level above acknowledges it or objects. Until then, Hub does not end the post or the declaration because of it. Hub holds its own record, not the contract.",
     none: "Nothing has been filed. The enterprise's contact and the secretary can both file.",
@@ -73,7 +71,6 @@ export default {
     otherCause: 'This has nothing to do with the filed contract change (goes on record)',
   },
   attestations: {
-    tab: 'Attestations',
     title: 'Attestations',
     lead: 'An attestation is for one bank and one purpose. The contact and the secretary consent each time, and either can revoke it.',
     none: 'There are no attestations yet.',
@@ -132,7 +129,6 @@ export default {
     askAgain: 'Do not rely on this attestation. The enterprise can ask for a new one.',
   },
   selections: {
-    tab: 'Selections',
     none: 'There are no selections yet.',
     start: 'Choose an enterprise to start a selection',
     open: 'Select a secretary',

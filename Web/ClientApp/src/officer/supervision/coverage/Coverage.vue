@@ -53,7 +53,7 @@ const facts = (list: string) =>
 </script>
 
 <template>
-  <Frame page="coverage" :about="data">
+  <Frame :about="data">
     <template v-if="!data || !row">
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else :rows="5" />

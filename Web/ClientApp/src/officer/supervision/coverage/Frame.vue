@@ -4,15 +4,14 @@ import type { TreeNode } from '@/officer/organisation/tree/api'
 import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useQuery } from './useQuery'
 
-/** What the pages about coverage share: the ways to each other, and the organisation that they are about. */
+/** What the pages about coverage share: the organisation that they are about. */
 defineProps<{
-  page: string
   /** The organisation, and when its figures were counted. */
   about?: { nodeName: string; at: number; mayName: boolean }
 }>()
-const PAGES = ['coverage', 'instructors', 'visits', 'coverage-policy']
 const { t, dayClock } = useFormat()
 const node = useQuery('node')
 const choosing = ref(false)
@@ -26,18 +25,7 @@ async function choose() {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t(`coverage.page.${page}`) }}</h1>
-    <nav class="row ways" :aria-label="t('act.more')">
-      <template v-for="it in PAGES" :key="it">
-        <RouterLink
-          v-if="it !== page"
-          class="link"
-          :to="{ path: `/org/${it}`, query: { node: node || undefined } }"
-          :data-testid="`to-${it}`"
-          >{{ t(`coverage.page.${it}`) }}</RouterLink
-        >
-      </template>
-    </nav>
+    <PageTitle />
     <p v-if="about" class="spread">
       <span>{{ about.nodeName }}<br /><span class="small quiet">{{ dayClock(about.at) }}</span></span>
       <button v-if="about.mayName" type="button" class="button slim" @click="choosing = true">

@@ -40,7 +40,7 @@ function tied(kind: TieKind) {
 </script>
 
 <template>
-  <Frame page="instructors" :about="data">
+  <Frame :about="data">
     <template v-if="!data">
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else :rows="5" />

@@ -39,7 +39,7 @@ async function save(requestId: string) {
 </script>
 
 <template>
-  <Frame page="coverage-policy">
+  <Frame>
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!data" :rows="5" />
     <template v-else>

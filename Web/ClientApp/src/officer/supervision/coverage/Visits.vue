@@ -23,7 +23,7 @@ const visited = computed(() => data.value?.ties.filter(isVisited).length)
 </script>
 
 <template>
-  <Frame page="visits">
+  <Frame>
     <template v-if="!data">
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else :rows="5" />

@@ -1,9 +1,9 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  coverage: { order: 30, zh: '覆盖目标', en: 'Coverage targets' },
-  gap: { order: 260, zh: '空白清单', en: 'Gap lists' },
-  instructor: { order: 270, zh: '指导员与走访', en: 'Instructors and visits' },
+  coverage: { order: 30, part: 'enterprises', zh: '覆盖目标', en: 'Coverage targets' },
+  gap: { order: 260, part: 'enterprises', zh: '空白清单', en: 'Gap lists' },
+  instructor: { order: 270, part: 'enterprises', zh: '指导员与走访', en: 'Instructors and visits' },
 }
 
 export const zh = {

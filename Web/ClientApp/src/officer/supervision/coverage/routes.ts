@@ -5,15 +5,7 @@ export default [
     path: '/org/coverage',
     name: 'coverage',
     component: () => import('./Coverage.vue'),
-    meta: {
-      officer: true,
-      words: ['tree'],
-      tile: {
-        order: 113,
-        zh: ['覆盖与走访', '有效覆盖、空白清单、指导员、我联系的企业'],
-        en: ['Coverage and visits', 'Effective coverage, gap lists, instructors, my enterprises'],
-      },
-    },
+    meta: { officer: true, words: ['tree'] },
   },
   {
     path: '/org/instructors',

@@ -4,7 +4,6 @@ import { useRoute, useRouter } from 'vue-router'
 import AuditLine from '@/officer/supervision/assessment/AuditLine.vue'
 import { factsOf, useView } from '@/officer/supervision/assessment/pages'
 import Reading from '@/officer/supervision/assessment/Reading.vue'
-import AssessmentTabs from '@/officer/supervision/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import Figure from '@/shared/pages/Figure.vue'
@@ -30,7 +29,6 @@ const choose = (event: Event) =>
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="files" />
     <h1>{{ data ? t('files.of', { name: data.name }) : t('assessment.tabs.files') }}</h1>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />
     <template v-if="data">
@@ -85,9 +83,9 @@ const choose = (event: Event) =>
         <FilePart :file="data" figure="ratings" @changed="load">
           <p v-for="it in data.ratings" :key="it.nodeName">
             {{
-              GRADES.map(
-                (grade, nth) => `${t(`files.grade.${grade}`)} ${it.counts[nth]} ÷ ${it.ballots}`,
-              ).join(' · ')
+              GRADES.map((grade, nth) => `${t(`files.grade.${grade}`)} ${it.counts[nth]}/${it.ballots}`).join(
+                ' · ',
+              )
             }}
           </p>
           <p v-if="!data.ratings.length" class="small quiet">{{ t('files.fewBallots') }}</p>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { paged } from '@/officer/supervision/assessment/pages'
-import AssessmentTabs from '@/officer/supervision/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
@@ -14,14 +13,12 @@ const list = useList(async (name, from) =>
 
 <template>
   <ListPage
-    :title="$t('assessment.tabs.files')"
     :lead="$t('files.lead')"
     :list="list"
     :empty="$t('files.none')"
     :search="$t('files.find')"
     :more="$t('act.more')"
   >
-    <template #above><AssessmentTabs at="files" /></template>
     <template #default="{ items }">
       <ul class="card list">
         <li v-for="it in items" :key="`${it.member}${it.node}${it.since}`">

@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  'secretary-file': { order: 70, zh: '书记档案', en: 'Secretaries’ files' },
+  'secretary-file': { order: 70, part: 'assessment', zh: '书记档案', en: 'Secretaries’ files' },
 }
 
 export const zh = {

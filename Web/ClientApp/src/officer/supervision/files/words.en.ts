@@ -11,7 +11,7 @@ const words: typeof zh = {
   between: '{from} to {to}',
   facts: 'See the facts',
   hours: 'Study hours',
-  hoursOf: '{n} hours ÷ a target of {target}',
+  hoursOf: '{n} hours of a target of {target}',
   ownHours: 'See the facts, or dispute them',
   fewBallots: 'Shown only with at least 5 ballots.',
   object: 'Dispute',

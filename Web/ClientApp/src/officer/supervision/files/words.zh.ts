@@ -9,7 +9,7 @@ export default {
   between: '{from}至{to}',
   facts: '看明细',
   hours: '学时',
-  hoursOf: '{n} 学时 ÷ 目标 {target} 学时',
+  hoursOf: '已学 {n} 学时，目标 {target} 学时',
   ownHours: '看明细，或报有误',
   fewBallots: '至少有 5 张票才显示。',
   object: '有误',

@@ -21,7 +21,7 @@ const nameOf = usePeriodName()
           {{
             t('records.forms.was', {
               period: nameOf(period),
-              was: `${count(was.numerator)} ÷ ${count(was.denominator)}`,
+              was: `${count(was.numerator)}/${count(was.denominator)}`,
             })
           }}
         </Figure>

@@ -10,7 +10,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
 import PeriodField from './PeriodField.vue'
-import RecordTabs from './RecordTabs.vue'
+import RecordsNode from './RecordsNode.vue'
 import { periodOf } from './periods'
 import { useNode } from './useRecords'
 
@@ -36,13 +36,12 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
 
 <template>
   <ListPage
-    :title="t('records.tabs.bulletins')"
     :lead="t('records.bulletins.lead')"
     :list="list"
     :empty="t('records.bulletins.none')"
     :more="t('act.more')"
   >
-    <template #above><RecordTabs /></template>
+    <template #above><RecordsNode /></template>
     <template #filters>
       <form class="stack" @submit.prevent="submit" @input="renew">
         <PeriodField v-model="period" />

@@ -6,7 +6,8 @@ import FigureList from './FigureList.vue'
 import Parts from './Parts.vue'
 import PeriodField from './PeriodField.vue'
 import Stale from '@/shared/pages/Stale.vue'
-import RecordTabs from './RecordTabs.vue'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import RecordsNode from './RecordsNode.vue'
 import { isStated } from './facts'
 import { periodOf } from './periods'
 import { useNode, useQuery, useRecord } from './useRecords'
@@ -28,8 +29,8 @@ const groups = computed(() => ({
 
 <template>
   <div class="page narrow stack">
-    <RecordTabs />
-    <h1>{{ t('records.tabs.figures') }}</h1>
+    <RecordsNode />
+    <PageTitle />
     <PeriodField v-model="period" />
     <Parts
       v-if="figure"

@@ -11,7 +11,6 @@ const nameOf = usePeriodName()
 
 <template>
   <header>
-    <RouterLink class="link small" :to="`/org/forms?node=${node}`">{{ t('records.forms.all') }}</RouterLink>
     <h1>{{ form.title }}</h1>
     <p class="quiet">
       {{ name }} · {{ nameOf(form.period) }} · {{ t('records.forms.by', { day: day(form.dueAt - 1) }) }}

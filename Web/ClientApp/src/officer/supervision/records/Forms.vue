@@ -8,7 +8,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
 import IssueSheet from './IssueSheet.vue'
-import RecordTabs from './RecordTabs.vue'
+import RecordsNode from './RecordsNode.vue'
 import { usePeriodName } from './usePeriodName'
 import { useNode } from './useRecords'
 
@@ -34,13 +34,12 @@ function stateOf(it: FormLine) {
 
 <template>
   <ListPage
-    :title="t('records.tabs.forms')"
     :lead="t('records.forms.lead')"
     :list="list"
     :empty="t('records.forms.none')"
     :more="t('act.more')"
   >
-    <template #above><RecordTabs /></template>
+    <template #above><RecordsNode /></template>
     <template #filters>
       <button
         v-if="mayIssue"

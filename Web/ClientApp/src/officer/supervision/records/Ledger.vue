@@ -4,7 +4,9 @@ import '@/member/gatherings/minutes/print.css'
 import { get, link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import Stale from '@/shared/pages/Stale.vue'
-import RecordTabs from './RecordTabs.vue'
+import { useSession } from '@/shared/stores/session'
+import type { OptionalPart } from '@/shared/api/schema'
+import RecordsNode from './RecordsNode.vue'
 import { periodOf } from './periods'
 import { useLedgerParts } from './useLedgerParts'
 import { useNode, useQuery, useRecord } from './useRecords'
@@ -20,8 +22,12 @@ const { data, refusal, load } = useRecord(
   () => `${node.value} ${year.value}`,
   () => node.value,
 )
+const session = useSession()
+const RELIES_ON: Record<string, OptionalPart> = { dues: 'dues', audits: 'assessment' }
 const partsOf = useLedgerParts()
-const parts = computed(() => Object.entries(data.value ? partsOf(data.value) : {}))
+const parts = computed(() =>
+  Object.entries(data.value ? partsOf(data.value) : {}).filter(([part]) => session.has(RELIES_ON[part])),
+)
 const shown = computed(() => parts.value.filter(([part]) => !only.value || only.value === part))
 const results = computed(() => data.value?.resultCounts.reduce((sum, it) => sum + it.count, 0) ?? 0)
 const below = computed(() =>
@@ -32,7 +38,7 @@ const print = () => window.print()
 
 <template>
   <div class="page narrow stack">
-    <RecordTabs />
+    <RecordsNode />
     <div class="row tools">
       <select v-model="year" class="input" :aria-label="t('records.ledger.year')">
         <option v-for="it in new Set([...years, year])" :key="it" :value="it">{{ it }}</option>

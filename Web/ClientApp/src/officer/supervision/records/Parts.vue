@@ -43,7 +43,7 @@ const { data, refusal, load } = useRecord(
           <th scope="row">
             <RouterLink class="link" :to="partsOf(it.node, period, figure)">{{ it.name }}</RouterLink>
           </th>
-          <td class="number quiet">{{ count(it.ratio.numerator) }} ÷ {{ count(it.ratio.denominator) }}</td>
+          <td class="number quiet">{{ count(it.ratio.numerator) }}/{{ count(it.ratio.denominator) }}</td>
           <td class="number">{{ percent(it.ratio.tenths) }}</td>
         </tr>
       </tbody>

@@ -13,7 +13,7 @@ import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
-import RecordTabs from './RecordTabs.vue'
+import RecordsNode from './RecordsNode.vue'
 import { useNode } from './useRecords'
 
 /** An organisation's results; those that wait for the secretary come first. */
@@ -38,13 +38,12 @@ const confirm = (id: string) =>
 
 <template>
   <ListPage
-    :title="t('records.tabs.results')"
     :lead="t('records.results.lead')"
     :list="list"
     :empty="t('records.results.none')"
     :more="t('act.more')"
   >
-    <template #above><RecordTabs /></template>
+    <template #above><RecordsNode /></template>
     <template #filters>
       <button type="button" class="button" @click="entering = true">{{ t('records.results.enter') }}</button>
       <RefusalNote :refusal="refusal" />

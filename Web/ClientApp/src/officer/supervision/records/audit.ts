@@ -1,10 +1,10 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  report: { order: 200, zh: '报表', en: 'Reports' },
-  bulletin: { order: 210, zh: '党务公开', en: 'Bulletins' },
-  result: { order: 220, zh: '成果', en: 'Results' },
-  ledger: { order: 230, zh: '台账', en: 'Ledger' },
+  report: { order: 200, part: 'records', zh: '报表', en: 'Reports' },
+  bulletin: { order: 210, part: 'records', zh: '党务公开', en: 'Bulletins' },
+  result: { order: 220, part: 'records', zh: '成果', en: 'Results' },
+  ledger: { order: 230, part: 'records', zh: '台账', en: 'Ledger' },
 }
 
 export const zh = {

@@ -5,7 +5,7 @@ export const kinds: DeskKinds = {}
 export const zh = {
   form: {
     one: '“{title}”的数字已填好，到期自动报送',
-    many: '{n} 份报表待报送，“{title}”在前',
+    many: '{title}等 {n} 份报表待报送',
     act: '看报表',
     line: '',
     asks: { one: '“{title}”的数字已填好，还有问题要答' },

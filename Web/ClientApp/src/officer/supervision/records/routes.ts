@@ -6,15 +6,7 @@ export default [
   {
     path: '/org/ledger',
     component: () => import('./Ledger.vue'),
-    meta: {
-      ...meta,
-      words: ['work', 'development', 'year'],
-      tile: {
-        order: 12,
-        zh: ['台账与报表', '自动生成的台账、报表、党务公开、成果和指标'],
-        en: ['Ledger and reports', 'The ledger, forms, bulletins, results and figures fill themselves'],
-      },
-    },
+    meta: { ...meta, words: ['work', 'development', 'year'] },
   },
   { path: '/org/forms', component: () => import('./Forms.vue'), meta },
   { path: '/org/forms/:id', component: () => import('./Form.vue'), props: true, meta },

@@ -1,14 +1,6 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  title: 'Ledger and reports',
-  tabs: {
-    ledger: 'Ledger',
-    forms: 'Reports',
-    bulletins: 'Bulletins',
-    results: 'Results',
-    figures: 'Figures',
-  },
   node: 'Organisation',
   period: 'Period',
   periods: {
@@ -38,7 +30,6 @@ const words: typeof zh = {
   forms: {
     lead: 'Hub fills in the figures. A report without questions sends itself at its deadline.',
     none: 'There are no reports yet.',
-    all: 'All reports',
     issue: 'New form',
     issueNow: 'Issue to the branches',
     monthly: 'Monthly report',

@@ -1,6 +1,4 @@
 export default {
-  title: '台账与报表',
-  tabs: { ledger: '台账', forms: '报表', bulletins: '党务公开', results: '成果', figures: '指标' },
   node: '组织',
   period: '报告期',
   periods: {
@@ -28,7 +26,6 @@ export default {
   forms: {
     lead: '数字由系统填好。没有问题要答的报表，到期自动报送。',
     none: '还没有报表。',
-    all: '全部报表',
     issue: '新建报表',
     issueNow: '下发给所属支部',
     monthly: '月度报告',
@@ -129,7 +126,7 @@ export default {
       toSign: '待签署',
       done: '已完成',
       missed: '未完成',
-      unmeasured: '未计量',
+      unmeasured: '暂不统计',
     },
     which: '{state}：{periods}',
     reason: '（{reason}）',

@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import { useView } from '@/officer/supervision/assessment/pages'
 import Reading from '@/officer/supervision/assessment/Reading.vue'
-import AssessmentTabs from '@/officer/supervision/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import type { TaskProgress } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -18,7 +17,7 @@ const { t, term, dayClock } = useFormat()
 const { data, refusal, load } = useView(() => get('/api/task-books/{id}', { id: props.id }), [() => props.id])
 const open = ref<'add' | 'import'>()
 const tasks = computed(() => data.value?.areas.flatMap((it) => it.tasks) ?? [])
-const fraction = (it: TaskProgress) => `${Number(it.reached.toFixed(3))} ÷ ${it.base}`
+const fraction = (it: TaskProgress) => t('tasks.reached', { n: Number(it.reached.toFixed(3)), of: it.base })
 const summary = (it: TaskProgress) => `${percent(it.tenths)} (${fraction(it)})`
 /** A long book begins with only those areas open in which the reader has something to do. */
 const SHORT = 50
@@ -27,7 +26,6 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
 
 <template>
   <div class="page narrow stack">
-    <AssessmentTabs at="tasks" />
     <h1>{{ data?.book.title ?? t('assessment.tabs.tasks') }}</h1>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />
     <template v-if="data">

@@ -3,7 +3,6 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { paged, postsOf, useReload } from '@/officer/supervision/assessment/pages'
 import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
-import AssessmentTabs from '@/officer/supervision/assessment/AssessmentTabs.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
@@ -30,14 +29,7 @@ async function open(requestId: string) {
 </script>
 
 <template>
-  <ListPage
-    :title="t('assessment.tabs.tasks')"
-    :lead="t('tasks.lead')"
-    :list="list"
-    :empty="t('tasks.none')"
-    :more="t('act.more')"
-  >
-    <template #above><AssessmentTabs at="tasks" /></template>
+  <ListPage :lead="t('tasks.lead')" :list="list" :empty="t('tasks.none')" :more="t('act.more')">
     <template #default="{ items }">
       <ul class="card list">
         <li v-for="it in items" :key="it.id">

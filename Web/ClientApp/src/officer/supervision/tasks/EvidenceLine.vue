@@ -41,6 +41,6 @@ const facts = computed(() =>
   <p v-else-if="proof.kind === 'account'" class="small quiet">{{ t('tasks.proven', { what }) }}</p>
   <p v-else class="small quiet">
     <RouterLink class="link" :to="facts">{{ t('tasks.proven', { what }) }}</RouterLink>
-    {{ evidence.count }} ÷ {{ proof.target }}
+    {{ evidence.count }}/{{ proof.target }}
   </p>
 </template>

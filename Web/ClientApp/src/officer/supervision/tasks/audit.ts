@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  task: { order: 60, zh: '任务书', en: 'Task books' },
+  task: { order: 60, part: 'assessment', zh: '任务书', en: 'Task books' },
 }
 
 export const zh = {

@@ -1,6 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  reached: '{n}/{of} done',
   lead: 'Measures go to posts, so the next holder inherits them. Where a fact proves one, nobody reports on it.',
   none: 'No task book concerns you yet.',
   open: 'New task book',
@@ -8,7 +9,7 @@ const words: typeof zh = {
   vacant: '(vacant; {name} stands in)',
   issuer: 'Issued by',
   empty: 'No measures yet. Add them one by one, or import them from XLSX.',
-  formula: 'How far each measure has come ÷ the measures, without {dropped} dropped. As of {at}.',
+  formula: 'How far the measures have come on average, without {dropped} dropped. As of {at}.',
   counts: 'Issued by {issuer}. Areas: {areas}, tasks: {tasks}, measures: {n}, owners: {owners}.',
   part: 'Only the measures that concern you are shown and counted.',
   add: 'Add a measure',

@@ -1,4 +1,5 @@
 export default {
+  reached: '已完成 {n}/{of}',
   lead: '举措交给岗位，换人后由继任者接着办。有事实为凭的，不用汇报。',
   none: '还没有和你有关的任务书。',
   open: '新建任务书',
@@ -6,7 +7,7 @@ export default {
   vacant: '（空缺，{name}代办）',
   issuer: '下达任务的组织',
   empty: '还没有举措。可以逐项添加，或从 XLSX 导入。',
-  formula: '各项举措的进度之和 ÷ 举措数，不含已撤销的 {dropped} 项。截至 {at}。',
+  formula: '各项举措的平均进度，不含已撤销的 {dropped} 项。截至 {at}。',
   counts: '{issuer}下达：{areas} 个领域，{tasks} 项任务，{n} 项举措，{owners} 个牵头岗位。',
   part: '这里只列出、只计算和你有关的举措。',
   add: '添加举措',

@@ -74,7 +74,7 @@ useNotice(['duties'], load)
                 </div>
               </th>
               <td class="number">
-                {{ it.duties.denominator ? `${it.duties.numerator} ÷ ${it.duties.denominator}` : '—' }}
+                {{ it.duties.denominator ? `${it.duties.numerator}/${it.duties.denominator}` : '—' }}
               </td>
               <td class="number">{{ it.toSign || '' }}</td>
             </tr>

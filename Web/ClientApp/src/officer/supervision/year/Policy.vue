@@ -4,6 +4,9 @@ import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
+import type { OptionalPart } from '@/shared/api/schema'
 import PolicySheet from './PolicySheet.vue'
 import { FIGURES } from './cells'
 
@@ -12,12 +15,18 @@ const { t, say, date } = useFormat()
 const { data, refusal, load } = useLoaded(() => get('/api/duty-policy'))
 const versions = computed(() => [...(data.value?.versions ?? [])].reverse())
 const changing = ref(false)
+const RELIES_ON: Record<string, OptionalPart> = {
+  dues: 'dues',
+  evaluation: 'elections',
+  election: 'elections',
+}
+const session = useSession()
 </script>
 
 <template>
   <div class="page narrow stack">
     <header>
-      <h1>{{ t('year.links.policy') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('year.policy.lead') }}</p>
     </header>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
@@ -33,7 +42,11 @@ const changing = ref(false)
     <details v-for="(it, at) in versions" :key="it.version" class="card fold" :open="!at">
       <summary>{{ t('year.policy.since', { day: date(it.since), source: it.source }) }}</summary>
       <ul class="list">
-        <li v-for="duty in it.duties" :key="duty.id" class="spread">
+        <li
+          v-for="duty in it.duties.filter(({ id }) => session.has(RELIES_ON[id]))"
+          :key="duty.id"
+          class="spread"
+        >
           <span>{{ say(duty) }}</span>
           <span class="small quiet">{{
             duty.measured

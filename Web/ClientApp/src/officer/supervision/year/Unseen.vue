@@ -1,22 +1,24 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { get } from '@/shared/api/http'
+import { get, link } from '@/shared/api/http'
 import type { UnseenMember } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { useLoaded } from '@/shared/pages/useLoaded'
 import { useSession } from '@/shared/stores/session'
+import PageTitle from '@/shared/pages/PageTitle.vue'
 import AnswerSheet from './AnswerSheet.vue'
 import SeenPolicy from './SeenPolicy.vue'
 import { usePages } from './usePages'
 
 /** 未参加: members who have not been seen for months, and those who missed the last gathering without excuse. */
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id?: string }>()
+const node = props.id || (useSession().keeps ?? '')
 const { t, term, date } = useFormat()
 const me = useSession().me?.member
-const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/unseen', { id: props.id }))
+const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/unseen', { id: node }))
 const lines = usePages(() => data.value?.lines)
 const absent = usePages(() => data.value?.absent)
 const answering = shallowRef<{ member: string; name: string; onLine: boolean }>()
@@ -27,19 +29,29 @@ function answerOf(it: UnseenMember): string {
   const said = t(`year.unseen.said.${it.answer}`, { name: it.answeredBy, day: date(it.answeredAt!) })
   return it.quietUntil ? `${said} ${t('year.unseen.quiet', { day: date(it.quietUntil) })}` : said
 }
-useNodeNotices(() => [props.id], ['duties'], load)
+useNodeNotices(() => [node], ['duties'], load)
 </script>
 
 <template>
   <div class="page narrow stack">
     <header>
-      <h1>{{ t('year.unseen.title') }}</h1>
+      <PageTitle />
       <p class="quiet">{{ t('year.unseen.lead') }}</p>
     </header>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <section class="card stack">
-        <h2>{{ data.name }}</h2>
+        <div class="spread">
+          <h2>{{ data.name }}</h2>
+          <a
+            v-if="data.lines.length || data.absent.length"
+            class="button slim"
+            :href="link('/api/nodes/{id}/unseen.xlsx', { id: node })"
+            download
+            data-testid="unseen-export"
+            >{{ t('year.unseen.export') }}</a
+          >
+        </div>
         <StateBlock v-if="!data.lines.length" :text="t('year.unseen.none')" />
         <ul class="list">
           <li
@@ -94,9 +106,8 @@ useNodeNotices(() => [props.id], ['duties'], load)
           {{ t('year.branches.more') }}
         </button>
       </section>
-      <SeenPolicy :node="id" :view="data" :reload="load" />
+      <SeenPolicy :node="node" :view="data" :reload="load" />
     </template>
-    <RouterLink class="link" :to="`/org/year/${id}`">{{ t('year.back') }}</RouterLink>
     <AnswerSheet
       v-if="answering"
       :member="answering.member"

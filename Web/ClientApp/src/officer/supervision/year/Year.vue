@@ -46,16 +46,16 @@ const missed = computed(() => {
 })
 const links = computed(() => {
   const id = node.value
-  const own = { talks: `/org/year/${id}/talks`, unseen: `/org/unseen/${id}`, late: '/org/late-entry' }
-  const above = {
-    gaps: `/org/coverage?node=${id}`,
-    instructors: `/org/instructors?node=${id}`,
-    audit: `/org/assessment/${id}`,
-  }
   const keeps = data.value?.keepsFiles
+  const isAbove = keeps && !(isBranch.value && posts.has(id))
   return {
-    ...(keeps && isBranch.value ? own : {}),
-    ...(keeps && !(isBranch.value && posts.has(id)) ? above : {}),
+    ...(keeps && isBranch.value && { talks: `/org/year/${id}/talks`, unseen: `/org/unseen/${id}` }),
+    ...(isAbove &&
+      session.has('enterprises') && {
+        gaps: `/org/coverage?node=${id}`,
+        instructors: `/org/instructors?node=${id}`,
+      }),
+    ...(isAbove && session.has('assessment') && { audit: `/org/assessment/${id}` }),
     policy: '/org/duty-policy',
   }
 })

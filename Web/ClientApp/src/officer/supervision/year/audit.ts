@@ -1,7 +1,7 @@
 import type { AuditKinds } from '@/shared/featureTexts'
 
 export const kinds: AuditKinds = {
-  duty: { order: 160, zh: '支部任务', en: 'Duties' },
+  duty: { order: 160, part: 'records', zh: '支部任务', en: 'Duties' },
   unseen: { order: 170, zh: '未参加的党员', en: 'Members not seen' },
 }
 

@@ -34,14 +34,20 @@ export const zh = {
   },
   unseen: {
     one: '1 位党员长期没有参加组织生活',
-    named: '{title}长期没有参加组织生活',
+    named: '{name}长期没有参加组织生活',
     many: '{n} 位党员长期没有参加组织生活',
     act: '看名单',
     line: '',
-    asks: { one: '1 位长期未参加的党员请你联系', named: '{title}长期未参加，请你联系', line: '有人请你联系' },
+    asks: { one: '1 位长期未参加的党员请你联系', named: '{name}长期未参加，请你联系', line: '有人请你联系' },
     case: { line: '有人需要支部核实研究' },
   },
-  absent: { one: '上次有 1 人无故缺席', many: '上次有 {n} 人无故缺席', act: '看名单', line: '' },
+  absent: {
+    named: '{name}上次没有请假也没有到会',
+    one: '上次有 1 人无故缺席',
+    many: '上次有 {n} 人无故缺席',
+    act: '看名单',
+    line: '',
+  },
 }
 
 export const en: typeof zh = {
@@ -74,18 +80,19 @@ export const en: typeof zh = {
   },
   unseen: {
     one: '1 member has not been seen for months',
-    named: '{title} has not been seen for months',
+    named: '{name} has not been seen for months',
     many: '{n} members have not been seen for months',
     act: 'See who',
     line: '',
     asks: {
       one: 'A member who was not seen asks to be contacted',
-      named: '{title} has not been seen and asks to be contacted',
+      named: '{name} has not been seen and asks to be contacted',
       line: 'Somebody asks to be contacted',
     },
     case: { line: 'There is a case for the branch to decide' },
   },
   absent: {
+    named: '{name} was absent without excuse last time',
     one: '1 person was absent without excuse last time',
     many: '{n} people were absent without excuse last time',
     act: 'See who',

@@ -29,7 +29,6 @@ export default {
   links: {
     talks: 'Talks',
     unseen: 'Members not seen',
-    late: 'Enter a past meeting',
     gaps: 'Gaps',
     instructors: 'Assign an instructor',
     audit: 'Assessment and audits',
@@ -67,7 +66,7 @@ export default {
     title: 'Branches',
     help: 'Needs help',
     branch: 'Branch',
-    done: 'Done\u00a0÷ owed',
+    done: 'Done/owed',
     missed: '{n} missed in 3 months',
     leaderless: 'No secretary or deputy',
     idle: 'No valid gathering since last quarter',
@@ -94,8 +93,8 @@ export default {
     save: 'Add to the file',
   },
   unseen: {
-    title: 'Members not seen',
-    lead: 'Only gatherings count, never sign-ins, reading or messages. The member sees the same line, and it ends as soon as they come.',
+    export: 'Export',
+    lead: 'Only gatherings count, never sign-ins or messages. The member sees the same line, and it ends as soon as they come.',
     none: 'Nobody has stayed away for long.',
     since: 'Not seen since {day}. Missed without excuse: {n}',
     case: 'To decide',

@@ -10,7 +10,8 @@ import Seats from '@/shared/components/Seats.vue'
 import { digitsOf, spaced } from '@/shared/format/number'
 import { usePrefs } from '@/shared/stores/prefs'
 import { useSession } from '@/shared/stores/session'
-import NotSetUp from './NotSetUp.vue'
+import { get } from '@/shared/api/http'
+import type { SetupNeededView } from '@/shared/api/schema'
 import Providers from './Providers.vue'
 import { ownPath } from './ownPath'
 
@@ -71,6 +72,12 @@ async function submit() {
   }
 }
 onUnmounted(() => clearInterval(timer))
+
+const setup = ref<SetupNeededView>()
+get('/api/setup').then(
+  (it) => (setup.value = it),
+  () => undefined,
+)
 </script>
 
 <template>
@@ -82,7 +89,11 @@ onUnmounted(() => clearInterval(timer))
     </section>
     <form @submit.prevent="submit">
       <h1>{{ $t('signIn.title') }}</h1>
-      <NotSetUp />
+      <!-- Nobody can sign in to an empty hub, so the page says where the way in is. -->
+      <div v-if="setup?.needed" class="empty" role="status" data-testid="not-set-up">
+        <b>{{ $t('signIn.empty') }}</b>
+        <p class="small">{{ $t('signIn.emptyLine') }}</p>
+      </div>
       <p v-if="route.query.from || route.query.failed" role="status" data-testid="sign-in-outside">
         {{ $t(route.query.from ? 'signIn.once' : 'signIn.failed') }}
       </p>
@@ -148,7 +159,9 @@ onUnmounted(() => clearInterval(timer))
           $t('signIn.report')
         }}</a>
         <RouterLink to="/services/code" data-testid="sign-in-case">{{ $t('signIn.caseCode') }}</RouterLink>
-        <RouterLink to="/selections">{{ $t('signIn.vacancies') }}</RouterLink>
+        <RouterLink v-if="setup && !setup.needed && !setup.off?.includes('recruitment')" to="/selections">{{
+          $t('signIn.vacancies')
+        }}</RouterLink>
         <RouterLink to="/accessibility">{{ $t('signIn.access') }}</RouterLink>
         <button type="button" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">
           {{ prefs.locale === 'zh' ? 'English' : '中文' }}
@@ -159,6 +172,12 @@ onUnmounted(() => clearInterval(timer))
 </template>
 
 <style scoped>
+.empty {
+  padding: 12px 16px;
+  border-radius: var(--r-m);
+  background: var(--ochre-soft);
+  color: var(--ochre);
+}
 .sign-in {
   display: flex;
   flex-direction: column;

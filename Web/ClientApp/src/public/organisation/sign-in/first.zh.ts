@@ -18,6 +18,6 @@ export default {
   declare: '还没有组织关系？先申报',
   report: '举报',
   large: '大字',
-  caseCode: '凭码查事项',
+  caseCode: '查询办理进度',
   access: '无障碍',
 }

@@ -6,6 +6,7 @@ export const kinds: DeskKinds = {
 
 export const zh = {
   declaration: {
+    named: '{name}还没有组织，等你答复',
     one: '有人还没有组织，等你答复',
     many: '{n} 人还没有组织，等你答复',
     act: '看申报',
@@ -15,6 +16,7 @@ export const zh = {
 
 export const en: typeof zh = {
   declaration: {
+    named: '{name} has no organisation and waits for an answer',
     one: 'Somebody without an organisation waits for an answer',
     many: '{n} people without an organisation wait for an answer',
     act: 'See who',

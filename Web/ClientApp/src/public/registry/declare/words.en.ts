@@ -29,7 +29,6 @@ const words: typeof zh = {
   into: 'You now belong to {branch}.',
   number: 'Your registration number',
   first: 'Sign in with the number and the receipt, then set a new password.',
-  waiting: 'People to place',
   nobody: 'Nobody is waiting',
   nobodyLine: 'New registrations appear here automatically.',
   isMember: 'on record',

@@ -25,7 +25,6 @@ export default {
   into: '你已编入{branch}。',
   number: '你的登记号码',
   first: '首次登录时，用登记号码和回执码登录，然后设置新密码。',
-  waiting: '待受理的申报',
   nobody: '没有等待受理的申报',
   nobodyLine: '有新的申报时会自动出现在这里。',
   isMember: '已登记',

@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Brief } from '@/shared/api/wire'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** A meeting that is over: whether the member was there, its replay and its minutes. */
+const props = defineProps<{ brief: Brief }>()
+const { t, term, day, count } = useFormat()
+const wasHeld = computed(() => ['closed', 'signed'].includes(props.brief.state))
+const toSign = computed(() => props.brief.mine?.officer && props.brief.state === 'closed')
+const line = computed(() => {
+  const { openedAt, opensAt, type, state, counts } = props.brief
+  const outcome = wasHeld.value ? t('meetings.came', { n: count(counts.present) }) : term('state', state)
+  return [day(openedAt ?? opensAt), term('type', type), outcome].join(' · ')
+})
+const mark = computed(() =>
+  wasHeld.value && props.brief.mine?.expected ? props.brief.mine.presence : undefined,
+)
+</script>
+
+<template>
+  <li class="row" data-testid="meeting-past" :data-gathering="brief.id">
+    <div>
+      <b>{{ brief.topic }}</b>
+      <p class="small quiet">
+        {{ line }}
+        <span v-if="mark" class="tag" :class="{ pine: mark === 'present' }">{{
+          t(`meetings.marks.${mark}`)
+        }}</span>
+      </p>
+    </div>
+    <template v-if="wasHeld">
+      <RouterLink class="button bare slim" :to="`/room/${brief.id}`"
+        >{{ t('meetings.replay') }}<span class="sr-only">{{ brief.topic }}</span></RouterLink
+      >
+      <RouterLink
+        class="button soft slim"
+        :to="toSign ? `/console/${brief.id}` : `/minutes/${brief.id}`"
+        data-testid="meeting-minutes"
+        >{{ t(toSign ? 'meetings.draft' : 'now.minutes')
+        }}<span class="sr-only">{{ brief.topic }}</span></RouterLink
+      >
+    </template>
+  </li>
+</template>
+
+<style scoped>
+li {
+  justify-content: end;
+  gap: 4px;
+}
+li > div {
+  flex: 1 1 9rem;
+}
+.button.slim {
+  padding-inline: 12px;
+}
+</style>

@@ -1,0 +1,28 @@
+export default {
+  coming: '正在开和快要开的',
+  nonePlanned: '还没有安排下一次会议。安排以后，可以在这里看议程、请假。',
+  plan: '安排一次会议',
+  past: '开过的会',
+  nonePast: '还没有开过会。散会以后，纪要和回放都在这里。',
+  earlier: '更早的会议',
+  draft: '纪要待签署',
+  replay: '回放',
+  came: '实到\u00a0{n}\u00a0人',
+  marks: {
+    present: '到会',
+    excused: '请假',
+    caughtUp: '已补学',
+    absent: '缺席',
+    notJoined: '还没加入',
+  },
+  own: {
+    later: '每次散会后，到会、请假还是缺席都记在这里。',
+    title: '{year} 年出勤',
+    sum: '应到 {all} 次，实到 {present} 次，请假 {excused} 次。',
+    same: '本人看到的和这里一样。',
+    sameForSecretary: '书记看到的和这里一样。记错了，打开那次会议的纪要申请更正。',
+    none: '这一年还没有应到的会议',
+    all: '全部 {n} 次',
+  },
+  year: '年份',
+}

@@ -1,0 +1,32 @@
+import { computed, shallowRef, type Ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { FoundMinutes, MemberLine } from '@/shared/api/schema'
+import { sitemap } from '@/shared/shell/sitemap'
+import { useSession } from '@/shared/stores/session'
+import { findPages } from './findPages'
+
+export interface Records {
+  people: MemberLine[]
+  minutes: FoundMinutes[]
+}
+
+/** What the search finds above the texts: pages at once, people and minutes when `read` is called. */
+export function useDirect(words: Ref<string>, kept?: Records) {
+  const session = useSession()
+  const pages = computed(() => findPages(sitemap.value?.places ?? [], session, words.value))
+  const records = shallowRef<Records>(kept ?? { people: [], minutes: [] })
+
+  /** Throws what the hub refuses. */
+  async function read(withMinutes: boolean): Promise<void> {
+    const asked = { words: words.value }
+    const [people, minutes] = await Promise.all([
+      asked.words && session.keeps ? post('/api/search/people', asked) : [],
+      withMinutes ? post('/api/search/minutes', asked) : [],
+    ])
+    if (asked.words === words.value) records.value = { people, minutes }
+  }
+  const hasAny = computed(() =>
+    [pages.value, records.value.people, records.value.minutes].some((it) => it.length),
+  )
+  return { pages, records, hasAny, read }
+}

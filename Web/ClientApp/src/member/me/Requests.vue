@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { casePath } from '@/member/cases/api'
+import QuestionRow from '@/member/cases/ask/QuestionRow.vue'
+import CaseRow from '@/member/cases/CaseRow.vue'
+import { withKinds } from '@/member/cases/kinds'
+import { useKeptList } from '@/member/cases/useKeptList'
+import { readCorrections } from '@/member/registry/data/api'
+import CorrectionCard from '@/member/registry/data/CorrectionCard.vue'
+import CardRow from '@/member/registry/transfer/CardRow.vue'
+import TransferRow from '@/member/registry/transfer/TransferRow.vue'
+import { computed } from 'vue'
+import { get } from '@/shared/api/http'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useNotice } from '@/shared/live/useNotice'
+import PageTitle from '@/shared/pages/PageTitle.vue'
+import Stale from '@/shared/pages/Stale.vue'
+import { useConsultations } from '@/shared/stores/consultations'
+
+/** 我的申请: all that the member has asked for, whichever door it went through. */
+const questions = useConsultations()
+const list = useKeptList(async () => {
+  const [{ items: cases }, { corrections }, { transfers, cards }] = await Promise.all([
+    withKinds(get('/api/me/cases')),
+    readCorrections(),
+    get('/api/transfers'),
+  ])
+  return { items: [{ cases, corrections, transfers, cards }] }
+})
+useNotice(['case', 'correction', 'transfer', 'card'], list.load)
+const own = computed(() => list.items.value?.[0])
+const asked = computed(() => questions.own?.consultations ?? [])
+const isEmpty = computed(() => [asked.value, ...Object.values(own.value ?? {})].every((it) => !it.length))
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <PageTitle />
+    <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
+    <Loading v-if="!own && !list.refusal.value" :rows="5" />
+    <StateBlock v-else-if="own && isEmpty" class="card" :text="$t('me.requests.none')">
+      <RouterLink class="button slim" to="/services">{{ $t('me.requests.begin') }}</RouterLink>
+    </StateBlock>
+    <template v-else-if="own">
+      <section v-if="asked.length" class="card stack">
+        <h2>{{ $t('me.requests.questions') }}</h2>
+        <ul class="list">
+          <li v-for="it in asked" :key="it.id">
+            <QuestionRow :item="it" :limit-seconds="questions.limitSeconds" />
+          </li>
+        </ul>
+      </section>
+      <section v-if="own.cases.length" class="card stack">
+        <h2>{{ $t('me.requests.cases') }}</h2>
+        <ul class="list">
+          <CaseRow v-for="it in own.cases" :key="it.id" :summary="it" :to="casePath(it.id)" />
+        </ul>
+      </section>
+      <section v-if="own.transfers.length || own.cards.length" class="card stack">
+        <h2>{{ $t('me.requests.transfers') }}</h2>
+        <ul class="list">
+          <li v-for="it in own.transfers" :key="it.id"><TransferRow :item="it" /></li>
+          <li v-for="it in own.cards" :key="it.id"><CardRow :item="it" /></li>
+        </ul>
+      </section>
+      <section v-if="own.corrections.length" class="card stack">
+        <h2>{{ $t('me.requests.corrections') }}</h2>
+        <ul class="list">
+          <li v-for="it in own.corrections" :key="it.id"><CorrectionCard :item="it" /></li>
+        </ul>
+      </section>
+    </template>
+  </div>
+</template>

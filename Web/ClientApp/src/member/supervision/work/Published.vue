@@ -1,0 +1,19 @@
+<script setup lang="ts">
+import { get } from '@/shared/api/http'
+import { pageOf } from '@/shared/pages/offsets'
+import { useList } from '@/shared/pages/useList'
+import BulletinRows from './BulletinRows.vue'
+
+/** The bulletins of the member's organisations. */
+const { items, next, more } = useList(async (_, from) =>
+  pageOf(await get('/api/bulletins', { offset: Number(from ?? 0) }), from),
+)
+</script>
+
+<template>
+  <section v-if="items?.length" class="card stack">
+    <h2>{{ $t('work.bulletins') }}</h2>
+    <BulletinRows :items="items" />
+    <button v-if="next" type="button" class="button" @click="more">{{ $t('act.more') }}</button>
+  </section>
+</template>

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import ConcernRow from '@/member/now/ConcernRow.vue'
+import { get } from '@/shared/api/http'
+import type { DuesRequest } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { useList } from '@/shared/pages/useList'
+import DecideSheet from './DecideSheet.vue'
+
+/** Members whose account an officer has reset, to be confirmed in person. The dues worklist has them while dues are on. */
+const { t, date } = useFormat()
+const list = useList(async () => ({ items: await get('/api/identity-checks') }))
+const chosen = shallowRef<DuesRequest>()
+
+function close() {
+  chosen.value = undefined
+  void list.load()
+}
+</script>
+
+<template>
+  <ListPage :list="list" :empty="t('funds.nothing')">
+    <template #default="{ items }">
+      <ul class="card list">
+        <ConcernRow v-for="it in items" :key="it.id" :what="it.name ?? ''" :line="date(it.at)">
+          <button type="button" class="button slim" @click="chosen = it">{{ t('funds.handle') }}</button>
+        </ConcernRow>
+      </ul>
+    </template>
+    <template #below><DecideSheet v-if="chosen" :request="chosen" @close="close" /></template>
+  </ListPage>
+</template>

@@ -1,0 +1,9 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  {
+    path: '/org/attendance',
+    component: () => import('./Attendance.vue'),
+    meta: { officer: true, words: ['meetings', 'offices'] },
+  },
+] satisfies RouteRecordRaw[]

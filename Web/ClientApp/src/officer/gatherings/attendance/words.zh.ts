@@ -1,0 +1,15 @@
+export default {
+  lead: '{people} 人，{meetings} 次会议，按名册顺序排列。每个人都能看到自己这一行。',
+  none: '这一年还没有开过会。散会以后，每个人的出勤都记在这里；线下开的会可以补录。',
+  enter: '事后录入',
+  export: '导出表格',
+  name: '姓名',
+  notExpected: '不在应到之列',
+  signs: {
+    present: '✓',
+    excused: '假',
+    caughtUp: '补',
+    absent: '缺',
+    notJoined: '未',
+  },
+}

@@ -1,0 +1,5 @@
+/** What `shell/sitemap.ts` loads at the first page that needs it. */
+export { locate, offered } from './locate'
+export { MEMBER_PLACES } from './memberPlaces'
+export { default as PlaceHeader } from './PlaceHeader.vue'
+export { default as OfficePlaces } from './OfficePlaces.vue'

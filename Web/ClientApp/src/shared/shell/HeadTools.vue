@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import Icon from '@/shared/components/Icon.vue'
+import { useSession } from '@/shared/stores/session'
+import SummonButton from './SummonButton.vue'
+
+/** 召集 and the search at the top of a page, for as long as the side bar does not have them. */
+const session = useSession()
+</script>
+
+<template>
+  <div class="tools" :class="{ doubled: session.governs }">
+    <SummonButton data-testid="summon-open" />
+    <slot />
+    <RouterLink to="/search" class="icon search" :aria-label="$t('nav.search')" data-testid="search-open"
+      ><Icon name="search"
+    /></RouterLink>
+  </div>
+</template>
+
+<style scoped>
+.tools {
+  display: flex;
+  align-items: center;
+  margin: 0 -8px 0 auto;
+}
+.button.summon {
+  margin-right: 4px;
+}
+@media (min-width: 768px) {
+  .button.summon,
+  .doubled .search {
+    display: none;
+  }
+}
+</style>
