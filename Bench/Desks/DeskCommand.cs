@@ -6,7 +6,7 @@ using Storage;
 
 namespace Bench.Desks;
 
-/// <summary>What 工作台 and a form cost.</summary>
+/// <summary>What 待办 and a form cost.</summary>
 /// <param name="BusyP95Ms">The root's desk while the hub still works out the duties of what was imported.</param>
 /// <param name="CityP95Ms">
 /// The desk of a secretary who has to act for everything between the city and its branches.
@@ -35,7 +35,7 @@ internal sealed record DeskFigures(
 );
 
 /// <summary>
-/// <c>desk</c>: 工作台 and the figures at the root of a province with two enterprises to an organisation, and a form for
+/// <c>desk</c>: 待办 and the figures at the root of a province with two enterprises to an organisation, and a form for
 /// one of its cities.
 /// </summary>
 internal static class DeskCommand

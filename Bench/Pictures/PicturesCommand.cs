@@ -6,136 +6,14 @@ using Spectre.Console;
 namespace Bench.Pictures;
 
 /// <summary>
-/// <c>pictures</c>: every screen, taken in the demo while one of its branches meets. The README's come from here.
+/// <c>pictures</c>: every screen, taken in the demo while one of its branches meets, or on a new hub. The README's come
+/// from the demo.
 /// </summary>
 internal static class PicturesCommand
 {
     private static readonly int[] Widths = [360, 1440];
     private const int Phone = 700;
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(1.5);
-
-    /// <summary>
-    /// Who looks (a row of the table of sign-ins that the demo prints) and at what. LIVE and OVER stand for gatherings,
-    /// BRANCH for the branch that meets, CHAT for that of the smallest group.
-    /// </summary>
-    private static readonly (int Who, string[] Screens)[] Shots =
-    [
-        (
-            1,
-            [
-                "/",
-                "/room/LIVE",
-                "/minutes/OVER",
-                "/branch/BRANCH",
-                "/chat/CHAT",
-                "/points",
-                "/me",
-                "/me/life",
-                "/me/rights",
-                "/me/privacy",
-                "/me/month",
-                "/me/work",
-                "/me/data",
-                "/me/programs",
-                "/ask",
-                "/transfer",
-                "/transfer/new",
-                "/services",
-                "/services/requests",
-                "/services/appeal",
-                "/services/code",
-                "/services/mediation",
-                "/services/suggest",
-                "/services/forum",
-                "/card/new",
-                "/groups",
-                "/groups/find",
-                "/groups/new/virtual",
-                "/register",
-                "/find",
-                "/search",
-                "/declare",
-                "/declare/status",
-                "/password",
-                "/forgot",
-                "/activities/all",
-                "/activities/all/ac-demo-aid",
-                "/activities/all/ac-demo-bid",
-                "/activities/venues",
-                "/activities/venues/vn-demo",
-                "/services/appointments",
-                "/services/appointments/dd-demo",
-                "/activities/projects",
-                "/activities/projects/pj-demo-long",
-                "/activities/volunteering",
-            ]
-        ),
-        (
-            4,
-            [
-                "/org",
-                "/org/meetings",
-                "/org/ledger",
-                "/org/forms",
-                "/org/bulletins",
-                "/org/results",
-                "/org/figures",
-                "/org/year",
-                "/org/year/BRANCH/talks",
-                "/org/unseen/BRANCH",
-                "/summon",
-                "/console/LIVE",
-                "/hall/LIVE",
-                "/console/OVER",
-                "/desk",
-                "/org/transfers",
-                "/org/pocket",
-                "/org/cards",
-                "/org/members",
-                "/org/birthdays",
-                "/org/invite",
-                "/org/offices",
-                "/org/development",
-                "/org/declarations",
-                "/org/corrections",
-                "/org/import",
-                "/org/export",
-                "/org/audit",
-                "/org/virtual",
-                "/org/peers",
-                "/org/volunteering",
-                "/org/rota",
-            ]
-        ),
-        (
-            6,
-            [
-                "/org/assessment",
-                "/org/criteria",
-                "/org/audits/ba-demo",
-                "/org/tasks/tb-demo",
-                "/org/files",
-                "/org/year",
-                "/org/duty-policy",
-                "/org/tree",
-                "/org/enterprises",
-                "/org/coverage",
-                "/org/instructors",
-                "/org/visits",
-                "/stats",
-                "/census",
-                "/org/unit-transfer",
-                "/org/filings",
-                "/org/texts",
-                "/org/report-policy",
-                "/org/case-limits",
-                "/operate",
-            ]
-        ),
-        (10, ["/org/sealed"]),
-        (0, ["/org/agencies", "/org/desk-duty", "/org/cases"]),
-        (6, ["/org/contracts", "/org/attestations", "/org/selections/sl-demo", "/selections"]),
-    ];
 
     public static Command Create()
     {
@@ -146,6 +24,10 @@ internal static class PicturesCommand
             HelpName = "N",
         };
         var dark = new Option<bool>("--dark") { Description = "as they look at night" };
+        var newHub = new Option<bool>("--new")
+        {
+            Description = "what the secretary of a new hub with 30 people is offered, instead of the demo",
+        };
         var language = new Option<string>("--language")
         {
             Description = "zh or en",
@@ -159,6 +41,7 @@ internal static class PicturesCommand
             widths,
             dark,
             language,
+            newHub,
         };
         command.SetAction(
             (parsed, _) =>
@@ -166,26 +49,31 @@ internal static class PicturesCommand
                     parsed.GetValue(folder)!,
                     parsed.GetValue(widths) is { Length: > 0 } asked ? asked : Widths,
                     parsed.GetValue(dark),
-                    parsed.GetValue(language) == "en"
+                    parsed.GetValue(language) == "en",
+                    parsed.GetValue(newHub)
                 )
         );
         return command;
     }
 
-    private static async Task<int> TakeAsync(DirectoryInfo folder, int[] widths, bool dark, bool english)
+    private static async Task<int> TakeAsync(DirectoryInfo folder, int[] widths, bool dark, bool english, bool isNew)
     {
         var data = Directory.CreateTempSubdirectory("hub-pictures-").FullName;
+        var first = isNew ? await NewHub.CreateAsync(data) : null;
+        string[] demo = isNew ? [] : ["--demo"];
         await using (
             var hub = await ServerProcess.StartAsync(
                 Repository.Hub,
-                ["run", "--demo", "--port", "0", "--data", data],
+                ["run", .. demo, "--port", "0", "--data", data],
                 anywhere: true
             )
         )
         {
-            var people = File.ReadLines(Path.Combine(data, "demo-sign-ins.txt"))
-                .Select(static line => line.Split('\t'))
-                .ToList();
+            var people = first is null
+                ? File.ReadLines(Path.Combine(data, "demo-sign-ins.txt"))
+                    .Select(static line => line.Split('	')[1..])
+                    .ToList()
+                : [await NewHub.SetPasswordAsync(hub.Url, first)];
             var browser = await Chromium.SharedAsync();
             foreach (var width in widths)
             {
@@ -204,9 +92,20 @@ internal static class PicturesCommand
                 await context.AddInitScriptAsync($"localStorage.setItem('hub.locale', '{(english ? "en" : "zh")}')");
                 var page = await context.NewPageAsync();
                 await ShootAsync("/sign-in");
-                foreach (var (who, screens) in Shots)
+                if (isNew)
                 {
-                    var ids = await page.EvaluateAsync<JsonElement>(SignIn, people[who][1..]);
+                    await page.EvaluateAsync(SignIn, people[0]);
+                    List<string> offered = ["/"];
+                    for (var at = 0; at < offered.Count; at++)
+                    {
+                        await ShootAsync(offered[at]);
+                        offered = [.. offered.Union(await page.EvaluateAsync<string[]>(Offered))];
+                    }
+                }
+
+                foreach (var (who, screens) in isNew ? [] : Screens.OfDemo)
+                {
+                    var ids = await page.EvaluateAsync<JsonElement>(SignIn, people[who]);
                     foreach (var screen in screens)
                     {
                         await ShootAsync(screen, ids);
@@ -240,6 +139,10 @@ internal static class PicturesCommand
         Directory.Delete(data, recursive: true);
         return 0;
     }
+
+    /// <summary>Where the bar, the tabs and the rows of the open page lead.</summary>
+    private const string Offered =
+        "[...document.querySelectorAll('header nav a, [data-testid=place] a, [data-testid=page-rows] a')].map(it => it.pathname)";
 
     /// <summary>Signs in, and answers what the paths need.</summary>
     private const string SignIn = """
