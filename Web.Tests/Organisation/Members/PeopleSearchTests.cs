@@ -54,7 +54,8 @@ public sealed class PeopleSearchTests(HubServer hub) : IClassFixture<HubServer>
             (person.Name, "13900000077"),
             (name.GetProperty("name").GetString(), name.GetProperty("detail").GetString())
         );
-        Assert.Equal(["members.look", .. before], await LooksAsync());
+        var after = await LooksAsync();
+        Assert.Equal(["members.look", .. before], after);
 
         async Task<string[]> LooksAsync() =>
             [.. (await member.GetAsync("/api/me/looks")).Json.Texts("looks", "action")];
