@@ -18,7 +18,7 @@ internal static class MatroskaChecksums
     /// <summary>Tags nest without limit, and each level may cost a pass over the whole file.</summary>
     private const int DepthMost = 8;
 
-    /// <summary>Computes anew the checksums of the elements that hold tags, from the inside out.</summary>
+    /// <summary>Recomputes the checksums of the elements that hold tags, innermost first.</summary>
     public static void RenewAroundTags(Span<byte> file) => Renew(file, depth: 0);
 
     private static void Renew(Span<byte> parent, int depth)

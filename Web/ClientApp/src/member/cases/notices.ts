@@ -4,7 +4,7 @@ export const kinds: NoticeKinds = {
   case: {
     path: (notice) => `/services/cases/${notice.id}`,
     readByPlace: true,
-    // The variant is the kind, and for whoever filed the case also its state.
+    // The variant is `Kind.State` for the member who filed the case, and just `Kind` for others.
     text({ variant }, { t }) {
       const [kind = 'Service', state = 'Other'] = variant?.split('.') ?? []
       return t(`notices.case.${state}`, { kind: t(`notices.caseKinds.${kind}`) })
