@@ -5,26 +5,28 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Faults;
 
-/// <summary>How many connections this server's Kestrel holds, by its own meter.</summary>
+/// <summary>
+/// Counts this server's sockets whenever Kestrel's meter tells of a connection's end. Its count of upgraded connections is
+/// of no use: that falls with the handshake, where the request ends (<see cref="SocketHandover"/>).
+/// </summary>
 internal sealed class OpenConnections : IDisposable
 {
     private readonly MeterListener _listener = new();
     private readonly List<(long Count, TaskCompletionSource Reached)> _awaited = [];
-    private long _open;
+    private readonly LiveSockets _sockets;
 
     public OpenConnections(HubServer server)
     {
-        // Those open already are not told again.
-        _open = server.Services.GetRequiredService<HubConnections>().All.Count;
+        _sockets = server.Services.GetRequiredService<LiveSockets>();
         var scope = server.Services.GetRequiredService<IMeterFactory>();
         _listener.InstrumentPublished = (instrument, listener) =>
         {
-            if (instrument.Name == "kestrel.upgraded_connections" && ReferenceEquals(instrument.Meter.Scope, scope))
+            if (instrument.Name == "kestrel.connection.duration" && ReferenceEquals(instrument.Meter.Scope, scope))
             {
                 listener.EnableMeasurementEvents(instrument);
             }
         };
-        _listener.SetMeasurementEventCallback<long>((_, change, _, _) => Change(change));
+        _listener.SetMeasurementEventCallback<double>((_, _, _, _) => Count());
         _listener.Start();
     }
 
@@ -34,20 +36,19 @@ internal sealed class OpenConnections : IDisposable
         {
             var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _awaited.Add((count, reached));
-            Change(0);
+            Count();
             return reached.Task;
         }
     }
 
     public void Dispose() => _listener.Dispose();
 
-    private void Change(long by)
+    private void Count()
     {
         lock (_awaited)
         {
-            _open += by;
             _awaited
-                .FindAll(awaited => _open <= awaited.Count)
+                .FindAll(awaited => _sockets.Count <= awaited.Count)
                 .ForEach(static awaited => awaited.Reached.TrySetResult());
         }
     }
