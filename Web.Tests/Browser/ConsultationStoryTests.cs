@@ -35,7 +35,7 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await deputy.SignInAsync(hub.SignIns[5]);
         await superior.ReturnAsync(hub.SignIns[0]);
         await secretary.GoAsync("/desk");
-        await secretary.Page.GetByText(secretary.Says("没有待办的咨询", "No questions to answer")).WaitForAsync();
+        await secretary.Page.GetByText(secretary.Says("没有等你答复的咨询", "No questions to answer")).WaitForAsync();
 
         await Ask(member);
         await BeginElsewhere(member);

@@ -87,7 +87,7 @@ public sealed class AssessmentTests(HubServer hub)
         Assert.Empty(new OpenXmlValidator().Validate(document).Select(static it => it.Description));
         var body = document.MainDocumentPart!.Document!.Body!;
         Assert.Contains("本人学时 0，目标 56", body.InnerText, StringComparison.Ordinal);
-        Assert.Contains("应完成 0 项 = —", body.InnerText, StringComparison.Ordinal);
+        Assert.Contains("应完成 0 项，已完成 0 项，完成率 —", body.InnerText, StringComparison.Ordinal);
         Assert.Equal("<夜班>到会少", body.Elements<PermStart>().ElementAt(1).NextSibling()!.InnerText);
         Assert.True(
             document

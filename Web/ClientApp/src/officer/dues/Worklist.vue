@@ -30,7 +30,7 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
 
 <template>
   <Loaded v-slot="{ data }" :figures="work" timed>
-    <StateBlock v-if="isEmpty(data)" class="card" :title="t('funds.nothing')">
+    <StateBlock v-if="isEmpty(data)" class="card" :title="t('funds.nothing')" :text="t('funds.nothingLine')">
       <NoFinanceOfficer v-if="desk.id === session.keeps && session.me?.operator" :id="desk.id" />
     </StateBlock>
     <ul v-else class="card list" data-testid="dues-worklist">

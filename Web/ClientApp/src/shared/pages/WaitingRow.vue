@@ -25,7 +25,9 @@ const left = computed(() => (props.due === undefined ? undefined : props.due - n
 const late = computed(() => (left.value ?? 0) < 0)
 const age = computed(() => {
   const span = props.since === undefined ? left.value : now.value - props.since
-  return span === undefined ? ['—', ''] : spanOf(span, locale.value)
+  if (span === undefined) return ['—', '']
+  const [figure, unit] = spanOf(span, locale.value)
+  return [figure === '0' ? '<1' : figure, unit]
 })
 const label = computed(() => {
   if (props.since !== undefined || props.due === undefined) return t('waiting.since')

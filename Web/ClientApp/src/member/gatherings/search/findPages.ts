@@ -34,15 +34,15 @@ export function findPages(places: readonly Place[], who: Who, words: string): Fo
   const best = (names: readonly string[]) => Math.max(0, ...names.map((it) => fit(it.toLowerCase(), typed)))
   // A part of another word's pinyin would find too much: lb is in 来不了.
   function byOtherWords({ to }: Page) {
-    const score = best(SYNONYMS[to]?.split(' ') ?? [])
-    return score >= 1 ? 0.9 * score : 0
+    const nearest = best(SYNONYMS[to]?.split(' ') ?? [])
+    return nearest >= 1 ? 0.9 * nearest : 0
   }
   return all
     .map((it) => ({
       ...it,
-      score: Math.max(best(it.page.name), byOtherWords(it.page)),
+      fit: Math.max(best(it.page.name), byOtherWords(it.page)),
     }))
-    .filter((it) => it.score)
-    .sort((a, b) => b.score - a.score)
+    .filter((it) => it.fit)
+    .sort((a, b) => b.fit - a.fit)
     .slice(0, MOST)
 }

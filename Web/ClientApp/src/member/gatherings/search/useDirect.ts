@@ -10,6 +10,10 @@ export interface Records {
   minutes: FoundMinutes[]
 }
 
+/** 卢博的电话 asks for 卢博. */
+const personIn = (words: string) =>
+  words.replace(/^(.{2,}?) *的?(电话|手机|联系方式|出勤|档案)(号码?)?$/, '$1')
+
 /** What the search finds above the texts: pages at once, people and minutes when `read` is called. */
 export function useDirect(words: Ref<string>, kept?: Records) {
   const session = useSession()
@@ -20,7 +24,7 @@ export function useDirect(words: Ref<string>, kept?: Records) {
   async function read(withMinutes: boolean): Promise<void> {
     const asked = { words: words.value }
     const [people, minutes] = await Promise.all([
-      asked.words && session.keeps ? post('/api/search/people', asked) : [],
+      asked.words && session.keeps ? post('/api/search/people', { words: personIn(asked.words) }) : [],
       withMinutes ? post('/api/search/minutes', asked) : [],
     ])
     if (asked.words === words.value) records.value = { people, minutes }

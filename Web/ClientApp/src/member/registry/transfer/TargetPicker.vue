@@ -55,7 +55,9 @@ watch(text, () => {
     <StateBlock v-if="refusal && !found" :refusal="refusal" retry @retry="search" />
     <RefusalNote v-else :refusal="refusal" />
     <Loading v-if="!found && !refusal" :rows="5" />
-    <p v-else-if="found && !found.length" class="quiet" role="status">{{ t('transfer.noneFound') }}</p>
+    <p v-else-if="found && !found.length" class="quiet" role="status">
+      {{ t(text.trim() ? 'transfer.noneFound' : 'transfer.noneNear') }}
+    </p>
     <ul class="list" aria-live="polite">
       <li v-for="it in found" :key="it.id">
         <button type="button" class="pick" data-testid="target" @click="emit('chosen', it)">

@@ -1,6 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  noneNear: 'There is no other branch here yet.',
   deskHow:
     'Members apply under Me › My membership, and their requests come here. If somebody brings a letter from elsewhere, read it first.',
   signed: {
@@ -266,7 +267,8 @@ const words: typeof zh = {
   unitConfirm: 'Transfer 1 member | Transfer {n} members',
   cards: 'Activity cards',
   cardsDesk: 'Activity cards',
-  cardsNone: 'There are no cards.',
+  cardsNone:
+    'Nobody has a card yet. Members who are away ask for one under Me › My membership. Their cards and those of visitors are listed here.',
   cardsLead:
     'Away for up to six months? With a card you can take part in a branch there. Your membership stays where it is.',
   cardAsk: 'Ask for a card',

@@ -1,4 +1,5 @@
 export default {
+  noneNear: '这里还没有别的支部。',
   deskHow: '党员在“我 › 组织关系”里申请转出，申请会来到这里。有人拿着别处开的介绍信来，先读取它。',
   signed: {
     out: '电子介绍信',
@@ -254,7 +255,7 @@ export default {
   unitConfirm: '转接 {n} 人',
   cards: '活动证',
   cardsDesk: '活动证',
-  cardsNone: '没有活动证。',
+  cardsNone: '还没有人办活动证。党员外出时在“我 › 组织关系”里申请，发出的和来访的活动证都列在这里。',
   cardsLead: '外出不超过六个月，可持活动证参加当地支部的活动；组织关系不变。',
   cardAsk: '申请活动证',
   cardWhere: '在哪个支部参加活动',

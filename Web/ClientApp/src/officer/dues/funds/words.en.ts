@@ -1,4 +1,6 @@
 export default {
+  nothingLine:
+    'Members’ requests, and payments and refunds that need a look, are listed here. The other tabs show who has paid.',
   title: 'Funds',
   noDesk: 'This page is for finance officers, secretaries and deputies.',
   locked:

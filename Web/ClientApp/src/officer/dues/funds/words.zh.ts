@@ -1,11 +1,12 @@
 export default {
+  nothingLine: '党员的减免申请、要核对的付款和退款会列在这里。谁交了、谁还没交，看“汇总”和“欠交”。',
   title: '经费',
   noDesk: '这一页供财务、书记和副书记使用。',
   locked: '你的登录码经过别人的手。请另一位财务、书记或副书记在党费的待办里确认是你本人，这一页才会打开。',
   notOpen: '所属党委还没有建账，须由党委的财务办理。',
   open: '建账',
   openLine: '起始月份之前的党费不再追缴。请填写期初余额（元），建账后不能修改。',
-  nothing: '没有待办',
+  nothing: '现在没有要处理的事',
   noFinance: '党费基数由财务核定，这里还没有财务。',
   appointFinance: '任命财务',
   empty: '没有记录',
@@ -82,7 +83,7 @@ export default {
   counted: '现在盘点的现金（元）',
   closeLine: '结账后这个月不能再改，晚到的钱记入下一个未结的月份。12 月结账时同时结转全年。',
   tabs: {
-    worklist: '待办',
+    worklist: '要处理的',
     payers: '名单与现金',
     sums: '汇总',
     arrears: '欠交',

@@ -14,7 +14,7 @@ import { useList } from '@/shared/pages/useList'
 /** People by meetings. It cannot be sorted, and sums up nobody's absences: it is a record, not a ranking. */
 const MARKS: YearMark[] = ['present', 'excused', 'caughtUp', 'absent', 'notJoined']
 const { t, dayOnly, count } = useFormat()
-const desk = useDeskNode()
+const desk = useDeskNode('branch')
 const year = ref<number>()
 const sheet = shallowRef<AttendanceSheet>()
 const { items, next, refusal, load, more } = useList(

@@ -4,8 +4,11 @@ import { refusalOf } from '@/shared/api/refusal'
 import { readDeskNodes, type DeskNode } from '@/member/organisation/rights/api'
 import type { Refusal } from '@/shared/api/wire'
 
-/** The node whose files are open: one of those that the officer keeps, kept in the address so that a reload stays there. */
-export function useDeskNode() {
+/**
+ * The node whose files are open: one of those that the officer keeps, kept in the address so that a reload stays there.
+ * @param firstKind What to begin with, for a page that has little to say of a committee.
+ */
+export function useDeskNode(firstKind?: DeskNode['kind']) {
   const route = useRoute()
   const router = useRouter()
   const nodes = shallowRef<DeskNode[]>()
@@ -17,7 +20,8 @@ export function useDeskNode() {
       nodes.value = await readDeskNodes()
       refusal.value = undefined
       const asked = String(route.query.node ?? '')
-      node.value = nodes.value.some((it) => it.id === asked) ? asked : (nodes.value[0]?.id ?? '')
+      const first = nodes.value.find((it) => it.kind === firstKind) ?? nodes.value[0]
+      node.value = nodes.value.some((it) => it.id === asked) ? asked : (first?.id ?? '')
     } catch (error) {
       refusal.value = refusalOf(error)
     }

@@ -40,7 +40,7 @@ export default {
   decline: '不审核',
   declineLine: '这条建议不再显示，星级不变。以后仍可随时通知审核。',
   criteria: {
-    title: '考核指标',
+    title: '考核标准',
     lead: '由最上级组织的书记制定。修改从下一个半年起生效，以往各期不变。',
     change: '修改指标',
     version: '第 {n} 版，{half}起',

@@ -29,7 +29,7 @@ const words: typeof zh = {
   },
   forms: {
     lead: 'Hub fills in the figures. A report without questions sends itself at its deadline.',
-    none: 'There are no reports yet.',
+    none: 'There are no reports yet. Those that you owe and those that you ask for are listed here by their dates.',
     issue: 'New form',
     issueNow: 'Issue to the branches',
     monthly: 'Monthly report',
