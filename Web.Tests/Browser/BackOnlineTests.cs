@@ -41,11 +41,9 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
     public async Task A_new_question_outlasts_a_reload_and_a_file_follows_its_text_when_the_network_is_back()
     {
         await _phone.GoAsync("/ask");
-        await _phone.At("ask-start").ClickAsync();
         await _phone.At("ask-subject").FillAsync("转正材料");
         await _phone.At("ask-text-field").FillAsync("要交哪几份");
         await _phone.Page.ReloadAsync();
-        await _phone.At("ask-start").ClickAsync();
         await Expect(_phone.At("ask-subject")).ToHaveValueAsync("转正材料");
         await Expect(_phone.At("ask-text-field")).ToHaveValueAsync("要交哪几份");
         await _phone.At("ask-submit").ClickAsync();

@@ -50,7 +50,6 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await member.GoAsync("/services");
         await member.At("to-ask").ClickAsync();
         await member.At("ask-desk").WaitForAsync();
-        await member.At("ask-start").ClickAsync();
         await member.At("ask-subject").FillAsync(Subject);
         await member.At("ask-text-field").FillAsync("我刚调到这边工作，原支部在外地。介绍信要交给谁？");
         await member.At("ask-picture").SetInputFilesAsync(Picture);
@@ -80,8 +79,9 @@ public sealed class ConsultationStoryTests(DemoHub hub)
     private static async Task Answer(Visitor secretary, Visitor member)
     {
         await Expect(secretary.At("desk-waiting").First).ToContainTextAsync(Subject);
-        // Only what is late is counted beside the desk: the demo's overdue conversion, and not this question.
-        await Expect(secretary.At("nav-desk-count").Locator("[aria-hidden]")).ToHaveTextAsync("1");
+        var desk = (await (await secretary.Context.APIRequest.GetAsync("/api/desk")).JsonAsync())!.Value;
+        var waiting = desk.GetProperty("matters").EnumerateArray().Sum(static it => it.GetProperty("own").GetInt32());
+        await Expect(secretary.At("nav-desk-count").Locator("[aria-hidden]")).ToHaveTextAsync($"{waiting}");
         await secretary.ShootAsync("desk");
         await secretary.CheckAccessAsync("desk");
         await secretary.At("consultation-row").First.ClickAsync();

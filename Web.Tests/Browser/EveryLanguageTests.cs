@@ -46,7 +46,6 @@ public sealed class EveryLanguageTests(DemoHub hub)
         await using var secretary = await VisitAsync($"answering-{language}-{width}", language, phone, 4);
         var subject = $"Papers {language} {width}";
         await member.GoAsync("/ask");
-        await member.At("ask-start").ClickAsync();
         await member.At("ask-subject").FillAsync(subject);
         await member.At("ask-text-field").FillAsync("Which papers do I bring?");
         await LookAsync(member, "every-ask");

@@ -32,7 +32,7 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
             member.At("dues-state").Locator(".primary")
         );
         await ReachAsync(member, "points-entry", "nav-me", "to-points");
-        await ReachAsync(member, "ask-start", "nav-branch", "tab-services", "to-ask");
+        await ReachAsync(member, "ask-subject", "nav-branch", "tab-services", "to-ask");
         await ReachAsync(member, "phone-new", "nav-me", "to-profile", "phone-change");
         await ReachAsync(member, "target", "nav-me", "to-transfer", "transfer-start");
     }
@@ -67,7 +67,7 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
             ("投票", "summon-motion"),
             ("考勤表", "attendance-table"),
             ("通讯录", "file-line"),
-            ("咨询", "ask-start"),
+            ("咨询", "ask-subject"),
             ("换手机号", "phone-new"),
             ("转出", "target"),
         ];

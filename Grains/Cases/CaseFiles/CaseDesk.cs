@@ -102,7 +102,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             {
                 Quiet = due <= now || due >= nextDayEnds,
                 Variant = JsonNamingPolicy.CamelCase.ConvertName($"{file.Row.Kind}"),
-                Name = CaseSummary.Of(file).Subject is { Length: > 0 } subject ? new MatterName(subject, null) : null,
+                Name = NameOf(file),
             };
         return
         [
@@ -194,4 +194,14 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
                     + 1}
                 """;
     }
+
+    /// <summary>Who brought it, if this officer may know, and what it is about.</summary>
+    private static MatterName? NameOf(CaseFile file) =>
+        CaseView.PartiesOf(file).FirstOrDefault(static party => party.Role == PartyRole.Owner) is { Name: not "" } owner
+            ? new MatterName(
+                owner.Name,
+                file.Parties.First(party => party.Side == owner.Side && party.Role == owner.Role).Member,
+                CaseSummary.Of(file).Subject
+            )
+            : null;
 }

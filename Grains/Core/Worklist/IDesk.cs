@@ -145,7 +145,7 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
 }
 
 /// <param name="Person">Null for somebody who is on no roster yet.</param>
-/// <param name="Detail">What they ask for, where the line itself can grant it.</param>
+/// <param name="Detail">What they ask for.</param>
 public sealed record MatterName(string Text, string? Person, string? Detail = null);
 
 /// <summary>

@@ -3,8 +3,8 @@ using Storage.Queries;
 
 namespace Grains.Gatherings;
 
-/// <summary>Finds signed minutes by their topic, decisions, gists and remarks. The names of people in them are not searched.</summary>
-public sealed class MinutesSearch(HubDatabase database, MinutesService minutes) : IFeature
+/// <summary>Finds signed minutes by their topic, votes, decisions, gists and remarks. The names of people in them are not searched.</summary>
+public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, VoteQueries votes) : IFeature
 {
     private const int Most = 20;
 
@@ -41,7 +41,8 @@ public sealed class MinutesSearch(HubDatabase database, MinutesService minutes) 
         var gists = await database.Query<string>(
             $"select text from agenda_gist where gathering = {meeting.Charter.Id} order by item"
         );
-        string[] lines = [.. signed.Body.Decisions, .. gists, signed.Body.Remarks];
+        var motions = (await votes.Of(meeting.Charter.Id)).Select(static vote => vote.HallTitle);
+        string[] lines = [.. motions, .. signed.Body.Decisions, .. gists, signed.Body.Remarks];
         return words.All(word => lines.Append(meeting.Charter.Topic).Any(line => Has(line, word)))
             ? Array.Find(lines, line => words.Any(word => Has(line, word))) ?? ""
             : null;
@@ -55,6 +56,7 @@ public sealed class MinutesSearch(HubDatabase database, MinutesService minutes) 
             lower(g.topic) like {pattern} escape '!'
                 or exists (select 1 from minutes m where m.gathering = g.id and m.signed_at is not null
                     and lower(m.body) like {pattern} escape '!')
+                or exists (select 1 from vote v where v.gathering = g.id and lower(v.body) like {pattern} escape '!')
                 or exists (select 1 from agenda_gist a where a.gathering = g.id and lower(a.text) like {pattern} escape '!')
             """;
 

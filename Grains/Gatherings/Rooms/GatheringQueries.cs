@@ -19,6 +19,9 @@ public sealed record GatheringSummary(
     int Excused
 )
 {
+    /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
+    public int ExcusedAhead { get; init; }
+
     /// <summary>The figures of a gathering in which nobody is now.</summary>
     public Counts Counts(int eligible = 0) => new(Expected, Present, Excused, 0, eligible, 0);
 }
@@ -183,7 +186,9 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                             join excuse e on e.gathering = r.gathering and e.member = r.member
                             where r.gathering = g.id and r.expected = 1 and not exists (
                                 select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member
-                                    and a.inside = 1)) as excused
+                                    and a.inside = 1)) as excused,
+                        case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
+                            else 0 end as excused_ahead
                     from gathering g where {which}
                     """,
                     cancellation
@@ -196,7 +201,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 row.Expected,
                 row.Present,
                 row.Excused
-            )),
+            )
+            {
+                ExcusedAhead = row.ExcusedAhead,
+            }),
         ];
 
     // Once frozen the roster decides; before, the member's place in the tree and the categories that attend (rules §1).
@@ -243,5 +251,6 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         public int Expected { get; set; }
         public int Present { get; set; }
         public int Excused { get; set; }
+        public int ExcusedAhead { get; set; }
     }
 }

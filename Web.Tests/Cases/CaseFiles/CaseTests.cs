@@ -32,6 +32,11 @@ public sealed class CaseTests(HubServer hub) : IClassFixture<HubServer>
 
         Assert.Contains(id, (await above.GetAsync("/api/audit?kind=case")).Text, StringComparison.Ordinal);
         Assert.NotNull(await above.WaitingAsync("case"));
+        var line = (await above.GetAsync("/api/desk/names"))
+            .Json.EnumerateArray()
+            .Single(static it => it.GetProperty("kind").GetString() == "case");
+        Assert.StartsWith("党员new", line.GetProperty("name").GetString(), StringComparison.Ordinal);
+        Assert.Equal("对警告不服", line.GetProperty("detail").GetString());
         Assert.Contains(CaseActions.Look, (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
         foreach (var path in new[] { "/api/audit", "/api/cases", "/api/me/cases", "/api/desk", "/api/me/looks" })
         {

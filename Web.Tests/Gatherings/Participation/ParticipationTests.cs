@@ -160,4 +160,18 @@ public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
         static string[] Ids(JsonElement list) =>
             [.. list.EnumerateArray().Select(static it => it.GetProperty("id").GetString()!)];
     }
+
+    [Fact]
+    public async Task A_planned_meeting_says_how_many_have_asked_for_leave()
+    {
+        var id = await hub.PlanAsync();
+        using var member = await hub.CallAsync(Tenant.Member);
+        using var officer = await hub.CallAsync(Tenant.Officer);
+
+        (await member.PostAsync($"/api/gatherings/{id}/excuse", """{"reason":"出差"}""")).Expect(
+            HttpStatusCode.NoContent
+        );
+
+        Assert.Equal(1, (await officer.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("excusedAhead").GetInt32());
+    }
 }

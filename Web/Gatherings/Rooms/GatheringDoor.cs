@@ -139,7 +139,10 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
                         ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
                         : entrance.Gathering.Counts(eligible.GetValueOrDefault(entrance.Id)),
                     entrance.Mine
-                )
+                ) with
+                {
+                    ExcusedAhead = entrance.Gathering.ExcusedAhead is > 0 and var excused ? excused : null,
+                }
             )
         );
     }

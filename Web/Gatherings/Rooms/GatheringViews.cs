@@ -54,6 +54,9 @@ public sealed record BriefView(
     /// <summary>It was planned and is open, so only an officer can still enter 请假.</summary>
     public bool? RepliesClosed { get; init; }
 
+    /// <summary>请假 so far, while it is planned. The counts begin with the opening.</summary>
+    public int? ExcusedAhead { get; init; }
+
     /// <summary>Left out of lists.</summary>
     public Proceedings? Proceedings { get; init; }
 

@@ -53,6 +53,6 @@ public sealed class DeskNameRoutes : IRoutes
     }
 }
 
-/// <summary>The person, or the subject of the case, that the most urgent matter of a line is about.</summary>
-/// <param name="Detail">The phone number that a member asks for.</param>
+/// <summary>The person whom the most urgent matter of a line is about.</summary>
+/// <param name="Detail">What they ask for: a phone number, or the subject of a case.</param>
 public sealed record DeskName(MatterKind Kind, string Node, string Id, string Name, string? Detail);

@@ -149,8 +149,10 @@ describe('the desk', () => {
     await vi.advanceTimersByTimeAsync(30_000)
     expect(load).toHaveBeenCalledOnce()
   })
-  it('counts late lines for the badge, not late matters', () => {
-    expect(open(linesOf('b-1'), ['b-1']).desk.late).toBe(1)
+  it('counts for the badge what is the officer’s own to do', () => {
+    const lines = linesOf('b-1').slice(0, 3)
+    const owned = lines.map((it, nth) => ({ ...it, count: 5, own: [3, 0, 1][nth]! }))
+    expect(open(owned, ['b-1']).desk.waiting).toBe(4)
   })
   it('counts nothing down for a line without a date', () => {
     expect(row({}).find('.age b').text()).toBe('—')

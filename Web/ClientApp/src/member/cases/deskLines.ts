@@ -6,18 +6,18 @@ export const kinds: DeskKinds = {
 
 export const zh = {
   case: {
-    named: '{name}提的事等你办理',
+    named: '{name}提的事等你办理：{detail}',
     appeal: {
-      named: '{name}提出申诉，等你办理',
+      named: '{name}提出申诉：{detail}',
     },
     mediation: {
-      named: '{name}申请调解',
+      named: '{name}申请调解：{detail}',
     },
     suggestion: {
-      named: '{name}提了一条建议',
+      named: '{name}提了一条建议：{detail}',
     },
     service: {
-      named: '{name}请组织帮忙办事',
+      named: '{name}请组织帮忙办事：{detail}',
     },
     one: '1 件诉求等你办理',
     many: '{n} 件诉求等你办理',
@@ -28,18 +28,18 @@ export const zh = {
 
 export const en: typeof zh = {
   case: {
-    named: '{name}’s case is waiting for you',
+    named: '{name}’s case is waiting for you: {detail}',
     appeal: {
-      named: '{name} has appealed',
+      named: '{name} has appealed: {detail}',
     },
     mediation: {
-      named: '{name} asks for mediation',
+      named: '{name} asks for mediation: {detail}',
     },
     suggestion: {
-      named: '{name} has made a suggestion',
+      named: '{name} has made a suggestion: {detail}',
     },
     service: {
-      named: '{name} asks for help with an agency',
+      named: '{name} asks for help with an agency: {detail}',
     },
     one: 'A case is waiting for you',
     many: '{n} cases are waiting for you',

@@ -16,8 +16,10 @@ const { t } = useFormat()
 const excused = computed(() => props.brief.mine?.presence === 'excused')
 const asking = ref(false)
 const refusal = ref<Refusal>()
-const answer = (presence: Presence) =>
-  emit('changed', { ...props.brief, mine: { ...props.brief.mine, presence } })
+function answer(presence: Presence) {
+  const excusedAhead = Math.max(0, (props.brief.excusedAhead ?? 0) + (presence === 'excused' ? 1 : -1))
+  emit('changed', { ...props.brief, excusedAhead, mine: { ...props.brief.mine, presence } })
+}
 
 async function excuse(reason: string) {
   await excuseMyself(props.brief.id, reason)

@@ -13,6 +13,7 @@ import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
+import { useWide } from '@/shared/components/useWide'
 import { DuesCard } from '@/member/dues/lazy'
 import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
@@ -34,6 +35,7 @@ const FirstDay = defineAsyncComponent(() =>
 const MOST_ROWS = 1
 const { t, term, day, clock } = useFormat()
 const today = useNow()
+const wide = useWide(768)
 const { connection } = useLive()
 const now = useNowStore()
 const session = useSession()
@@ -110,6 +112,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         :key="session.keeps"
         :node="session.keeps"
         :primary="!view.live.length && !view.planned.length && !study.week?.pick"
+        :crowded="!wide && !!(view.live.length || view.planned.length)"
       />
       <TodayStudy v-if="!view && now.refusal && session.has('study')" primary />
       <DuesCard v-if="view && session.has('dues')" today />

@@ -18,7 +18,7 @@ const hall = computed<Hall | undefined>(() => {
   const expected = expectedAt(props.branch, props.brief)
   const { mine } = props.brief
   if (!expected) return undefined
-  const { excused } = props.brief.counts
+  const excused = props.brief.excusedAhead ?? 0
   // Who says nothing is counted as coming.
   return {
     expected,

@@ -23,7 +23,6 @@ const now = useNow()
 const { t } = useFormat()
 const all = ref(false)
 const lines = computed(() => desk.matters ?? [])
-const waiting = computed(() => lines.value.reduce((sum, it) => sum + it.own, 0))
 const posts = computed(() => new Map(session.me?.offices.map((it) => [it.node, it.nodeName])))
 const nameOf = useNames(() => lines.value)
 
@@ -56,8 +55,8 @@ onMounted(() => {
 <template>
   <div class="page with-side">
     <div class="stack">
-      <h1 :class="{ 'sr-only': !waiting }">
-        {{ waiting ? t('org.waits', { n: atLeast(waiting) }) : t('nav.desk') }}
+      <h1 :class="{ 'sr-only': !desk.waiting }">
+        {{ desk.waiting ? t('org.waits', { n: atLeast(desk.waiting) }) : t('nav.desk') }}
       </h1>
       <div v-if="filters.length > 1" class="choices" role="radiogroup" :aria-label="t('org.filter')">
         <label v-for="it in ['', ...filters]" :key="it" class="choice">

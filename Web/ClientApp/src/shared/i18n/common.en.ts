@@ -22,7 +22,7 @@ const words: typeof zh = {
     summon: 'Summon',
     back: 'Back',
     home: 'Back to Today',
-    late: '{n} late',
+    waiting: '{n} waiting',
     replied: '{n} with a new reply',
   },
   act: {

@@ -21,7 +21,7 @@ export default {
     summon: '召集',
     back: '返回',
     home: '回到今天',
-    late: '{n} 件超时',
+    waiting: '{n} 件等你',
     replied: '{n} 件有新答复',
   },
   act: {

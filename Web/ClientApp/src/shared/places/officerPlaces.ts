@@ -64,6 +64,16 @@ const enterprises: Page = {
   ],
 }
 const visits: Page = { to: '/org/visits', name: ['我联系的企业', 'My enterprises'], part: 'enterprises' }
+const coverage: Page = {
+  to: '/org/coverage',
+  name: ['覆盖', 'Coverage'],
+  part: 'enterprises',
+  pages: [
+    { to: '/org/instructors', name: ['指导员', 'Instructors'] },
+    visits,
+    { to: '/org/coverage-policy', name: ['覆盖规则', 'Coverage rules'] },
+  ],
+}
 const census: Page = { to: '/census', name: ['摸排', 'Census'], takesId: true }
 
 const members: Page[] = [
@@ -134,7 +144,7 @@ const records: Page[] = [
     pages: [{ to: '/org/figures', name: ['指标', 'Figures'], part: 'records' }],
   },
   { ...assessment, for: both(board, branchesOnly) },
-  { ...enterprises, for: both(keepers, branchesOnly) },
+  { ...enterprises, for: both(keepers, branchesOnly), pages: [...enterprises.pages!, coverage] },
   { ...visits, for: both(holds('instructor'), branchesOnly) },
 ]
 
@@ -146,17 +156,7 @@ const below: Page[] = [
     pages: [{ to: '/org/filings', name: ['备案', 'Filings'] }],
   },
   { ...assessment, for: committees },
-  {
-    to: '/org/coverage',
-    name: ['覆盖', 'Coverage'],
-    part: 'enterprises',
-    for: committees,
-    pages: [
-      { to: '/org/instructors', name: ['指导员', 'Instructors'] },
-      visits,
-      { to: '/org/coverage-policy', name: ['覆盖规则', 'Coverage rules'] },
-    ],
-  },
+  { ...coverage, for: committees },
   { ...enterprises, for: both(committees, keepers) },
   { ...census, for: both(committees, keepers) },
   { to: '/org/virtual', name: ['虚拟支部', 'Virtual branches'], for: both(committees, keepers) },

@@ -24,7 +24,7 @@ const ICONS = {
   <RouterLink :to="entry.to" :data-testid="testid">
     <Icon :name="ICONS[entry.key]" /><span>{{ $t(`nav.${entry.key}`) }}</span>
     <b v-if="entry.count" :data-testid="`${testid}-count`">
-      <span aria-hidden="true">{{ entry.count }}</span>
+      <span aria-hidden="true">{{ entry.count > 99 ? '99+' : entry.count }}</span>
       <span class="sr-only">{{ $t(entry.says!, { n: entry.count }) }}</span>
     </b>
   </RouterLink>

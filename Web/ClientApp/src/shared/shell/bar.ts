@@ -29,7 +29,7 @@ export function useBar() {
     const map = sitemap.value
     return (map?.places.slice(map.MEMBER_PLACES.length) ?? []).flatMap(({ key, tabs }) => {
       const to = map!.offered(tabs, session)[0]?.to
-      return to ? { key, to, count: key === 'desk' ? desk.late : 0, says: 'nav.late' } : []
+      return to ? { key, to, count: key === 'desk' ? desk.waiting : 0, says: 'nav.waiting' } : []
     })
   })
   return { own, ofOffice }

@@ -37,7 +37,7 @@ export const useDesk = defineStore('desk', () => {
   const matters = shallowRef<MatterView[]>()
   const putOff = shallowRef<MatterView[]>([])
   const refusal = ref<Refusal>()
-  const late = computed(() => matters.value?.filter((it) => it.late).length ?? 0)
+  const waiting = computed(() => matters.value?.reduce((sum, it) => sum + it.own, 0) ?? 0)
 
   let asked = 0
   async function load(): Promise<void> {
@@ -59,5 +59,5 @@ export const useDesk = defineStore('desk', () => {
   })
   watch([() => session.governs, () => questions.waiting], load)
 
-  return { matters, putOff, refusal, late, load }
+  return { matters, putOff, refusal, waiting, load }
 })

@@ -23,8 +23,12 @@ export function place(view: NowView, brief: Brief): NowView {
   for (const list of lists) next[list] = view[list].filter((it) => it.id !== brief.id)
   if (brief.state === 'cancelled' || (brief.trial && brief.state !== 'open')) return next
   const home = homeOf(brief)
-  // What is pushed does not say where the member is.
-  const one = { ...brief, mine: brief.mine && { ...known?.mine, ...brief.mine } }
+  // What is pushed does not say where the member is, or how many have asked for leave.
+  const one = {
+    excusedAhead: known?.excusedAhead,
+    ...brief,
+    mine: brief.mine && { ...known?.mine, ...brief.mine },
+  }
   next[home] = [...next[home], one].sort((a, b) =>
     home === 'recent' ? b.opensAt - a.opensAt : a.opensAt - b.opensAt,
   )

@@ -24,14 +24,13 @@ const Attachments = defineAsyncComponent(
     (await Promise.all([import('@/member/gatherings/chat/Attachments.vue'), useWords(['chat'])]))[0],
 )
 
-const emit = defineEmits<{ cancel: [] }>()
 const { t } = useFormat()
 const router = useRouter()
 const lists = useConsultations()
 // One id for this form: pressing twice, or again after a lost answer, opens one thread.
 const id = consultationId()
 const clientId = randomId()
-const topic = ref<ConsultationTopic>('relation')
+const topic = ref<ConsultationTopic>('other')
 const { text: subject, forget: forgetSubject } = useKeptText('question-subject')
 const { text, forget: forgetText } = useKeptText('question-text')
 const busy = ref(false)
@@ -76,7 +75,7 @@ async function submit() {
           topic: topic.value,
           subject: subject.value.trim(),
           clientId,
-          // A question that consists of files opens with its subject.
+          // A question without further words opens with its subject.
           text: text.value.trim() || (uploaded.value ? '' : subject.value.trim()),
           picture: uploaded.value,
         }),
@@ -95,8 +94,7 @@ const session = useSession()
 </script>
 
 <template>
-  <form class="card stack" @submit.prevent="submit">
-    <h2>{{ t('ask.start') }}</h2>
+  <form class="card stack" :aria-label="t('ask.start')" @submit.prevent="submit">
     <fieldset class="field" :disabled="asked">
       <legend class="legend">{{ t('ask.topic') }}</legend>
       <div class="choices">
@@ -124,14 +122,7 @@ const session = useSession()
     </label>
     <label class="field">
       <span>{{ t('ask.text') }}</span>
-      <textarea
-        v-model="text"
-        class="input"
-        rows="4"
-        :required="!preview && !files.length"
-        :readonly="asked"
-        data-testid="ask-text-field"
-      />
+      <textarea v-model="text" class="input" rows="4" :readonly="asked" data-testid="ask-text-field" />
     </label>
     <TooLong :text="text" :most="LIMITS.text" />
     <div class="row">
@@ -167,9 +158,7 @@ const session = useSession()
       <button class="button primary" :aria-busy="waits" data-testid="ask-submit">
         {{ t('ask.submit') }}
       </button>
-      <button type="button" class="button" @click="emit('cancel')">
-        {{ t(asked ? 'act.close' : 'act.cancel') }}
-      </button>
+      <RouterLink v-if="asked" class="button" :to="`/ask/${id}`">{{ t('ask.look') }}</RouterLink>
     </div>
   </form>
 </template>

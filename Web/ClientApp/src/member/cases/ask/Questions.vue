@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref } from 'vue'
-import Icon from '@/shared/components/Icon.vue'
+import { computed, onMounted } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -25,7 +24,6 @@ const waiting = computed(() =>
 )
 const rest = computed(() => all.value.filter((it) => !waiting.value.includes(it)))
 const hours = computed(() => Math.round((own.value?.limitSeconds ?? 0) / 3600))
-const asking = ref(false)
 onMounted(lists.load)
 const session = useSession()
 </script>
@@ -39,23 +37,25 @@ const session = useSession()
     </template>
     <template v-else>
       <StateBlock v-if="lists.refusal" class="card" :refusal="lists.refusal" retry @retry="lists.load" />
-      <StateBlock v-if="!own.desk" class="card" :text="t('ask.noDesk')" />
-      <section v-else-if="!asking" class="card stack">
-        <p>{{ t('ask.lead', { node: own.desk.nodeName }) }}</p>
-        <div>
+      <StateBlock v-if="!own.desk" class="card" :text="t(session.keeps ? 'ask.onlyYou' : 'ask.noDesk')">
+        <RouterLink v-if="session.keeps" class="button slim" to="/org/offices">{{
+          t('ask.appoint')
+        }}</RouterLink>
+      </StateBlock>
+      <template v-else>
+        <p class="small quiet">
+          {{ t('ask.lead', { node: own.desk.nodeName }) }} {{ t('ask.promise', { h: hours }) }}
+        </p>
+        <AskForm />
+        <section class="card stack">
           <h2>{{ t('ask.who') }}</h2>
           <ul class="row people" data-testid="ask-desk">
             <li v-for="it in own.desk.officers" :key="it.member">
               {{ it.name }} <span class="quiet small">{{ term('role', it.role) }}</span>
             </li>
           </ul>
-        </div>
-        <p class="small quiet">{{ t('ask.promise', { h: hours }) }}</p>
-        <button type="button" class="button primary" data-testid="ask-start" @click="asking = true">
-          <Icon name="plus" />{{ t('ask.start') }}
-        </button>
-      </section>
-      <AskForm v-else @cancel="asking = false" />
+        </section>
+      </template>
       <section class="card stack">
         <h2>{{ t('ask.mine') }}</h2>
         <p v-if="own.locked" class="small quiet" data-testid="ask-locked">{{ t('ask.locked') }}</p>

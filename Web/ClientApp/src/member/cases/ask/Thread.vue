@@ -31,7 +31,9 @@ const mayWrite = computed(
     !item.value.moved &&
     (item.value.as === 'member' || !item.value.officer || item.value.officer === me),
 )
-const back = computed(() => (item.value?.as === 'officer' ? '/desk' : '/ask'))
+/** The lists that a question is opened from. */
+const from = /^\/(org|desk|me\/requests)(\?.*)?$/.exec(String(history.state?.back))?.[0]
+const back = computed(() => from ?? (item.value?.as === 'officer' ? '/org' : '/ask'))
 /** The last of mine that the other side has read carries the word. */
 const lastRead = computed(
   () =>

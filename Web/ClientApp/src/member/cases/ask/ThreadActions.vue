@@ -79,7 +79,7 @@ async function settle() {
           {{ t('ask.handOver') }}
         </button>
         <button
-          v-if="mine || !item.officer"
+          v-if="(mine || !item.officer) && session.has('services')"
           type="button"
           class="button slim"
           data-testid="consultation-refer"

@@ -1,6 +1,8 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  onlyYou: 'You are the only officer here, so nobody else could answer you.',
+  appoint: 'Appoint officers',
   title: 'Ask my branch',
   lead: 'Only you and the committee of {node} can see it. Ask at any hour.',
   noDesk: 'Your organisation has no committee on record yet, so there is nobody to ask.',
@@ -99,7 +101,7 @@ const words: typeof zh = {
       'Only you and the committee of {node} ({names}) read this. Keep your words or write new ones. Your first question stays open, and that desk is not told.',
   },
   duty: {
-    title: 'Duty rota',
+    title: 'Who answers',
     lead: 'Within desk hours a question alerts the whole committee. Outside them it alerts only the duty officer, after their quiet hours. A question held for 8 hours without a reply returns to the list. After 16 hours the secretary and deputies are alerted, and after 24 the member can also ask the committee above.',
     rota: 'Set the rota',
     noRota: 'There is no rota, so {name} is on duty.',

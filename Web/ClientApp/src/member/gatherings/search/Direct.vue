@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { useFormat } from '@/shared/format/useFormat'
 import { useHere } from '@/shared/shell/sitemap'
+import type { Brief } from '@/shared/api/wire'
 import type { FoundPage } from './findPages'
 import type { Records } from './useDirect'
 
-/** Pages, people and minutes that were found. */
-defineProps<{ pages: FoundPage[]; records: Records }>()
+/** Pages, meetings, people and minutes that were found. */
+defineProps<{ pages: FoundPage[]; meetings: Brief[]; records: Records }>()
 const { t, term, date } = useFormat()
 const { words } = useHere()
 </script>
@@ -17,6 +18,20 @@ const { words } = useHere()
       <li v-for="{ page, place } in pages" :key="page.to">
         <RouterLink class="spread" :to="page.to" data-testid="search-page">
           <b>{{ words(page.name) }}</b><span v-if="place" class="small quiet">{{ t(`nav.${place}`) }}</span>
+        </RouterLink>
+      </li>
+    </ul>
+  </section>
+  <section v-if="meetings.length" class="card stack">
+    <h2 class="small quiet">{{ t('search.meetings') }}</h2>
+    <ul class="list">
+      <li v-for="it in meetings" :key="it.id">
+        <RouterLink
+          class="spread"
+          :to="`/${it.state === 'open' ? 'room' : 'meeting'}/${it.id}`"
+          data-testid="search-meeting"
+        >
+          <b>{{ it.topic }}</b><span class="small quiet">{{ date(it.opensAt) }}</span>
         </RouterLink>
       </li>
     </ul>

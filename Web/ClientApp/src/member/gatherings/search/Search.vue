@@ -9,7 +9,7 @@ let left:
 </script>
 
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import { mediaPath } from '@/shared/api/media'
 import { refusalOf } from '@/shared/api/refusal'
@@ -38,11 +38,12 @@ const busy = ref(false)
 const field = ref<HTMLInputElement>()
 const asked = computed(() => words.value.trim())
 const short = computed(() => asked.value.split(/\s+/).some((it) => /^\p{Script=Han}$/u.test(it)))
-const { pages, records, hasAny, read } = useDirect(asked, back?.records)
+const { pages, meetings, records, hasAny, read } = useDirect(asked, back?.records)
 const results = ref<HTMLElement>()
 let turn = 0
 /** What is being looked for. Asked again, it is not begun again: its answer is on the way. */
 let under: string | undefined
+let running: Promise<void> | undefined
 let typing: ReturnType<typeof setTimeout> | undefined
 
 async function search(more = false) {
@@ -79,7 +80,7 @@ async function search(more = false) {
 }
 watch(words, () => {
   clearTimeout(typing)
-  typing = setTimeout(() => void search(), TYPING_MS)
+  typing = setTimeout(() => (running = search()), TYPING_MS)
 })
 onMounted(() => back || field.value?.focus())
 onBeforeUnmount(() => {
@@ -90,6 +91,15 @@ onBeforeUnmount(() => {
 
 const toFirst = () => results.value?.querySelector('a')?.focus()
 
+/** Enter searches at once, and opens the result if there is only one and it is no piece of a text. */
+async function enter() {
+  const typed = asked.value
+  await (running = busy.value && under === typed ? running : search())
+  await nextTick()
+  const links = results.value?.querySelectorAll('a')
+  if (typed === asked.value && !hits.value?.length && links?.length === 1) links[0]!.click()
+}
+
 function pathOf(it: SearchHit): string {
   const path = talkPath(it.seq ? `${it.place}/${it.seq}` : it.place)
   return it.root ? `${path}?thread=${it.root}` : path
@@ -99,7 +109,7 @@ function pathOf(it: SearchHit): string {
 <template>
   <div class="page narrow stack">
     <h1>{{ t('nav.search') }}</h1>
-    <form role="search" @submit.prevent="search()">
+    <form role="search" @submit.prevent="enter">
       <Icon name="search" />
       <input
         ref="field"
@@ -116,7 +126,7 @@ function pathOf(it: SearchHit): string {
     </form>
     <div ref="results" class="stack" aria-live="polite" :aria-busy="busy">
       <p v-if="!asked" class="quiet">{{ t('search.hint') }}</p>
-      <Direct :pages="pages" :records="records" />
+      <Direct :pages="pages" :meetings="meetings" :records="records" />
       <template v-if="asked">
         <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search()" />
         <p v-else-if="short" class="quiet" data-testid="search-short">{{ t('search.short') }}</p>

@@ -19,7 +19,7 @@ export const SYNONYMS: Record<string, string> = {
     '开会 发起会议 召开 通知开会 闪聚 新建会议 安排会议 党员大会 支委会 党课 主题党日 summons call gathering meeting',
   '/summon?vote': '投票 发起投票 发起表决 议案 决议 ballot voting',
   '/meetings': '开会 三会一课 回放 议程 参加投票 参加表决 历史会议 replay agenda',
-  '/meetings?leave': '告假 不能参加 去不了 来不了 缺席 销假 excuse absent',
+  '/meetings?leave': '告假 请个假 请一下假 不能参加 去不了 来不了 缺席 销假 excuse absent',
   '/meetings?minutes': '纪要 会议记录 上次会议 决议',
   '/me/life': '考勤 签到 参会记录 我的组织生活 谈心谈话',
   '/org/attendance': '今年出勤 今年的出勤 年度出勤 考勤表 出勤表 出勤率 签到表 参会情况 到会 this year',
@@ -45,7 +45,8 @@ export const SYNONYMS: Record<string, string> = {
   '/me/settings': '退出登录 注销 大字 字体 语言 English 设备 sign out language',
   '/me/programs': '令牌 日程 token',
   '/transfer': '转接 转入 介绍信 党组织关系 transfer',
-  '/transfer/new': '转出 转出组织关系 转接 转组织关系 转关系 转走 调动 调走 离职 迁出 换支部 moving',
+  '/transfer/new':
+    '转出 转出组织关系 转接 转组织关系 转关系 转走 调动 调走 换工作 换单位 离职 迁出 换支部 moving',
   '/org': '工作台 收件箱 审批 desk',
   '/org/members': '党员档案 花名册 名单 重置密码 登录码 members',
   '/org/members?phones': '电话 电话号码 手机号码 联系方式 通讯录 contact',

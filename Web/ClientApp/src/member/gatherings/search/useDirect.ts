@@ -3,6 +3,7 @@ import { post } from '@/shared/api/http'
 import type { FoundMinutes, MemberLine } from '@/shared/api/schema'
 import { sitemap } from '@/shared/shell/sitemap'
 import { useSession } from '@/shared/stores/session'
+import { useNowStore } from '@/shared/stores/now'
 import { findPages } from './findPages'
 
 export interface Records {
@@ -14,10 +15,17 @@ export interface Records {
 const personIn = (words: string) =>
   words.replace(/^(.{2,}?) *的?(电话|手机|联系方式|出勤|档案)(号码?)?$/, '$1')
 
-/** What the search finds above the texts: pages at once, people and minutes when `read` is called. */
+/** What the search finds above the texts: pages and coming meetings at once, people and minutes when `read` is called. */
 export function useDirect(words: Ref<string>, kept?: Records) {
   const session = useSession()
   const pages = computed(() => findPages(sitemap.value?.places ?? [], session, words.value))
+  const now = useNowStore()
+  if (!now.view) void now.load()
+  const meetings = computed(() =>
+    [...(now.view?.live ?? []), ...(now.view?.planned ?? [])].filter(
+      (it) => words.value && it.topic.toLowerCase().includes(words.value.toLowerCase()),
+    ),
+  )
   const records = shallowRef<Records>(kept ?? { people: [], minutes: [] })
 
   /** Throws what the hub refuses. */
@@ -30,7 +38,7 @@ export function useDirect(words: Ref<string>, kept?: Records) {
     if (asked.words === words.value) records.value = { people, minutes }
   }
   const hasAny = computed(() =>
-    [pages.value, records.value.people, records.value.minutes].some((it) => it.length),
+    [pages.value, meetings.value, records.value.people, records.value.minutes].some((it) => it.length),
   )
-  return { pages, records, hasAny, read }
+  return { pages, meetings, records, hasAny, read }
 }

@@ -1,4 +1,5 @@
 export default {
+  meetings: 'Running and coming meetings',
   hint: 'Find pages, minutes and texts. Write what you want to do, such as “leave” or “phone”.',
   people: 'People',
   pages: 'Pages',
@@ -6,5 +7,5 @@ export default {
   short: 'Each Chinese word needs at least two characters',
   none: 'Nothing found for “{words}”',
   noneLine: 'Try other words. Only what you can read is searched.',
-  kinds: { article: 'Article', reflection: 'Reflection', chat: 'Chat', gathering: 'Gathering' },
+  kinds: { article: 'Article', reflection: 'Reflection', chat: 'Chat', gathering: 'Said in a meeting' },
 }

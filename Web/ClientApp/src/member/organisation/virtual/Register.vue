@@ -23,7 +23,7 @@ const list = useList(async (word, from) => {
     :title="t(groups ? 'virtual.findGroups' : 'virtual.register')"
     :lead="groups ? undefined : t('virtual.registerLead')"
     :list="list"
-    :empty="t('virtual.registerNone')"
+    :empty="t(groups ? 'virtual.groupsNone' : 'virtual.registerNone')"
     :search="t('virtual.registerSearch')"
     search-testid="register-search"
     :more="t('virtual.more')"

@@ -1,6 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  groupsNone: 'No life group matches.',
   title: 'Virtual branches and life groups',
   lead: 'Start your own, join any you like, leave at any time. Your formal membership does not change.',
   mine: 'My groups',

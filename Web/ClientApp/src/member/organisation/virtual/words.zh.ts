@@ -1,4 +1,5 @@
 export default {
+  groupsNone: '没有符合的生活小组。',
   title: '虚拟党支部与生活小组',
   lead: '自己创办，自愿加入，随时退出。正式组织关系不变。',
   mine: '我加入的',

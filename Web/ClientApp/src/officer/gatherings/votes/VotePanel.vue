@@ -99,7 +99,7 @@ const annul = (reason: string) =>
   <OpenVote
     v-if="opening"
     v-bind="opening"
-    :planned="planned"
+    :planned="ended.some((it) => it.title === planned && it.state !== 'void') ? undefined : planned"
     :gathering="id"
     :committee="view?.gates.some((it) => it.rule === 'personnel')"
     @opened="load"

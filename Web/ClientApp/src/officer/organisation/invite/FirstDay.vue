@@ -12,7 +12,12 @@ import StepRow from './StepRow.vue'
 import { useJoining } from './useJoining'
 
 /** On Today, for who keeps the files: the hall filling up, who waits, and what is still to be tried or set up. */
-const props = defineProps<{ node: string; primary: boolean }>()
+const props = defineProps<{
+  node: string
+  primary: boolean
+  /** A meeting takes up the phone's screen, so advice waits until it is over. */
+  crowded: boolean
+}>()
 const NAMES_MOST = 3
 const { t, count } = useFormat()
 const { data: joining, load } = useJoining(() => props.node)
@@ -46,7 +51,10 @@ function putAway() {
 </script>
 
 <template>
-  <section v-if="joining && (isNew || joining.claims.length)" data-testid="first-day">
+  <section
+    v-if="joining && ((isNew && (missing || !crowded)) || joining.claims.length)"
+    data-testid="first-day"
+  >
     <div v-if="isNew && missing" class="hall">
       <Seats aria-hidden="true" :expected="joining.turnout.people" :here="joining.turnout.joined" you="here">
         <b class="joined">{{ count(joining.turnout.joined) }}</b
@@ -54,7 +62,7 @@ function putAway() {
       </Seats>
       <div class="stack">
         <h2 data-testid="first-day-missing">{{ t('invite.today.missing', { n: count(missing) }) }}</h2>
-        <p class="quiet">{{ t('invite.today.how') }}</p>
+        <p v-if="!crowded" class="quiet">{{ t('invite.today.how') }}</p>
         <div class="row">
           <button
             type="button"
@@ -92,7 +100,7 @@ function putAway() {
           t('invite.today.check')
         }}</RouterLink>
       </StepRow>
-      <template v-if="isNew">
+      <template v-if="isNew && !crowded">
         <StepRow
           v-if="joining.address.isLocal && missing"
           :what="t('invite.local.title')"
@@ -124,7 +132,13 @@ function putAway() {
       </template>
     </ul>
     <RefusalNote :refusal="refusal" />
-    <button v-if="isNew" type="button" class="small quiet away" data-testid="first-day-away" @click="putAway">
+    <button
+      v-if="isNew && !crowded"
+      type="button"
+      class="small quiet away"
+      data-testid="first-day-away"
+      @click="putAway"
+    >
       {{ t('invite.today.away') }}
     </button>
     <GroupCodeSheet v-if="sharing" :joining="joining" @close="sharing = false" />

@@ -17,7 +17,11 @@ const session = useSession()
     <h2>{{ t('stats.ratios') }}</h2>
     <ul class="list">
       <li v-for="it in ratios" :key="it.definition">
-        <Figure :ratio="it" :as-of="asOf" :to="partsOf(node, periodOf('quarter'), it.definition)" />
+        <Figure
+          :ratio="it"
+          :as-of="asOf"
+          :to="session.has('records') ? partsOf(node, periodOf('quarter'), it.definition) : undefined"
+        />
       </li>
     </ul>
     <RouterLink

@@ -8,6 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
 import Act from './Act.vue'
 import { recordVisit, tie } from './api'
 import Frame from './Frame.vue'
@@ -20,6 +21,7 @@ const { data, refusal, load } = useLoaded(() => get('/api/me/enterprises'))
 useNotice(['coverage', 'desk', 'me'], load)
 const isVisited = (it: Tie) => !!it.ownVisit && it.ownVisit >= data.value!.first
 const visited = computed(() => data.value?.ties.filter(isVisited).length)
+const session = useSession()
 </script>
 
 <template>
@@ -48,7 +50,11 @@ const visited = computed(() => data.value?.ties.filter(isVisited).length)
           </li>
         </ul>
       </section>
-      <StateBlock v-if="!data.ties.length" class="card" :text="t('coverage.noneOwn')" />
+      <StateBlock v-if="!data.ties.length" class="card" :text="t('coverage.noneOwn')">
+        <RouterLink v-if="session.keeps" class="button slim" to="/org/instructors">{{
+          t('coverage.assignFirst')
+        }}</RouterLink>
+      </StateBlock>
       <section v-else class="card stack">
         <p data-testid="visits-sum">
           {{ t('coverage.round', { n: visited, all: data.ties.length, day: date(data.last) }) }}

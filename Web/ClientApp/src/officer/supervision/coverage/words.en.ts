@@ -1,6 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  assignFirst: 'Assign contacts',
   page: {
     coverage: 'Coverage',
     instructors: 'Instructors',

@@ -1,4 +1,5 @@
 export default {
+  assignFirst: '去指派联系人',
   page: { coverage: '有效覆盖', instructors: '指导员', visits: '我联系的企业', 'coverage-policy': '规则' },
   node: '组织',
   otherNode: '换组织',
