@@ -9,7 +9,7 @@ const json = (...path) => JSON.parse(read(...path))
 const hashes = (base64) => (base64 ? [{ alg: 'SHA-512', content: Buffer.from(base64.replace('sha512-', ''), 'base64').toString('hex') }] : undefined)
 const texts = (folder) =>
   readdirSync(folder, { withFileTypes: true })
-    .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice|third-?party-?notices)/i.test(file.name))
+    .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice|third[-_]?party[-_]?notices)/i.test(file.name))
     .map((file) => read(folder, file.name).trim())
 
 function nuget() {

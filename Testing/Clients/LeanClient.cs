@@ -23,6 +23,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     private byte[] _buffer = new byte[4 * 1024];
     private int _filled;
     private int _call;
+    private int _unconfirmed;
+    private int _confirmAt = NextConfirmation();
 
     /// <summary>Where it counts; another one may take over between two phases of a run.</summary>
     public Tally Tally { get; set; } = tally;
@@ -52,6 +54,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Whether the last Join went on from the position that was sent.</summary>
     public bool Recovered { get; private set; }
+
+    /// <summary>Bytes of packets that came after <c>Listen</c>. It confirms them as a page does.</summary>
+    public long SoundBytes { get; private set; }
     public Task Reading { get; private set; } = Task.CompletedTask;
 
     public async Task ConnectAsync(string url, string? token, CancellationToken cancellation)
@@ -205,6 +210,12 @@ public sealed class LeanClient(Tally tally) : IRoomMember
                     break;
                 }
 
+                if (got.MessageType == WebSocketMessageType.Binary)
+                {
+                    await HearAsync(got.Count);
+                    continue;
+                }
+
                 _filled += got.Count;
                 Take();
             }
@@ -219,6 +230,20 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         {
             call.TrySetException(new IOException("The connection is closed."));
         }
+    }
+
+    private static int NextConfirmation() => Random.Shared.Next(1024, 9 * 1024);
+
+    private Task HearAsync(int bytes)
+    {
+        SoundBytes += bytes;
+        if ((_unconfirmed += bytes) < _confirmAt)
+        {
+            return Task.CompletedTask;
+        }
+
+        (bytes, _unconfirmed, _confirmAt) = (_unconfirmed, 0, NextConfirmation());
+        return SendAsync($$"""{"type":1,"target":"Heard","arguments":[{{bytes}}]}""");
     }
 
     private void Take()

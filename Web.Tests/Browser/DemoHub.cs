@@ -139,11 +139,12 @@ public class DemoHub : IAsyncLifetime
         string name,
         bool phone,
         bool english,
-        bool worker = false
+        bool worker = false,
+        IBrowser? browser = null
     )
     {
         Assert.True(BrowserFonts.Configuration is not null || !OperatingSystem.IsLinux(), BrowserFonts.Missing);
-        var browser = await Chromium.SharedAsync(draws: Visitor.Pictured);
+        browser ??= await Chromium.SharedAsync(draws: Visitor.Pictured);
         var context = await browser.NewContextAsync(
             new BrowserNewContextOptions
             {

@@ -238,7 +238,7 @@ internal sealed partial class Visitor : IAsyncDisposable
     [GeneratedRegex("^[1-9]")]
     private static partial Regex Begun();
 
-    [GeneratedRegex("Failed to load resource|net::ERR_|WebSocket")]
+    [GeneratedRegex("Failed to load resource|net::ERR_|WebSocket|Opener-Policy header has been ignored")]
     private static partial Regex Expected();
 
     [GeneratedRegex("/console/g-")]

@@ -38,6 +38,8 @@ internal sealed class ModelNode : IRelayObserver
     public CommandGate Gate { get; }
     public List<ModelClient> Clients { get; } = [];
 
+    public Task Play(SoundRun run) => throw new NotSupportedException();
+
     public Task Deliver(RoomFrame frame)
     {
         if (frame.Gathering.Length == 0)

@@ -321,6 +321,9 @@ public sealed class GoldenTests
                     ]
                 )
             ),
+        ["microphones"] = static () =>
+            FakeOutlet.Text(Events.Microphones("g-1", [new(7, "张三", OnSite: false), new(8, "李四", OnSite: true)])),
+        ["sound"] = static () => FakeOutlet.Text(Events.Sound([0, 7, 0, 1, 2, 0x78, 0x01])),
         ["bye"] = static () =>
             string.Concat(ByeCode.All.Select(static code => FakeOutlet.Text(Events.Bye(code, 1_234)))),
         ["answer-ack"] = static () => Answer(new Ack(null, 7, At, "c-1")),

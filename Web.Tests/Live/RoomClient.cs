@@ -28,7 +28,7 @@ public sealed class RoomClient : IAsyncDisposable
             Replaced = s => Snapshots.Add(s.Clone()),
         };
         hub.On<JsonElement>("frame", f => _frames.Writer.TryWrite(f.Clone()));
-        foreach (var name in new[] { "resync", "roster", "branch", "news", "points", "consultation", "notice", "bye" })
+        foreach (var name in Web.Live.Events.Names.Except(["frame", "study", "reflections"]))
         {
             // Notices for the desk come a moment after any other: a test that is about them waits for "desk".
             hub.On<JsonElement>(name, e =>

@@ -13,7 +13,7 @@ namespace Web.Live;
 /// The hub's methods (protocol §3): each checks the shape of what it is told, asks the grain, and answers. A refusal
 /// is an answer, never an exception; what fails inside is answered as busy by <see cref="HubGuard"/>, without detail.
 /// </summary>
-public sealed class ActivityHub(
+public sealed partial class ActivityHub(
     HubConnections connections,
     RelayDirectory relays,
     ActorReader actors,

@@ -141,8 +141,10 @@ public sealed class RightsMatrixTests
             typeof(ExcuseMember),
             typeof(WithdrawExcuse),
             typeof(LowerHand),
-            typeof(EndFloor)
+            typeof(EndFloor),
+            typeof(CloseMicrophone)
         ),
+        .. Of("inside: the chair, the lecturer, who has the floor, or anybody in free talk", typeof(OpenMicrophone)),
         .. Of("inside, and the electorate of the poll", typeof(Vote)),
         .. Of(
             "Lead",

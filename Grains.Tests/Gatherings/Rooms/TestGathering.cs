@@ -97,12 +97,22 @@ internal sealed class TestGathering(HubFixture hub)
 internal sealed class TestRelay : IRelayObserver
 {
     private readonly Channel<RoomFrame> _frames = Channel.CreateUnbounded<RoomFrame>();
+    private readonly Channel<SoundRun> _sound = Channel.CreateUnbounded<SoundRun>();
 
     public Task Deliver(RoomFrame frame)
     {
         _frames.Writer.TryWrite(frame);
         return Task.CompletedTask;
     }
+
+    public Task Play(SoundRun run)
+    {
+        _sound.Writer.TryWrite(run);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>The next sound.</summary>
+    public Task<SoundRun> Heard() => _sound.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(30));
 
     /// <summary>The next frame that has entries.</summary>
     public async Task<RoomFrame> Entries()

@@ -262,6 +262,7 @@ internal sealed partial class Room
             Appealed = Moderation.Flags.AppealedBy(who.Member),
             Accepted = HasAccepted(who.Member),
             WhyMuted = muted?.Why,
+            OnSite = who.OnSite,
         };
         return Done with { At = draft.At, Entrance = entrance };
     }

@@ -64,6 +64,8 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
 
     public void AddDevice(string node, string device, string? session) => _devices[(node, device)] = session;
 
+    public bool HasDevice(string node, string device) => _devices.ContainsKey((node, device));
+
     public bool RemoveDevice(string node, string device)
     {
         var had = _devices.Remove((node, device), out var session);

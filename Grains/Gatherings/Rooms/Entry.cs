@@ -171,7 +171,7 @@ public enum EntryKind
     /// <summary>The author changed the text of the message in the target.</summary>
     Edited,
 
-    /// <summary>The agenda, the current item, the chair, the 记录人 or the 列席 changed.</summary>
+    /// <summary>The agenda, the current item, the voice or somebody's role changed.</summary>
     Proceedings,
 }
 

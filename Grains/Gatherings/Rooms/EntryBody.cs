@@ -76,6 +76,8 @@ internal sealed partial class StoredJson : JsonSerializerContext
                     new JsonStringEnumConverter<Presence>(),
                     new JsonStringEnumConverter<Capacity>(),
                     new JsonStringEnumConverter<GatheringType>(),
+                    // Proceedings go to clients as they are stored.
+                    new JsonStringEnumConverter<VoiceMode>(JsonNamingPolicy.CamelCase),
                 },
             }
         );

@@ -287,6 +287,7 @@ internal sealed partial class GatheringGrain(
 
         var draft = room.Begin(now);
         room.Beat(draft, time.Set);
+        room.CheckMicrophones(now);
         if (draft.IsEmpty && now - _aliveAt < RoomLimits.AliveEvery)
         {
             Publish(room, draft, withRoster: true);
@@ -299,8 +300,14 @@ internal sealed partial class GatheringGrain(
     // Null: committed and published. Else the refusal that every command of the turn gets.
     private async Task<Refusal?> Commit(Draft draft, bool withRoster = false, bool evenEmpty = false)
     {
+        _room!.CheckMicrophones(draft.At);
         if (draft.IsEmpty && !evenEmpty)
         {
+            if (_room.Microphones.State != _toldMicrophones)
+            {
+                Publish(_room, draft, withRoster: false);
+            }
+
             return null;
         }
 
@@ -342,14 +349,19 @@ internal sealed partial class GatheringGrain(
     private void Publish(Room room, Draft draft, bool withRoster)
     {
         // Ballots and arrivals make no entry, but they move the figures of a vote.
-        if (_relays.IsEmpty || (draft.Entries.Count == 0 && !withRoster && !room.TakesVotes))
+        var isNews = draft.Entries.Count > 0 || room.TakesVotes || room.Microphones.State != _toldMicrophones;
+        if (_relays.IsEmpty || (!isNews && !withRoster))
         {
             return;
         }
 
+        _toldMicrophones = room.Microphones.State;
         var roster = withRoster || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
         _relays.Publish(
             new RoomFrame(Id, room.Epoch, room.Head, [.. draft.Entries], room.Counts, roster, draft.At, room.Fence)
+            {
+                Microphones = _toldMicrophones,
+            }
         );
     }
 

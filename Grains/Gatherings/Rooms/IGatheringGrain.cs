@@ -67,6 +67,13 @@ public interface IGatheringGrain : IRoomGrain
     Task<ChairDesk?> ChairDesk(Actor by);
 
     /// <summary>
+    /// Passes <see cref="SoundPackets"/> on to the web nodes if they are of this person's open microphone. It does not
+    /// wait for a turn that commits.
+    /// </summary>
+    [Alias("sound"), OneWay, AlwaysInterleave]
+    Task Sound(string member, byte[] packets);
+
+    /// <summary>
     /// Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets
     /// nothing.
     /// </summary>

@@ -9,6 +9,10 @@ public interface IRelayObserver : IGrainObserver
 {
     [Alias("deliver"), OneWay]
     Task Deliver(RoomFrame frame);
+
+    /// <summary>Sound that is lost stays lost.</summary>
+    [Alias("play"), OneWay]
+    Task Play(SoundRun run);
 }
 
 /// <summary>What changed since the last frame. Without entries it is a beat that tells the head.</summary>
@@ -35,6 +39,10 @@ public sealed record RoomFrame(
     /// <summary>Members who do not belong to the chat any more: from this frame on nothing is told to them.</summary>
     [Id(8)]
     public string[] Gone { get; init; } = [];
+
+    /// <summary>Null where none was opened yet.</summary>
+    [Id(9)]
+    public OpenMicrophones? Microphones { get; init; }
 }
 
 /// <summary>The room as a late joiner needs it: state folded from the whole log, with the last messages.</summary>

@@ -21,12 +21,23 @@ public sealed record Proceedings(
 {
     public static readonly Proceedings None = new([], 0, null, null, [], []);
 
+    /// <summary>Absent for 仅文字.</summary>
+    [Id(6)]
+    public VoiceMode? Voice { get; init; }
+
+    /// <summary>主讲人</summary>
+    [Id(7)]
+    public NamedPerson? Lecturer { get; init; }
+
+    /// <summary>A mode as <see cref="Voice"/> holds it.</summary>
+    public static VoiceMode? Stored(VoiceMode? mode) => mode == VoiceMode.Text ? null : mode;
+
     public static Proceedings Parse(string? json) =>
         json is null ? None : JsonSerializer.Deserialize(json, StoredJson.Compact.Proceedings)!;
 
     /// <summary>Null if there is nothing to say, as in most 闪聚.</summary>
     public string? ToJson() =>
-        this is { Agenda: [], Chair: null, Recorder: null, Observers: [] }
+        this is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null }
             ? null
             : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }

@@ -29,4 +29,12 @@ internal sealed class RelaySet
             relay.Deliver(frame).Ignore();
         }
     }
+
+    public void Play(SoundRun run)
+    {
+        foreach (var (relay, _) in _relays.Values)
+        {
+            relay.Play(run).Ignore();
+        }
+    }
 }

@@ -72,6 +72,10 @@ public sealed record EntranceView(
     /// <summary>Why the member may not speak.</summary>
     [Id(9)]
     public string? WhyMuted { get; init; }
+
+    /// <summary>现场: the member hears the hall's screen.</summary>
+    [Id(11)]
+    public bool OnSite { get; init; }
 }
 
 /// <summary>A reaction of the member who is told of it.</summary>

@@ -120,7 +120,7 @@ public sealed class SecurityTests(TalkativeHub hub)
             var directive in new[]
             {
                 "default-src 'self'",
-                "script-src 'self'",
+                "script-src 'self' 'wasm-unsafe-eval';",
                 "style-src 'self'",
                 "img-src 'self' blob: data:",
                 "connect-src 'self'",
@@ -136,12 +136,30 @@ public sealed class SecurityTests(TalkativeHub hub)
             Assert.Contains(directive, policy, StringComparison.Ordinal);
         }
 
-        Assert.DoesNotContain("unsafe", policy, StringComparison.Ordinal);
+        Assert.DoesNotContain("'unsafe", policy, StringComparison.Ordinal);
         Assert.Equal("nosniff", reply.Header("X-Content-Type-Options"));
         Assert.Equal("same-origin", reply.Header("Cross-Origin-Opener-Policy"));
         Assert.NotNull(reply.Header("Referrer-Policy"));
         Assert.NotNull(reply.Header("Permissions-Policy"));
         Assert.Null(reply.Header("Server"));
+    }
+
+    [Theory]
+    [InlineData("Mozilla/5.0 (Linux; Android 10) AppleWebKit/537.36 Version/4.0 Chrome/80.0.3987.99 Mobile", true)]
+    [InlineData("Mozilla/5.0 (Linux; Android 12) AppleWebKit/537.36 Version/4.0 Chrome/96.0.4664.45 Mobile", true)]
+    [InlineData("Mozilla/5.0 (Linux; Android 12) AppleWebKit/537.36 Version/4.0 Chrome/97.0.4692.98 Mobile", false)]
+    [InlineData("Mozilla/5.0 (iPhone; CPU iPhone OS 15_8 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148", true)]
+    [InlineData("Mozilla/5.0 (iPhone; CPU iPhone OS 16_0 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148", false)]
+    [InlineData("Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 Version/18.1", false)]
+    public async Task Only_a_browser_that_knows_no_keyword_for_WebAssembly_may_evaluate(string browser, bool may)
+    {
+        using var caller = hub.Anonymous();
+        var request = new HttpRequestMessage(HttpMethod.Get, "/");
+        request.Headers.TryAddWithoutValidation("User-Agent", browser);
+
+        var policy = (await caller.SendAsync(request)).Header("Content-Security-Policy")!;
+
+        Assert.Equal(may, policy.Contains("'unsafe-eval'", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 
 namespace Web.Core;
@@ -6,14 +9,17 @@ namespace Web.Core;
 /// Puts the same protective headers on every answer, before anything else may answer. A handler may set a stricter
 /// Content-Security-Policy of its own (pictures are sandboxed), never a laxer one.
 /// </summary>
-public sealed class SecurityHeaders(RequestDelegate next)
+public sealed partial class SecurityHeaders(RequestDelegate next)
 {
     /// <summary>
-    /// Everything from the hub itself and nothing inline; <c>{0}</c> takes the live socket's own origin.
+    /// Everything from the hub itself and nothing inline; <c>{0}</c> takes the live socket's own origin, and <c>{1}</c>
+    /// what lets the browser compile Opus from WebAssembly.
     /// </summary>
     private const string Policy =
-        "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; connect-src 'self'{0}; "
-        + "worker-src 'self'; manifest-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'";
+        "default-src 'self'; script-src 'self' {1}; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; "
+        + "connect-src 'self'{0}; worker-src 'self'; manifest-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'";
+
+    private static readonly CompositeFormat Format = CompositeFormat.Parse(Policy);
 
     /// <summary>What a picture is served with: even a file that a browser took for a page could do nothing.</summary>
     public const string Sandbox = "sandbox; default-src 'none'";
@@ -54,6 +60,13 @@ public sealed class SecurityHeaders(RequestDelegate next)
                 ? (request.IsHttps ? " wss://" : " ws://") + host
                 : "";
         var frames = request.Path == CallbackPaths.WeChatPayer ? WeChatFrames : "";
-        return Policy.Replace("{0}", socket, StringComparison.Ordinal) + frames;
+        var webAssembly = LacksWasmKeyword().IsMatch($"{request.Headers.UserAgent}")
+            ? "'unsafe-eval'"
+            : "'wasm-unsafe-eval'";
+        return string.Format(CultureInfo.InvariantCulture, Format, socket, webAssembly) + frames;
     }
+
+    /// <summary>Chrome before 97 and WebKit before iOS 16 know only the wider keyword.</summary>
+    [GeneratedRegex(@"Chrome/(8\d|9[0-6])\.|(iPhone|CPU) OS 1[45]_|Version/1[45]\.")]
+    private static partial Regex LacksWasmKeyword();
 }

@@ -28,6 +28,9 @@ public sealed record HallView(
 {
     /// <summary>试开</summary>
     public bool? Trial { get; init; }
+
+    /// <summary>Absent for 仅文字.</summary>
+    public VoiceMode? Voice { get; init; }
 }
 
 /// <summary>应到, 实到 and 请假. <paramref name="Here"/> are the people in the room now, or after the end those who came.</summary>
@@ -156,6 +159,7 @@ public sealed class HallReader(
         )
         {
             Trial = charter.Trial ? true : null,
+            Voice = terms.Proceedings.Voice,
         };
     }
 

@@ -11,7 +11,7 @@ namespace Web.Gatherings;
 [Tags("Halls")]
 public sealed class HallRoutes : IRoutes
 {
-    private const string Cookie = "hub-hall";
+    public const string Cookie = "hub-hall";
 
     public void Map(IEndpointRouteBuilder api)
     {

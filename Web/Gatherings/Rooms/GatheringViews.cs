@@ -23,7 +23,9 @@ public sealed record SummonRequest(
     string? Place = null,
     AgendaItem[]? Agenda = null,
     string? Recorder = null,
-    bool? Trial = null
+    bool? Trial = null,
+    VoiceMode? Voice = null,
+    string? Lecturer = null
 );
 
 /// <summary>A gathering on a list: the protocol's <c>Brief</c>, which BriefJson writes to the live hub.</summary>

@@ -43,6 +43,12 @@ public sealed record GuestRoom(
     GuestLine[] Questions
 )
 {
+    /// <summary>Absent for 仅文字.</summary>
+    public VoiceMode? Voice { get; init; }
+
+    /// <summary>True while the guest is the lecturer or has the floor.</summary>
+    public bool? OnStage { get; init; }
+
     public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) =>
         new(
             charter.Topic,
@@ -60,7 +66,14 @@ public sealed record GuestRoom(
                     .Questions.Where(static it => !it.Hidden && it.MergedInto is null)
                     .Select(static it => GuestLine.Of(it.Entry, it.Answer)),
             ]
-        );
+        )
+        {
+            Voice = state.Proceedings.Voice,
+            OnStage =
+                guest.Member == state.Proceedings.Lecturer?.Member || guest.Member == state.Floor.Speaker?.Member
+                    ? true
+                    : null,
+        };
 }
 
 public sealed record GuestRules(int Version, string Text);

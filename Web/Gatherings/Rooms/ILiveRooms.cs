@@ -10,4 +10,7 @@ public interface ILiveRooms
 
     /// <summary>Null if the room is not live.</summary>
     Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering);
+
+    /// <summary>For a page without a live connection. Null if the room is not live.</summary>
+    Task<SoundView?> Hear(string gathering, long after);
 }

@@ -14,7 +14,7 @@ public sealed record ItemRequest(int Item);
 
 public sealed record GistRequest(int Item, string? Text);
 
-/// <param name="Member">If absent, the caller takes the chair, or there is no 记录人.</param>
+/// <param name="Member">If absent, the caller takes the chair, or there is no 记录人 or 主讲人.</param>
 public sealed record PersonRequest(string? Member = null);
 
 public sealed record OnSiteRequest(string? Member, bool On);
@@ -139,7 +139,7 @@ public sealed class ProceedingsRoutes : IRoutes
             return NoOfficer(entrance);
         }
 
-        var recorder = await checks.Recorder(entrance.Gathering.Charter, asked.Member);
+        var recorder = await checks.Invited(entrance.Gathering.Charter, asked.Member);
         return recorder is null && asked.Member is not null
             ? AgendaRefusals.Recorder
             : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
@@ -155,13 +155,13 @@ public sealed class ProceedingsRoutes : IRoutes
 }
 
 /// <summary>
-/// The checks of an agenda and a 记录人 that need the database, which a room doesn't read while it decides.
+/// The checks of an agenda, a 记录人 and a 主讲人 that need the database, which a room doesn't read while it decides.
 /// </summary>
 public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers)
     : IFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
-    public async Task<NamedPerson?> Recorder(GatheringCharter charter, string? member) =>
+    public async Task<NamedPerson?> Invited(GatheringCharter charter, string? member) =>
         member is not null
         && await organisation.Actor(member, default) is { } person
         && (Rights.Belongs(person, charter.NodePath) || await summoning.Invites(charter, member))

@@ -129,11 +129,14 @@ public sealed partial class SummonRoutes : IRoutes
         var plan = Proceedings.None with
         {
             Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!,
-            Recorder = await checks.Recorder(charter, asked.Recorder),
+            Recorder = await checks.Invited(charter, asked.Recorder),
+            Voice = Proceedings.Stored(asked.Voice),
+            Lecturer = await checks.Invited(charter, asked.Lecturer),
         };
         var wrong = new Fields()
             .Check("agenda", await checks.MayStudy(by, plan.Agenda), AgendaRefusals.Study)
-            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder);
+            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder)
+            .Check("lecturer", asked.Lecturer is null || plan.Lecturer is not null, VoiceRefusals.Lecturer);
         if (wrong.Any)
         {
             return wrong.Refuse();
@@ -181,6 +184,7 @@ public sealed partial class SummonRoutes : IRoutes
             .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), GatheringRefusals.Id)
             .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
             .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
+            .Check("voice", asked.Voice is null || Enum.IsDefined(asked.Voice.Value), Rulebook.Invalid)
             .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
             .Check(
                 "topic",

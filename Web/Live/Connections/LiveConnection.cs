@@ -58,6 +58,9 @@ public sealed class LiveConnection
 
     /// <summary>It shows places, slots, claims or marks, and hears of every change to them.</summary>
     public bool WatchesPages { get; set; }
+
+    /// <summary>Null until it listens or speaks.</summary>
+    public ConnectionVoice? Voice { get; set; }
     public bool IsOpen => _outlet.IsOpen;
     public bool IsBusy => Volatile.Read(ref _busySince) != 0;
 

@@ -95,6 +95,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             Dismiss(member);
         }
 
+        Fan.Voice.Take(frame);
         switch (Room.Take(frame))
         {
             case FrameOutcome.Gap:
@@ -113,6 +114,21 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
         return Task.CompletedTask;
     }
+
+    /// <inheritdoc />
+    public Task Play(SoundRun run)
+    {
+        Fan.Voice.Add(run);
+        if (Fan.HasEars)
+        {
+            Wake();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Somebody without a seat needs it: the hall's screen, or a guest.</summary>
+    public void Keep() => EmptySince = _services.Time.Milliseconds();
 
     /// <summary>Has the loop look at once what is due.</summary>
     public void Wake()

@@ -10,4 +10,19 @@ public sealed class LiveRooms(RelayDirectory relays) : IFeature, ILiveRooms
 
     public async Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering) =>
         await relays.Open(gathering) is { Room: { Charter: { } charter } room } ? (charter, room.State()) : null;
+
+    public async Task<SoundView?> Hear(string gathering, long after)
+    {
+        if (await relays.Open(gathering) is not { Room.IsClosed: false } relay)
+        {
+            return null;
+        }
+
+        relay.Keep();
+        var voice = relay.Fan.Voice;
+        // This node may be a moment behind the one that was asked before.
+        var last = Math.Max(after, voice.Head);
+        var packets = after > 0 ? voice.Between(after, last) : [];
+        return new SoundView(last, voice.Open, Convert.ToBase64String(packets));
+    }
 }

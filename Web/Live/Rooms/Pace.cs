@@ -33,11 +33,19 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const double NodeEasy = 0.6,
         NodeFull = 0.9;
 
+    /// <summary>The share of a core that one large room's sound takes on a node with time to spare.</summary>
+    private const double SoundShare = 1 / 3.0;
+
+    /// <summary>How much longer frames of sound are on a full node.</summary>
+    private const int SoundStretchMilliseconds = 60;
+
     private readonly Lock _gate = new();
     private readonly Trend _wanted = new(time.Milliseconds());
     private readonly Trend _other = new(time.Milliseconds());
+    private readonly Trend _sound = new(time.Milliseconds());
     private TimeSpan? _processor;
     private double _fill;
+    private double _soundFill;
 
     /// <summary>
     /// Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.
@@ -69,6 +77,28 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             ),
         };
 
+    /// <summary>Milliseconds of sound in one frame for a room with so many connections.</summary>
+    public long SoundInterval(int members) =>
+        ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundFill) * SoundStretchMilliseconds);
+
+    /// <summary>The same on a node with time to spare.</summary>
+    public static long ShortestSound(int members) =>
+        members switch
+        {
+            <= 50 => 20,
+            <= 500 => 40,
+            _ => Math.Clamp((long)Math.Round(members * SendSeconds / SoundShare * 1_000), 60, 300),
+        };
+
+    /// <summary>A room with so many connections had sound for so long.</summary>
+    public void Played(int members, long milliseconds)
+    {
+        lock (_gate)
+        {
+            _sound.Add(members * SendSeconds * milliseconds / ShortestSound(members));
+        }
+    }
+
     /// <summary>A round brought so many entries to so many connections, and took so many sends for it.</summary>
     public void Told(long entries, int members, int sends)
     {
@@ -88,10 +118,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             _processor = processor;
             var now = time.Milliseconds();
             var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
-            Volatile.Write(
-                ref _fill,
-                Math.Max(Between(wanted, SendingEasy, SendingFull), Between(wanted + other, NodeEasy, NodeFull))
-            );
+            var full = Between(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
+            Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), full));
+            Volatile.Write(ref _soundFill, full);
         }
     }
 

@@ -105,7 +105,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         _entries.Update(_now);
         _countsDue = _toldCounts != _round.CountsVersion && _now - _countsAt >= CountsMilliseconds;
         _beatDue = _now - _beatAt >= BeatEvery;
-        var due = _countsDue || _beatDue || (_round.Head != _toldHead && _now >= _nextAt) || (_late && _now >= _lateAt);
+        var hasNews = _round.Head != _toldHead || IsVoiceDue;
+        var due = _countsDue || _beatDue || (hasNews && _now >= _nextAt) || (_late && _now >= _lateAt);
         if (due)
         {
             Begin();
@@ -117,7 +118,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         SendRoster();
         var next =
-            room.Head != _toldHead ? _nextAt
+            room.Head != _toldHead || IsVoiceDue ? OverdueAt
             : _late ? _lateAt
             : _beatAt + BeatEvery;
         if (_toldCounts != room.CountsVersion)
@@ -134,6 +135,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         // Before the seats are taken in: who comes right after is late for the next round, not forgotten until the next beat.
         (_late, _bytes, _sent, _at) = (false, 0, 0, 0);
+        BeginVoice();
         Seat();
         _frames.Clear();
         _resyncs.Clear();
@@ -143,6 +145,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     // keep answers and acknowledgements waiting for a whole round.
     private bool SendSome()
     {
+        BeginSoundPart();
         var until = Math.Min(_seats.Count, _at + PartMost);
         while (_at < until)
         {
@@ -159,7 +162,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         // What was said before this node came to the room is no load.
         var entries = Math.Max(0, _round.Head - Math.Max(_toldHead, _round.First - 1));
         _entries.Add(entries);
-        pace.Told(entries, _seats.Count, _sent);
+        // Beside sound, entries cost no writes of their own.
+        pace.Told(_isSoundRound ? 0 : entries, _seats.Count, _sent);
         var news = _countsDue || _round.Head != _toldHead;
         if (_beatDue || news)
         {
@@ -175,7 +179,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         // A round that takes long on this machine spaces the next one, so that the relay never takes more than half.
         var took = time.Milliseconds() - _now;
-        _nextAt = _now + Math.Max(Interval, 2 * took);
+        // Sound may take more: a late frame would lengthen every listener's buffer.
+        _nextAt = _now + (_isSoundRound ? Math.Max(EndSoundRound(), 5 * took / 4) : Math.Max(Interval, 2 * took));
         // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
         _lateAt = Math.Max(_nextAt, _now + Pace.Longest(_seats.Count));
         meter.Round(_sent, _bytes, took, told);
@@ -196,7 +201,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         for (var i = 0; i < seats.Length; i++)
         {
-            _sent += open[i] && !seats[i].Left ? Send(seats[i]) : 0;
+            if (open[i] && !seats[i].Left)
+            {
+                _sent += seats[i].Ear is { } ear ? SendWithSound(seats[i], ear) : Send(seats[i]);
+            }
         }
     }
 
@@ -284,11 +292,12 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             meter.Encoded();
         }
 
-        if (!seat.Connection.TryWrite(frame.Message, _now))
+        if (!seat.Connection.TryWrite(WithSound(frame.Message), _now))
         {
             return false;
         }
 
+        NoteSoundWritten();
         _bytes += frame.Bytes;
         seat.Cursor = frame.Last;
         seat.NeedsCounts = false;

@@ -22,6 +22,7 @@ public sealed class RelaySeat(
     private volatile bool _ready;
     private volatile bool _left;
     private volatile bool _watchesRoster;
+    private volatile Ear? _ear;
 
     public LiveConnection Connection { get; } = connection;
     public string Gathering { get; } = gathering;
@@ -56,6 +57,13 @@ public sealed class RelaySeat(
     {
         get => _left;
         set => _left = value;
+    }
+
+    /// <summary>Null unless the client has asked for sound.</summary>
+    public Ear? Ear
+    {
+        get => _ear;
+        set => _ear = value;
     }
 
     /// <summary>Gets changes of the roster with names and reasons. Everybody else gets counts.</summary>

@@ -9,6 +9,7 @@ namespace Web.Live;
 public sealed class ReadyMessage
 {
     private const byte Text = 0x81,
+        Binary = 0x82,
         Close = 0x88;
     private const int ShortMost = 125;
 
@@ -26,6 +27,22 @@ public sealed class ReadyMessage
         WriteHeader(_bytes, payload.Length);
         payload.CopyTo(_bytes.AsSpan(_header));
     }
+
+    private ReadyMessage(byte[] frames, int header) => (_bytes, _header) = (frames, header);
+
+    /// <summary>Bytes that are no message of SignalR's, for a WebSocket whose client has asked for them.</summary>
+    public static ReadyMessage OfBytes(ReadOnlySpan<byte> payload)
+    {
+        var message = new ReadyMessage(payload);
+        message._bytes[0] = Binary;
+        return message;
+    }
+
+    /// <summary>Both in one write. Two of text become one frame, so that long polling can carry them too.</summary>
+    public ReadyMessage Then(ReadyMessage next) =>
+        _bytes[0] == Text && next._bytes[0] == Text
+            ? new ReadyMessage([.. Payload.Span, .. next.Payload.Span])
+            : new ReadyMessage([.. _bytes, .. next._bytes], _header);
 
     /// <summary>The frame as it goes over the wire.</summary>
     public ReadOnlyMemory<byte> Frame => _bytes;

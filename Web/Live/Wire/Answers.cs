@@ -117,6 +117,11 @@ public sealed record Joined : IHubAnswer
             writer.WriteString("whyMuted"u8, why);
         }
 
+        if (You.OnSite)
+        {
+            writer.WriteBoolean("onSite"u8, true);
+        }
+
         writer.WriteBoolean("expected"u8, You.Expected);
         writer.WriteNumber("since"u8, You.Since.ToUnixTimeMilliseconds());
         if (You.From > 0)

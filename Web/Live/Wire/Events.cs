@@ -26,6 +26,8 @@ public static class Events
         "notice",
         "study",
         "reflections",
+        "microphones",
+        "sound",
         "bye",
     ];
 
@@ -135,6 +137,20 @@ public static class Events
             JsonSerializer.Serialize(writer, of.changed, ApiJson.Options);
             writer.WriteEndObject();
         });
+
+    public static ReadyMessage Microphones(string gathering, Microphone[] open) =>
+        HubJson.Event("microphones", (gathering, open), static (writer, of) =>
+        {
+            writer.WriteStartObject();
+            writer.WriteString("g"u8, of.gathering);
+            writer.WritePropertyName("open"u8);
+            JsonSerializer.Serialize(writer, of.open, ApiJson.Options);
+            writer.WriteEndObject();
+        });
+
+    /// <summary>For a connection that takes no binary messages.</summary>
+    public static ReadyMessage Sound(byte[] packets) =>
+        HubJson.Event("sound", packets, static (writer, of) => writer.WriteBase64StringValue(of));
 
     public static ReadyMessage Bye(ByeCode code, int returnAfterMs) =>
         HubJson.Event("bye", (code, returnAfterMs), static (writer, of) =>

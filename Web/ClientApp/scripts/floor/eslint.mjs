@@ -4,8 +4,16 @@ import { data, lacks } from './support.mjs'
 
 /** By `src/floor`. */
 const FILLED = ['structuredClone', 'replaceChildren', 'showModal']
+const SOUND = [
+    'AudioContext',
+    'AudioWorkletNode',
+    'AudioData',
+    'AudioDecoder',
+    'AudioEncoder',
+    'EncodedAudioChunk',
+]
 /** The client asks whether these are there, and does without. */
-const OPTIONAL = ['MediaRecorder', 'Notification', 'navigator.wakeLock']
+const OPTIONAL = ['MediaRecorder', 'Notification', 'navigator.wakeLock', ...SOUND]
 const EVERYDAY = /^(HTML\w*Element|Element|Node|Document|Window|Navigator|Crypto|AbortSignal|Blob|URL\w*)$/
 
 // The plugin knows globals only. A method is known by its name, where that has two words and nothing at the floor bears it.

@@ -4,6 +4,7 @@ import { backoff } from '@/shared/live/backoff'
 import { LiveConnection, type Wire } from '@/shared/live/connection'
 
 class FakeWire implements Wire {
+  send() {}
   handlers = new Map<string, (argument: never) => void>()
   closed = () => {}
   fails = false

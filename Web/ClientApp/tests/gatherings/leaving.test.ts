@@ -16,6 +16,7 @@ async function connect() {
       start: async () => undefined,
       stop: async () => undefined,
       on: ignore,
+      send: ignore,
       onclose: ignore,
       invoke(method, room) {
         if (method === 'Hello') return Promise.resolve({})

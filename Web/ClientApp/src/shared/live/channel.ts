@@ -5,7 +5,12 @@ export interface Channel {
   send(text: string): void
   close(): void
 }
-export type OpenChannel = (opened: () => void, heard: (text: string) => void, ended: () => void) => Channel
+/** `heard` gets bytes only after the page has asked for sound. */
+export type OpenChannel = (
+  opened: () => void,
+  heard: (data: string | ArrayBuffer) => void,
+  ended: () => void,
+) => Channel
 
 /** A proxy may neither refuse a socket nor let anything through it. */
 const FIRST_ANSWER_MS = 10_000
@@ -13,9 +18,10 @@ const FIRST_ANSWER_MS = 10_000
 export const openSocket: OpenChannel = (opened, heard, ended) => {
   const socket = new WebSocket(`${location.origin.replace('http', 'ws')}/hub`)
   const unanswered = setTimeout(ended, FIRST_ANSWER_MS)
+  socket.binaryType = 'arraybuffer'
   socket.onopen = opened
   socket.onclose = ended
-  socket.onmessage = ({ data }: MessageEvent<string>) => {
+  socket.onmessage = ({ data }: MessageEvent<string | ArrayBuffer>) => {
     clearTimeout(unanswered)
     heard(data)
   }

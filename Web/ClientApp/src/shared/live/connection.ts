@@ -14,6 +14,8 @@ export interface Wire {
   start(): Promise<void>
   stop(): Promise<void>
   invoke(method: string, ...args: unknown[]): Promise<unknown>
+  /** A call that gets no answer. */
+  send(method: string, ...args: unknown[]): void
   on(event: string, handler: (argument: never) => void): void
   onclose(handler: () => void): void
 }
@@ -41,6 +43,8 @@ const EVENTS = Object.keys({
   notice: 1,
   study: 1,
   reflections: 1,
+  microphones: 1,
+  sound: 1,
   bye: 1,
 } satisfies Record<keyof Events, 1>) as (keyof Events)[]
 const DOUBT_AFTER = 2
@@ -133,6 +137,11 @@ export class LiveConnection {
   invoke<T>(method: string, ...args: unknown[]): Promise<T> {
     if (!this.wire || this.status !== 'live') return Promise.reject(unreachableError())
     return this.wire.invoke(method, ...args) as Promise<T>
+  }
+
+  /** For what is worthless later: without a connection it is dropped. */
+  send(method: string, ...args: unknown[]): void {
+    if (this.status === 'live') this.wire?.send(method, ...args)
   }
 
   /** Until the hub knows, it keeps the seat as for a dropped phone. So each new connection tells it again. */

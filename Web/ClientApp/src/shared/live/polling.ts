@@ -3,6 +3,8 @@ import type { Wire } from './connection'
 import { connect } from './signalr'
 
 const TRY_SOCKET_MS = 60_000
+/** In characters, of which one may take three bytes. */
+const MAX_BODY = 10_000
 const REQUEST: RequestInit = { headers: { 'X-Hub-Client': '1' }, cache: 'no-store' }
 
 /** SignalR's long polling. Any failure ends it, and the room resumes as after a broken socket. */
@@ -10,6 +12,13 @@ const openRequests: OpenChannel = (opened, heard, ended) => {
   const stop = new AbortController()
   let path = ''
   let sending: Promise<unknown> = Promise.resolve()
+  const unsent: string[] = []
+
+  function takeUnsent(): string {
+    let body = unsent.shift()!
+    while (unsent.length && body.length + unsent[0]!.length < MAX_BODY) body += unsent.shift()!
+    return body
+  }
 
   async function ask(method: string, url: string, body?: string): Promise<string> {
     const response = await fetch(url, { ...REQUEST, method, body, signal: stop.signal })
@@ -32,8 +41,11 @@ const openRequests: OpenChannel = (opened, heard, ended) => {
   listen().catch(ended)
   addEventListener('pagehide', ended)
   return {
-    // One after the other, or they could overtake each other.
-    send: (text) => void (sending = sending.then(() => ask('POST', path, text)).catch(ended)),
+    // One request after the other, or they could overtake each other. Each takes along what has gathered meanwhile.
+    send(text) {
+      unsent.push(text)
+      sending = sending.then(() => (unsent.length ? ask('POST', path, takeUnsent()) : '')).catch(ended)
+    },
     close() {
       stop.abort()
       removeEventListener('pagehide', ended)

@@ -21,6 +21,8 @@ export class RoomSession {
   refusal?: Refusal
   seat?: Seat
   loadingOlder = false
+  /** Called whenever the hub has given the seat anew, also while the page is hidden and draws nothing. */
+  readonly onSeated = new Set<() => void>()
   private readonly offs: (() => void)[] = []
   private timer?: ReturnType<typeof setTimeout>
   private replaying = false
@@ -78,6 +80,7 @@ export class RoomSession {
       if (!answer.ok) return await this.refused(answer.refusal ?? undefined)
       this.seat = answer.you
       this.log.joined(answer, isChat(this.id))
+      for (const tell of this.onSeated) tell()
       this.become(this.log.behind ? 'catchingUp' : 'live')
       if (this.log.behind) await this.catchUp()
     } catch {

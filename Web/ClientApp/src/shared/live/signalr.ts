@@ -68,12 +68,13 @@ export function connect(open: OpenChannel): Wire & { ended: () => boolean } {
     closed?.()
   }
 
-  function receive(data: string): void {
+  function receive(data: string | ArrayBuffer): void {
     if (ended) return
     clearTimeout(silence)
     silence = setTimeout(end, SILENCE_MS)
     // In a hidden tab, a timer that only timers have set runs once a minute: too seldom for the hub.
     pingLater()
+    if (typeof data !== 'string') return handlers.get('sound')?.(data as never)
     for (const text of data.split(END)) {
       try {
         if (text && !ended) hear(JSON.parse(text) as Said)
@@ -92,6 +93,7 @@ export function connect(open: OpenChannel): Wire & { ended: () => boolean } {
       send({ type: INVOCATION, invocationId, target, arguments: args })
       return answerTo(invocationId)
     },
+    send: (target, ...args) => ended || send({ type: INVOCATION, target, arguments: args }),
     on: (event, handler) => void handlers.set(event, handler),
     onclose: (handler) => void (closed = handler),
     ended: () => ended,

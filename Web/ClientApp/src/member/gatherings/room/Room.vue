@@ -12,6 +12,7 @@ import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
+import { RoomVoice } from '@/member/gatherings/voice/lazy'
 import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
 import HandButton from './HandButton.vue'
@@ -99,6 +100,7 @@ const session = useSession()
           v-if="session.has('elections') && isOpen && brief.type === 'organisationalLife'"
           :node="brief.node"
         />
+        <RoomVoice v-if="isOpen && seat && proceedings.voice" :room="room" />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"

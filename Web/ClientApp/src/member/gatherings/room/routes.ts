@@ -1,4 +1,5 @@
 import type { RouteRecordRaw } from 'vue-router'
+import { unlockAudio } from '@/shared/live/audio'
 import { isChat } from '@/shared/live/ids'
 
 export default [
@@ -8,7 +9,7 @@ export default [
     component: () => import('./Room.vue'),
     props: true,
     // A chat is a room with a page of its own.
-    beforeEnter: (to) => (isChat(String(to.params.id)) ? to.path.replace('/room/', '/chat/') : true),
+    beforeEnter: (to) => (isChat(String(to.params.id)) ? to.path.replace('/room/', '/chat/') : unlockAudio()),
     meta: { full: true },
   },
 ] satisfies RouteRecordRaw[]

@@ -10,6 +10,7 @@ import { useSession } from '@/shared/stores/session'
 import { plannedMotion } from '@/officer/gatherings/summon/motion'
 import TrialLine from '@/member/gatherings/room/TrialLine.vue'
 import TrialOver from '@/member/gatherings/room/TrialOver.vue'
+import { RoomVoice } from '@/member/gatherings/voice/lazy'
 import Agenda from './Agenda.vue'
 import VotePanel from '@/officer/gatherings/votes/VotePanel.vue'
 import Decide from './Decide.vue'
@@ -20,6 +21,7 @@ import Roll from './Roll.vue'
 import Talk from './Talk.vue'
 import TopLine from './TopLine.vue'
 import { useConsole } from './useConsole'
+import VoiceSettings from './VoiceSettings.vue'
 
 /** Who leads a gathering has three things side by side: who is here, what is going on, what is said. */
 const props = defineProps<{ id: string }>()
@@ -58,6 +60,7 @@ const session = useSession()
       <TrialOver v-if="brief.trial && !live" />
       <Report v-else-if="over" :view="view" />
       <template v-else>
+        <RoomVoice v-if="live && room.seat.value && room.proceedings.value.voice" :room="room" />
         <div v-if="!wide" class="tabs" role="tablist">
           <button
             v-for="it in TABS"
@@ -95,6 +98,7 @@ const session = useSession()
               leads
             />
             <Queue v-if="live" :room="room" :dropped="view.roster.dropped" />
+            <VoiceSettings v-if="view.chairs.value" :view="view" />
             <Polls :room="room" :live="live" :over="false" />
             <Decide v-if="live" :room="room" />
             <Questions v-if="live" :room="room" :live="live" />

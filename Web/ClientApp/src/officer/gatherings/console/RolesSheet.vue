@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { readRoster } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import type { NamedPerson } from '@/shared/api/schema'
@@ -7,29 +7,34 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useList } from '@/shared/pages/useList'
 import type { ConsoleView } from './useConsole'
 
-/** Names the 记录人 and hands over the chair. */
+/** Names the 记录人 and the 主讲人, and hands over the chair. */
 const props = defineProps<{ view: ConsoleView }>()
 const emit = defineEmits<{ close: [] }>()
 const { id, brief, proceedings, chairing, room } = props.view
 const chair = ref(room.me)
 const recorder = ref(proceedings.value.recorder)
+const lecturer = ref(proceedings.value.lecturer)
 
 // A committee's 记录人 is often not on its roster. Not every chair may list the organisation's members, though.
-const { items, refusal, word } = useList<NamedPerson>(async (q) => {
+const { items, refusal, word } = useList<NamedPerson & { category?: string | null }>(async (q) => {
   const [roster, members] = await Promise.all([
     readRoster(id, undefined, undefined, q),
     get('/api/nodes/{id}/members', { id: brief.value!.node, q }).catch(() => undefined),
   ])
-  return { items: [...roster.lines.filter((it) => it.category !== 'guest'), ...(members?.lines ?? [])] }
+  return { items: [...roster.lines, ...(members?.lines ?? [])] }
 })
 
-const people = computed(() => {
-  const found = [...(items.value ?? []), ...(recorder.value ? [recorder.value] : [])].filter((it) => it.name)
+/** A guest may lecture, but not keep the record. */
+function choices(named: NamedPerson | undefined, guests: boolean) {
+  const listed = (items.value ?? []).filter((it) => guests || it.category !== 'guest')
+  const found = [...listed, ...(named ? [named] : [])].filter((it) => it.name)
   return [...new Map(found.map((it) => [it.member, it])).values()]
-})
+}
 
 async function save() {
   await post('/api/gatherings/{id}/recorder', { member: recorder.value?.member }, { id })
+  if (lecturer.value?.member !== proceedings.value.lecturer?.member)
+    await post('/api/gatherings/{id}/lecturer', { member: lecturer.value?.member }, { id })
   if (chair.value !== room.me) await post('/api/gatherings/{id}/chair', { member: chair.value }, { id })
   await props.view.load()
   emit('close')
@@ -51,19 +56,26 @@ async function save() {
         <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ it.name }}</option>
       </select>
     </div>
+    <input
+      v-model="word"
+      class="input"
+      type="search"
+      :placeholder="$t('console.search')"
+      :aria-label="$t('console.search')"
+      @keydown.enter.prevent
+    />
     <div class="field">
       <label for="recorder">{{ $t('summon.recorder') }}</label>
-      <input
-        v-model="word"
-        class="input"
-        type="search"
-        :placeholder="$t('console.search')"
-        :aria-label="$t('console.search')"
-        @keydown.enter.prevent
-      />
       <select id="recorder" v-model="recorder" class="input">
         <option :value="undefined">{{ $t('summon.unnamed') }}</option>
-        <option v-for="it in people" :key="it.member" :value="it">{{ it.name }}</option>
+        <option v-for="it in choices(recorder, false)" :key="it.member" :value="it">{{ it.name }}</option>
+      </select>
+    </div>
+    <div class="field">
+      <label for="lecturer">{{ $t('voice.lecturer') }}</label>
+      <select id="lecturer" v-model="lecturer" class="input" data-testid="roles-lecturer">
+        <option :value="undefined">{{ $t('summon.unnamed') }}</option>
+        <option v-for="it in choices(lecturer, true)" :key="it.member" :value="it">{{ it.name }}</option>
       </select>
     </div>
   </FormSheet>

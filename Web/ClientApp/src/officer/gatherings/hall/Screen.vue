@@ -18,7 +18,7 @@ const { data, refusal } = usePolled(async () => {
 </script>
 
 <template>
-  <Wall v-if="data?.hall" :view="data.hall" :stale="!!refusal" />
+  <Wall v-if="data?.hall" :view="data.hall" :stale="!!refusal" paired />
   <div v-else class="pairing">
     <h1>{{ t(wasPaired ? 'hall.pair.ended' : 'hall.pair.title') }}</h1>
     <p v-if="data?.code" class="code" data-testid="pairing-code">

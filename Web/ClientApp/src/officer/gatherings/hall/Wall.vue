@@ -2,6 +2,7 @@
 import { computed, watchEffect } from 'vue'
 import QrCode from '@/shared/pages/QrCode.vue'
 import SpeakerTime from '@/member/gatherings/room/SpeakerTime.vue'
+import { HallVoice } from '@/member/gatherings/voice/lazy'
 import type { HallView } from '@/shared/api/schema'
 import Seats from '@/shared/components/Seats.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -10,7 +11,7 @@ import WallBars from './WallBars.vue'
 import WallVote from './WallVote.vue'
 
 /** The picture on the wall of the hall. */
-const props = defineProps<{ view: HallView; stale: boolean }>()
+const props = defineProps<{ view: HallView; stale: boolean; paired?: boolean }>()
 /** A longer title is set smaller, so that it keeps to two lines. */
 const LONG_TITLE = 24
 const { t, term, count, clock } = useFormat()
@@ -50,6 +51,7 @@ watchEffect(() => serverSaid(props.view.serverAt))
         <b>{{ t('room.floor.speaking', { name: view.speaker.name }) }}</b
         ><SpeakerTime :speaker="view.speaker" />
       </p>
+      <HallVoice v-if="view.voice && view.state === 'open'" :id="paired ? undefined : view.id" />
       <blockquote v-if="view.pinned" data-testid="hall-pinned">{{ view.pinned }}</blockquote>
       <WallVote v-if="view.vote" :vote="view.vote" />
       <section v-else-if="view.poll" data-testid="hall-poll">

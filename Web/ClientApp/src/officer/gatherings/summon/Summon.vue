@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
-import type { AgendaItem, StudyBrief, SummonRequest } from '@/shared/api/schema'
+import type { AgendaItem, StudyBrief, SummonRequest, VoiceMode } from '@/shared/api/schema'
 import { LIMITS, type GatheringType, type Refusal, type SummonNode } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { vFault } from '@/shared/components/faults'
@@ -28,6 +28,7 @@ import Expected from './Expected.vue'
 import KindChoice from './KindChoice.vue'
 import { withMotion } from './motion'
 import { useOffer } from './useOffer'
+import VoiceChoice from './VoiceChoice.vue'
 
 const LENGTHS = [15, 30, 45, 60, 90, 120]
 const THEME_DAY_LENGTHS = [...LENGTHS, 240, 480, 720, 1440]
@@ -35,6 +36,8 @@ const DEFAULT_MINUTES = 30
 const LEAD_MS = 30 * 60_000
 /** From so many people on it is asked once more before they are called. */
 const MANY = 100
+/** Up to so many people, 自由发言 is proposed. */
+const FEW = 50
 
 const { t, term, count, dayClock } = useFormat()
 const beside = useWide(1200)
@@ -62,6 +65,8 @@ const activists = ref(false)
 const guests = ref(false)
 const place = ref('')
 const recorder = ref('')
+const lecturer = ref('')
+const chosenVoice = ref<VoiceMode>()
 const sms = ref(false)
 const REASONS = ['disaster', 'accident', 'health', 'order'] as const
 const urgent = ref(false)
@@ -100,6 +105,7 @@ const mayFlash = computed(
   () => type.value === 'flash' && !('planned' in filled) && !kind.value?.refusal && !trial.value,
 )
 const people = computed(() => preview.value?.invited ?? members.value)
+const voice = computed(() => chosenVoice.value ?? (people.value > FEW ? 'turns' : 'free'))
 /** People are called by their post, so their units say more than the organisation does. */
 const ofPosts = computed(() =>
   ['branchCommittee', 'partyCommittee', 'democraticLife', 'secretaries'].includes(type.value),
@@ -122,7 +128,10 @@ let untouched = agenda.value
 watch(kind, (next) => {
   if (agenda.value === untouched || !agenda.value.length) agenda.value = untouched = next?.agenda ?? []
 })
-watch(preview, (next) => next?.names.some((it) => it.member === recorder.value) || (recorder.value = ''))
+watch(preview, (next) => {
+  for (const named of [recorder, lecturer])
+    if (!next?.names.some((it) => it.member === named.value)) named.value = ''
+})
 const material = shallowRef<StudyBrief[]>()
 onMounted(
   () =>
@@ -160,7 +169,13 @@ type Call = Omit<SummonRequest, 'id' | 'node' | 'subtree'>
 const wanted = shallowRef<Call>()
 const asking = ref(false)
 async function send() {
-  const brief = await summon({ id, node: nodeId.value, subtree: below.value, ...wanted.value! })
+  const brief = await summon({
+    id,
+    node: nodeId.value,
+    subtree: below.value,
+    voice: voice.value,
+    ...wanted.value!,
+  })
   now.put(brief)
   // Where this fails, the proposal stays on the desk and can be put away there.
   if (filled.pool) await settlePool(filled.pool).catch(() => undefined)
@@ -193,6 +208,7 @@ function submit() {
       ? withMotion(agenda.value, t('summon.voteItem', { motion: motion.value.trim() }))
       : agenda.value,
     recorder: recorder.value || undefined,
+    lecturer: (type.value === 'lesson' && lecturer.value) || undefined,
     emergency: urgent.value ? reason.value : undefined,
     opensAt: planned.value ? fromField(opensAt.value) : undefined,
   })
@@ -284,6 +300,14 @@ function submit() {
         <div v-if="agenda.length && preview?.names.length" class="field">
           <label for="recorder">{{ t('summon.recorder') }}</label>
           <select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
+            <option value="">{{ t('summon.unnamed') }}</option>
+            <option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
+          </select>
+        </div>
+        <VoiceChoice :chosen="voice" @choose="chosenVoice = $event" />
+        <div v-if="type === 'lesson' && preview?.names.length" class="field">
+          <label for="lecturer">{{ t('voice.lecturer') }}</label>
+          <select id="lecturer" v-model="lecturer" class="input" data-testid="summon-lecturer">
             <option value="">{{ t('summon.unnamed') }}</option>
             <option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
           </select>

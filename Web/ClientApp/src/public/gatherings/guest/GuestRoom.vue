@@ -7,6 +7,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import Observers from '@/member/gatherings/agenda/Observers.vue'
+import { GuestVoice } from '@/member/gatherings/voice/lazy'
 
 /** What is said and asked in the room, and the ways a guest can join in. */
 const props = defineProps<{ id: string; room: GuestRoom; trouble?: Refusal }>()
@@ -51,6 +52,7 @@ const hand = useSubmit(async () => {
         {{ t('room.floor.speaking', { name: room.speaker }) }}
       </p>
       <Observers :people="room.observers.map((name) => ({ name }))" />
+      <GuestVoice v-if="room.voice" :id="id" class="sound" :room="room" />
     </header>
     <div ref="log" class="log" role="log" tabindex="0" :aria-label="t('room.log')">
       <p v-if="!lines.length" class="quiet">{{ t('room.empty') }}</p>
@@ -120,6 +122,10 @@ const hand = useSubmit(async () => {
 }
 h1 {
   font-size: 1.1875rem;
+}
+.room .sound {
+  padding-inline: 0;
+  border: 0;
 }
 .log {
   border-block: 1px solid var(--line);

@@ -1,7 +1,7 @@
 import type { Brief, Consultation, ConsultationEntry, Counts, PointsPush, RosterLine } from './answers'
 import type { Entry } from './entries'
 import type { Snapshot } from './room'
-import type { ReflectionView, StudyBrief } from '../schema'
+import type { Microphone, ReflectionView, StudyBrief } from '../schema'
 
 /** Events of the hub (docs/protocol.md §3). */
 
@@ -77,5 +77,8 @@ export interface Events {
   notice: Notice
   study: StudyNews
   reflections: ReflectionsChanged
+  microphones: { g: string; open: Microphone[] }
+  /** Packets, as they are or in base64. */
+  sound: ArrayBuffer | string
   bye: Bye
 }

@@ -32,6 +32,8 @@ export interface Seat {
   from?: number | null
   /** Seconds already credited before `since`. */
   seconds?: number | null
+  /** 现场 */
+  onSite?: boolean | null
   /** Why this member may not speak. */
   whyMuted?: string | null
   /** How this member has voted; of anonymous polls only that. */

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Web.Tests.Support;
+namespace Testing;
 
-internal static class TestCertificates
+public static class TestCertificates
 {
     public static X509Certificate2 Create(string host, DateTimeOffset until)
     {

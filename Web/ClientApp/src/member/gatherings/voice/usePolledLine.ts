@@ -1,0 +1,58 @@
+import { onUnmounted } from 'vue'
+import { del, post } from '@/shared/api/http'
+import type { SoundView } from '@/shared/api/schema'
+import { lineEvents, type VoiceLine } from './line'
+import { fromBase64, joined, toBase64 } from './packets'
+
+const SOUND_MS = 200
+/** The hub keeps a second of sound, so a speaker's first word is not missed. */
+const QUIET_MS = 700
+const PACKETS_PER_REQUEST = 6
+const MAX_WAITING_PACKETS = 40
+
+/**
+ * Sound for a page without the live connection.
+ * @param guestOf The gathering, for a guest. A hall's screen only listens.
+ */
+export function usePolledLine(read: (after: number) => Promise<SoundView>, guestOf = ''): VoiceLine {
+  const { on, emit } = lineEvents()
+  const id = { id: guestOf }
+  let isOn = false
+  let isOver = false
+  let isLost = false
+  let after = 0
+  let waiting: Uint8Array[] = []
+  let isSending = false
+
+  async function poll() {
+    const sound = await read(isOn ? after : 0).catch(() => undefined)
+    if (isOver) return
+    if (isLost !== !sound) emit((isLost = !sound) ? 'lost' : 'back')
+    if (sound) {
+      after = sound.last
+      emit('microphones', sound.open)
+      emit('sound', fromBase64(sound.packets))
+    }
+    setTimeout(poll, isOn && sound?.open.length ? SOUND_MS : QUIET_MS)
+  }
+  void poll()
+  onUnmounted(() => (isOver = true))
+
+  return {
+    on,
+    listen: (wanted) => (isOn = wanted),
+    async open(clientId, resume) {
+      waiting = []
+      return (await post('/api/guest/{id}/microphone', { clientId, resume }, id)).number
+    },
+    close: (number) => del('/api/guest/{id}/microphone/{number}', { ...id, number }),
+    async send(packet) {
+      waiting = [...waiting.slice(1 - MAX_WAITING_PACKETS), packet]
+      if (isSending || waiting.length < PACKETS_PER_REQUEST) return
+      isSending = true
+      const packets = toBase64(joined(waiting.splice(0)))
+      await post('/api/guest/{id}/sound', { packets }, id).catch(() => undefined)
+      isSending = false
+    },
+  }
+}

@@ -1,0 +1,136 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <param name="Last">To be sent as <c>after</c> next time, to any web node.</param>
+/// <param name="Packets">Base64 of what has come since, within the last second.</param>
+public sealed record SoundView(long Last, Microphone[] Open, string Packets);
+
+/// <param name="ClientId">Names the tap that opened it.</param>
+public sealed record GuestMicrophone(string? ClientId, bool Resume = false);
+
+public sealed record GuestMicrophoneView(int Number);
+
+/// <param name="Packets">Base64.</param>
+public sealed record GuestSound(string? Packets);
+
+/// <summary>Sound for pages without a live connection: the hall's screen and guests ask several times a second.</summary>
+[Tags("Gatherings")]
+public sealed class PolledSoundRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/hall/sound", HearAsOfficer).DisableRateLimiting();
+        api.MapGet("/hall/sound", HearAsScreen).AllowAnonymous().DisableRateLimiting();
+        api.MapGet("/guest/{id}/sound", HearAsGuest).AllowAnonymous().DisableRateLimiting();
+        api.MapPost("/guest/{id}/sound", Speak).AllowAnonymous().DisableRateLimiting();
+        api.MapPost("/guest/{id}/microphone", Open).AllowAnonymous();
+        api.MapDelete("/guest/{id}/microphone/{number}", Close).AllowAnonymous();
+    }
+
+    private static async Task<Answer<SoundView>> HearAsOfficer(
+        Entrance? entrance,
+        HttpContext context,
+        PolledSound sound,
+        long after = 0
+    ) =>
+        entrance is { Officer: false }
+            ? RightRefusals.OfficerOnly
+            : await sound.Hear(context, entrance?.Actor.Member, entrance?.Id, after);
+
+    private static async Task<Answer<SoundView>> HearAsScreen(
+        HttpContext context,
+        HallScreens screens,
+        PolledSound sound,
+        long after = 0
+    )
+    {
+        var token = context.Request.Cookies[HallRoutes.Cookie];
+        var screen = token is null ? null : await screens.Find(token);
+        return await sound.Hear(context, token, screen?.Gathering, after);
+    }
+
+    private static async Task<Answer<SoundView>> HearAsGuest(
+        GuestCaller? guest,
+        HttpContext context,
+        PolledSound sound,
+        long after = 0
+    )
+    {
+        // As in any other way of following the room, a guest who listens is counted and seen.
+        if (guest is not null && (await guest.Submit(static by => new GuestHere(by))).Refusal is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await sound.Hear(context, guest?.Actor.Member, guest?.Gathering, after);
+    }
+
+    private static async Task<Answer<GuestMicrophoneView>> Open(GuestMicrophone request, GuestCaller? guest)
+    {
+        if (guest is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var opened = await guest.Submit(by => new OpenMicrophone(by, "", request.ClientId ?? "", request.Resume));
+        return opened.Refusal is { } refusal ? refusal : new GuestMicrophoneView((int)opened.Seq);
+    }
+
+    private static async Task<Answer> Close(int number, GuestCaller? guest) =>
+        guest is null
+            ? Rulebook.NotFound
+            : Answers.Done((await guest.Submit(by => new CloseMicrophone(by, number))).Refusal);
+
+    private static Answer Speak(
+        GuestSound request,
+        GuestCaller? guest,
+        HttpContext context,
+        Throttle throttle,
+        IGrainFactory grains
+    )
+    {
+        if (!throttle.Allows(guest is null ? Throttle.AddressOf(context) : $"speak {guest.Actor.Member}"))
+        {
+            return Rulebook.TooMany;
+        }
+
+        if (guest is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var packets = new byte[SoundPackets.MaxBytes];
+        if (
+            !Convert.TryFromBase64String(request.Packets ?? "", packets, out var length)
+            || SoundPackets.Count(packets.AsSpan(0, length), out _) == 0
+        )
+        {
+            return VoiceRefusals.Packets;
+        }
+
+        grains.GetGrain<IGatheringGrain>(guest.Gathering).Sound(guest.Actor.Member, packets[..length]).Ignore();
+        return Answers.Done(null);
+    }
+}
+
+public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IFeature
+{
+    /// <summary>Counted by listener and apart from their other requests, because a whole hall may share one address.</summary>
+    /// <param name="gathering">Null if the caller has none to hear.</param>
+    public async Task<Answer<SoundView>> Hear(HttpContext context, string? listener, string? gathering, long after)
+    {
+        if (!throttle.Allows(gathering is null ? Throttle.AddressOf(context) : $"hear {listener}"))
+        {
+            return Rulebook.TooMany;
+        }
+
+        return gathering is null ? Rulebook.NotFound
+            : await rooms.Hear(gathering, after) is { } sound ? sound
+            : GatheringRefusals.NotOpen;
+    }
+}

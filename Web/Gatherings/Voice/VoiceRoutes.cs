@@ -1,0 +1,40 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+public sealed record VoiceRequest(VoiceMode? Mode);
+
+/// <summary>The chair settles who can be heard.</summary>
+[Tags("Gatherings")]
+public sealed class VoiceRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/gatherings/{id}/voice", SetMode);
+        api.MapPost("/gatherings/{id}/lecturer", NameLecturer);
+    }
+
+    private static Task<Answer> SetMode(VoiceRequest request, Entrance? entrance, ILiveRooms rooms) =>
+        entrance.RunAsOfficer(async officer =>
+            request.Mode is { } mode && Enum.IsDefined(mode)
+                ? (await rooms.Submit(officer.Id, new SetVoice(officer.Actor, mode))).Refusal
+                : Rulebook.Invalid
+        );
+
+    private static Task<Answer> NameLecturer(
+        PersonRequest request,
+        Entrance? entrance,
+        ProceedingsChecks checks,
+        ILiveRooms rooms
+    ) =>
+        entrance.RunAsOfficer(async officer =>
+        {
+            var invited = await checks.Invited(officer.Gathering.Charter, request.Member);
+            var naming = new NameLecturer(officer.Actor, request.Member, invited?.Name);
+            return (await rooms.Submit(officer.Id, naming)).Refusal;
+        });
+}

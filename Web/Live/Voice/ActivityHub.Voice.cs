@@ -1,0 +1,100 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Http.Features;
+using Web.Core;
+
+namespace Web.Live;
+
+/// <summary>Listening and speaking (docs/protocol-voice.md).</summary>
+public sealed partial class ActivityHub
+{
+    /// <param name="form"><c>binary</c>, <c>text</c> or <c>silent</c>; null ends it.</param>
+    public Task<IHubAnswer> Listen(string? gathering, string? form) =>
+        Task.FromResult<IHubAnswer>(new Done(Tune(gathering, form)));
+
+    /// <summary>So many more bytes of packets have arrived.</summary>
+    public Task<IHubAnswer> Heard(int bytes)
+    {
+        Me().Voice?.Listening?.Ear?.Confirm(bytes);
+        return Task.FromResult<IHubAnswer>(new Done());
+    }
+
+    public async Task<IHubAnswer> OpenMicrophone(string? gathering, string? clientId, bool resume)
+    {
+        var me = Me();
+        var answer = await Once(
+            gathering,
+            clientId,
+            (by, id) => new OpenMicrophone(by, me.Id, id, resume),
+            inside: true
+        );
+        if (answer is Ack { Refusal: null } opened && grains.Room(gathering!) is IGatheringGrain grain)
+        {
+            (me.Voice ??= new ConnectionVoice()).Microphone = new OwnMicrophone((int)opened.Seq, grain);
+        }
+
+        return answer;
+    }
+
+    public Task<IHubAnswer> CloseMicrophone(string? gathering, int number) =>
+        Command(gathering, me => new CloseMicrophone(me, number));
+
+    /// <summary>The answer says that the packets have come this far, not that anybody hears them.</summary>
+    public Task<IHubAnswer> Sound(byte[]? packets) => Task.FromResult<IHubAnswer>(new Done(PassOn(packets ?? [])));
+
+    private Refusal? Tune(string? gathering, string? form)
+    {
+        if (!Shape.Id(gathering) || form is not (null or "silent" or "text" or "binary"))
+        {
+            return Rulebook.Invalid;
+        }
+
+        var me = Me();
+        if (me.Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
+        {
+            return form is null ? null : GatheringRefusals.NotInside;
+        }
+
+        seat.Ear = null;
+        if (form is not null)
+        {
+            var voice = me.Voice ??= new ConnectionVoice();
+            voice.Listening?.Ear = null;
+            voice.Listening = seat;
+            var isSocket = Context.Features.GetRequiredFeature<LiveTransport>() is SocketConnection;
+            relay.Fan.Listen(
+                seat,
+                form == "silent" ? SoundForm.Silent
+                    : form == "binary" && isSocket ? SoundForm.Binary
+                    : SoundForm.Text
+            );
+            relay.Wake();
+        }
+
+        return null;
+    }
+
+    private Refusal? PassOn(byte[] packets)
+    {
+        var me = Me();
+        var voice = me.Voice ??= new ConnectionVoice();
+        var count = SoundPackets.Count(packets, out var number);
+        if (count == 0 || !voice.Allowance.TrySpend(count, packets.Length, time.Milliseconds()))
+        {
+            connections.Farewell(me, ByeCode.TooManyErrors);
+            return VoiceRefusals.Packets;
+        }
+
+        if (voice.Microphone is not { } own || me.CutAt != 0)
+        {
+            return VoiceRefusals.Closed;
+        }
+
+        // Packets of its last microphone may still be on their way.
+        if (number == own.Number)
+        {
+            own.Grain.Sound(me.Member, packets).Ignore();
+        }
+
+        return null;
+    }
+}

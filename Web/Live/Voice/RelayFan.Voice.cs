@@ -1,0 +1,127 @@
+using Grains.Gatherings;
+
+namespace Web.Live;
+
+/// <summary>
+/// Sound in a room's rounds. While somebody speaks, the packets set the pace and messages go out in the same writes. Each
+/// part of a round takes the newest packets along, so the last seat of a large room is no further behind than the first. A
+/// listener whose connection is busy misses the round's sound, and never gets it later.
+/// </summary>
+public sealed partial class RelayFan
+{
+    /// <summary>A round may come so much early, so that the packet which fills it sets it off, and no timer.</summary>
+    private const long EarlyMilliseconds = 8;
+
+    /// <summary>What leads to <see cref="_partHead"/>, by the run that it follows.</summary>
+    private readonly Dictionary<long, SoundFrame> _sounds = [];
+    private volatile bool _hasEars;
+
+    /// <summary>What <see cref="_hasEars"/> was when the round began.</summary>
+    private volatile bool _hadEars;
+    private volatile bool _hasNewEar;
+    private ReadyMessage? _microphones;
+    private bool _isSoundRound;
+    private long _roundHead;
+    private long _partHead;
+    private long _playedAt;
+    private long _patience;
+
+    /// <summary>The sound for the seat that is being served, until it is written.</summary>
+    private (Ear Ear, SoundFrame Sound)? _unwritten;
+
+    public RelayVoice Voice { get; } = new(gathering, time);
+
+    /// <summary>Whether anybody here has asked for sound. Otherwise the room is served as one without.</summary>
+    public bool HasEars => _hasEars || _hadEars;
+
+    private bool IsVoiceDue => _hasEars && (_hasNewEar || Voice.Head > _roundHead || Voice.Microphones != _microphones);
+
+    /// <summary>When a timer has to set off the next round, because no packet has.</summary>
+    private long OverdueAt => _nextAt + (_isSoundRound ? _patience : 0);
+
+    public void Listen(RelaySeat seat, SoundForm form)
+    {
+        seat.Ear = new Ear(form) { Played = Voice.Head };
+        (_hasNewEar, _hasEars) = (true, true);
+    }
+
+    private void BeginVoice()
+    {
+        // The round finds out anew whether anybody listens.
+        _hadEars = _hasEars;
+        (_hasEars, _hasNewEar) = (false, false);
+        _microphones = _hadEars ? Voice.Microphones : null;
+        var head = Voice.Head;
+        (_isSoundRound, _roundHead) = (_hadEars && head > _roundHead, head);
+    }
+
+    private void BeginSoundPart()
+    {
+        if (_isSoundRound && Voice.Head is var head && head != _partHead)
+        {
+            _partHead = head;
+            _sounds.Clear();
+        }
+    }
+
+    private int SendWithSound(RelaySeat seat, Ear ear)
+    {
+        _hasEars = true;
+        var connection = seat.Connection;
+        if (_microphones is not null && ear.Microphones != _microphones && seat.Ready)
+        {
+            connection.Push(ear.Microphones = _microphones);
+        }
+
+        if (_isSoundRound && ear.Played < _partHead)
+        {
+            var listens = ear.IsReady && seat.Ready && connection.CutAt == 0;
+            _unwritten = listens && SoundAfter(ear.Played) is { Bytes: > 0 } fresh ? (ear, fresh) : null;
+            ear.Played = _partHead;
+        }
+
+        var sent = Send(seat);
+        if (_unwritten is var (_, sound) && connection.TryWrite(sound.Alone(ear.Form), _now))
+        {
+            NoteSoundWritten();
+            sent++;
+        }
+
+        _unwritten = null;
+        return sent;
+    }
+
+    private SoundFrame SoundAfter(long run)
+    {
+        if (!_sounds.TryGetValue(run, out var sound))
+        {
+            _sounds.Add(run, sound = new SoundFrame(Voice.Between(run, _partHead)));
+        }
+
+        return sound;
+    }
+
+    private ReadyMessage WithSound(ReadyMessage frame) =>
+        _unwritten is var (ear, sound) ? sound.With(frame, ear.Form) : frame;
+
+    private void NoteSoundWritten()
+    {
+        if (_unwritten is var (ear, sound))
+        {
+            ear.Sent(sound.Bytes);
+            _bytes += sound.Bytes;
+            _unwritten = null;
+        }
+    }
+
+    /// <summary>Tells the pace of a round with sound, and returns the milliseconds until the next may begin.</summary>
+    private long EndSoundRound()
+    {
+        var interval = pace.SoundInterval(_seats.Count);
+        pace.Played(_seats.Count, Math.Min(_now - _playedAt, 2 * interval));
+        _playedAt = _now;
+        // Where a frame is a single packet, there is no other to wait for.
+        _patience = interval > SoundPackets.PacketMilliseconds ? SoundPackets.PacketMilliseconds : 0;
+        return interval - EarlyMilliseconds;
+    }
+}

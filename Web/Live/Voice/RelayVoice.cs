@@ -1,0 +1,89 @@
+using Grains.Gatherings;
+using Web.Core;
+
+namespace Web.Live;
+
+/// <summary>The open microphones of one room on this node, and its last moments of sound. Thread-safe.</summary>
+public sealed class RelayVoice(string gathering, TimeProvider time)
+{
+    /// <summary>Older sound is given to nobody.</summary>
+    public const long KeptMilliseconds = 1_000;
+
+    private readonly Lock _gate = new();
+    private readonly Queue<(SoundRun Run, long At)> _recent = new();
+    private (long Incarnation, long Version) _known;
+    private ReadyMessage? _told;
+    private long _head;
+
+    public Microphone[] Open { get; private set; } = [];
+
+    /// <summary>Seq of the newest run.</summary>
+    public long Head => Volatile.Read(ref _head);
+
+    /// <summary>The event that tells <see cref="Open"/>: the same object until that changes.</summary>
+    public ReadyMessage Microphones
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _told ??= Events.Microphones(gathering, Open);
+            }
+        }
+    }
+
+    public void Take(RoomFrame frame)
+    {
+        lock (_gate)
+        {
+            var version = (frame.Incarnation, frame.Microphones?.Version ?? 0);
+            if (version.CompareTo(_known) > 0)
+            {
+                (_known, Open, _told) = (version, frame.Microphones?.All ?? [], null);
+            }
+
+            Forget();
+        }
+    }
+
+    /// <summary>A run that was overtaken on its way here is dropped.</summary>
+    public void Add(SoundRun run)
+    {
+        lock (_gate)
+        {
+            if (run.Seq > _head)
+            {
+                Forget();
+                _recent.Enqueue((run, time.Milliseconds()));
+                Volatile.Write(ref _head, run.Seq);
+            }
+        }
+    }
+
+    /// <summary>The packets of all speakers that came after one run and up to another.</summary>
+    public byte[] Between(long after, long last)
+    {
+        lock (_gate)
+        {
+            Forget();
+            var packets = new List<byte>();
+            foreach (var (run, _) in _recent)
+            {
+                if (run.Seq > after && run.Seq <= last)
+                {
+                    packets.AddRange(run.Packets);
+                }
+            }
+
+            return [.. packets];
+        }
+    }
+
+    private void Forget()
+    {
+        while (_recent.TryPeek(out var oldest) && time.Milliseconds() - oldest.At > KeptMilliseconds)
+        {
+            _recent.Dequeue();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+namespace Web.Live;
+
+/// <summary>Packets in each form that somebody needs, alone or with a frame of entries. Each is encoded once.</summary>
+internal sealed class SoundFrame(byte[] packets)
+{
+    private readonly Dictionary<(ReadyMessage Frame, SoundForm Form), ReadyMessage> _withFrames = [];
+    private ReadyMessage? _text;
+    private ReadyMessage? _binary;
+
+    public int Bytes => packets.Length;
+
+    public ReadyMessage Alone(SoundForm form) =>
+        form == SoundForm.Binary ? _binary ??= ReadyMessage.OfBytes(packets) : _text ??= Events.Sound(packets);
+
+    public ReadyMessage With(ReadyMessage frame, SoundForm form)
+    {
+        if (!_withFrames.TryGetValue((frame, form), out var both))
+        {
+            _withFrames.Add((frame, form), both = frame.Then(Alone(form)));
+        }
+
+        return both;
+    }
+}
