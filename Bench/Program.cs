@@ -25,6 +25,7 @@ using Bench.Slots;
 using Bench.Soak;
 using Bench.Study;
 using Bench.Summon;
+using Bench.Voice;
 using Bench.Votes;
 using Spectre.Console;
 
@@ -41,6 +42,8 @@ return await new RootCommand("bench: load for the hub")
     EmergencyCommand.Create(),
     PhoneCommand.Create(),
     FanoutCommand.Create(),
+    VoiceCommand.Create(),
+    JanusRun.Create(),
     PostsCommand.Create(),
     ConnectionsCommand.Create(),
     ReconnectCommand.Create(),

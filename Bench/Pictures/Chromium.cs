@@ -12,6 +12,9 @@ internal static class Chromium
     private static readonly string Program = Environment.GetEnvironmentVariable("HUB_CHROMIUM")
         ?? (File.Exists(Shell) ? Shell : "/usr/bin/chromium");
 
+    /// <summary>A name of this machine in <see cref="SpeakingAsync"/>.</summary>
+    public const string PlainHost = "hub.test";
+
     private const string Shell = "/usr/bin/chromium-headless-shell";
 
     /// <summary>
@@ -26,6 +29,17 @@ internal static class Chromium
     private static readonly Lazy<Task<IBrowser>> Blank = new(static () =>
         LaunchAsync("--force-gpu-mem-available-mb=0", "--default-tile-width=2048", "--default-tile-height=2048")
     );
+
+    private static readonly Lazy<Task<IBrowser>> Speaking = new(static async () =>
+        await LaunchAsync(
+            $"--use-file-for-fake-audio-capture={await Voice.Speech.FileAsync()}",
+            $"--host-resolver-rules=MAP {PlainHost} 127.0.0.1",
+            "--no-proxy-server"
+        )
+    );
+
+    /// <summary>Its microphones hear <see cref="Voice.Speech"/>, from its beginning each time that one is opened.</summary>
+    public static Task<IBrowser> SpeakingAsync() => Speaking.Value;
 
     /// <param name="draws">
     /// False where nobody takes pictures or counts frames: drawing is a sixth of the browser's work.
