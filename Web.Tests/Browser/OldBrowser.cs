@@ -24,10 +24,13 @@ internal static partial class OldBrowser
         context.SetDefaultTimeout(Chromium.Patience);
         await context.AddInitScriptAsync(
             $$"""
+            const audio = window.AudioContext
             for (const [owner, name] of {{missing}}.map(([owner, name]) => [window[owner], name])) {
               delete owner?.[name]
               delete owner?.prototype?.[name]
             }
+            // By MDN's data, iOS has it with a prefix until 14.5.
+            if (!window.AudioContext) window.webkitAudioContext = audio
             const { supports } = CSS
             CSS.supports = (...asked) => !/{{NewStyles()}}/.test(asked.join(':')) && supports(...asked)
             """

@@ -53,6 +53,7 @@ public static class Rehearsals
                     scene.Census,
                     StringComparison.Ordinal
                 ),
+                "/api/guest/{id}/microphone/{number}" => $"/api/guest/{scene.Gathering}/microphone/1",
                 "/api/me/month/{figure}" => "/api/me/month/days",
                 "/api/study/studios/{id}" => $"/api/study/studios/{Scene.Studio}",
                 _ when path.StartsWith("/api/study/", StringComparison.Ordinal) => path.Replace(

@@ -70,7 +70,7 @@ public interface IGatheringGrain : IRoomGrain
     /// Passes <see cref="SoundPackets"/> on to the web nodes if they are of this person's open microphone. It does not
     /// wait for a turn that commits.
     /// </summary>
-    [Alias("sound"), OneWay, AlwaysInterleave]
+    [Alias("sound"), AlwaysInterleave]
     Task Sound(string member, byte[] packets);
 
     /// <summary>

@@ -25,6 +25,7 @@ internal sealed class Keys(Setting on)
             ["sign-in", "second-step"] => SecondStepAsync(),
             ["admin", "key" or "sign-in"] => OperatorAsync(),
             ["guest", ..] => GuestAsync(),
+            ["hall", "sound"] => ScreenAsync(),
             ["join", "slip", ..] => SlipAsync(),
             ["join", .. var steps] => ClaimAsync(steps[^1]),
             ["box", "open" or "add" or "picture"] => ReportAsync(),
@@ -103,6 +104,26 @@ internal sealed class Keys(Setting on)
         );
         await on.PostAsync(null, $"/api/guest/{id}/enter", new { name = "周经理", code });
         (on.Given["/id"], on.Given["code"]) = (id, code);
+    }
+
+    private async Task ScreenAsync()
+    {
+        var id = TestGatherings.NewId();
+        var gathering = new
+        {
+            id,
+            node = Tenant.Branch,
+            type = "flash",
+            topic = "党课",
+        };
+        await on.PostAsync(Tenant.Officer, "/api/gatherings", gathering);
+        var registered = await on.Caller.SendAsync(on.Request("POST", "/api/hall", null));
+        on.Headers["Cookie"] = registered.Cookie!.Split(';')[0];
+        var code = (await on.Caller.SendAsync(on.Request("GET", "/api/hall", null))).Json.Text("code");
+        using var officer = await on.Hub.CallAsync(Tenant.Officer);
+        var pairing = new { requestId = Moves.Request(), code };
+        var paired = await officer.SendAsync($"/api/gatherings/{id}/screens", pairing);
+        Assert.True((int)paired.Status < 300, paired.Text);
     }
 
     private async Task SlipAsync()

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
 using Web.Core;
@@ -39,7 +40,15 @@ public sealed partial class ActivityHub
         Command(gathering, me => new CloseMicrophone(me, number));
 
     /// <summary>The answer says that the packets have come this far, not that anybody hears them.</summary>
-    public Task<IHubAnswer> Sound(byte[]? packets) => Task.FromResult<IHubAnswer>(new Done(PassOn(packets ?? [])));
+    /// <param name="packets">Base64.</param>
+    public Task<IHubAnswer> Sound(string? packets) =>
+        Task.FromResult<IHubAnswer>(
+            new Done(
+                Base64.IsValid(packets.AsSpan())
+                    ? PassOn(Convert.FromBase64String(packets ?? ""))
+                    : VoiceRefusals.Packets
+            )
+        );
 
     private Refusal? Tune(string? gathering, string? form)
     {
@@ -78,9 +87,17 @@ public sealed partial class ActivityHub
         var me = Me();
         var voice = me.Voice ??= new ConnectionVoice();
         var count = SoundPackets.Count(packets, out var number);
-        if (count == 0 || !voice.Allowance.TrySpend(count, packets.Length, time.Milliseconds()))
+        if (
+            packets.Length > SoundPackets.MaxBytes
+            || !voice.Allowance.TrySpend(count, packets.Length, time.Milliseconds())
+        )
         {
             connections.Farewell(me, ByeCode.TooManyErrors);
+            return VoiceRefusals.Packets;
+        }
+
+        if (count == 0)
+        {
             return VoiceRefusals.Packets;
         }
 
