@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Grains.Gatherings;
 using Microsoft.AspNetCore.SignalR.Client;
 using Web.Tests.Support;
 
@@ -27,6 +28,7 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal("gathering.not-inside", await OutcomeAsync(outsider, "Listen", room, "text"));
         Assert.Equal("voice.closed", await OutcomeAsync(member, "Sound", Packet(number, "冒充")));
         Assert.Equal("voice.closed", await OutcomeAsync(outsider, "Sound", Packet(number, "冒充")));
+        Assert.Equal(VoiceRefusals.Packets.Rule, await OutcomeAsync(chair, "Sound", Packet(number, Words)[..^1]));
         await chair.Hub.Ask("Sound", Packet(number, Words));
 
         Assert.Equal(Packet(number, Words), await HearAsync(listener));
@@ -202,10 +204,10 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         while ((await client.EventAsync("microphones")).GetProperty("open").GetArrayLength() != count) { }
     }
 
-    /// <summary>A malformed packet ends the connection, and all that it was sent comes before the farewell.</summary>
+    /// <summary>Oversized sound ends the connection, and all that it was sent comes before the farewell.</summary>
     private static async Task AssertNoSoundAsync(RoomClient client)
     {
-        await client.Hub.SendAsync("Sound", Array.Empty<byte>());
+        await client.Hub.SendAsync("Sound", new byte[SoundPackets.MaxBytes + 1]);
         Assert.DoesNotContain("sound", await client.BeforeAsync("bye"));
     }
 }

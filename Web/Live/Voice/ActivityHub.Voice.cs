@@ -96,6 +96,11 @@ public sealed partial class ActivityHub
             return VoiceRefusals.Packets;
         }
 
+        if (count == 0)
+        {
+            return VoiceRefusals.Packets;
+        }
+
         if (voice.Microphone is not { } own || me.CutAt != 0)
         {
             return VoiceRefusals.Closed;
