@@ -1,3 +1,5 @@
 using Silo.Commands;
+using Web.Gatherings;
 
-return await CommandLine.RunAsync(args);
+// The hub starts itself once more to draw slides.
+return args is [SlideDrawer.Argument] ? SlideDrawer.Run() : await CommandLine.RunAsync(args);

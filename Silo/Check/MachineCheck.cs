@@ -5,6 +5,7 @@ using Grains.Admin;
 using Microsoft.Extensions.Logging.Abstractions;
 using Silo.Commands;
 using Silo.Hosting;
+using Web.Gatherings;
 
 namespace Silo.Check;
 
@@ -72,6 +73,14 @@ internal static class MachineCheck
             );
         }
     }
+
+    public static Finding Slides() =>
+        Finding.Ok(
+            "slides",
+            OfficeConverter.IsInstalled
+                ? "PDF and pictures; PPTX, PPT and DOCX through LibreOffice"
+                : "PDF and pictures only; for PPTX, PPT and DOCX install LibreOffice (libreoffice-impress, libreoffice-writer)"
+        );
 
     /// <summary>Whether people can get to the hub and sign in.</summary>
     public static Finding Address(RunSettings settings)

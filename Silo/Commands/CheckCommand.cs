@@ -67,6 +67,7 @@ internal static class CheckCommand
             yield return port;
         }
 
+        yield return MachineCheck.Slides();
         yield return MachineCheck.Address(settings);
         yield return MachineCheck.Certificate(settings, clock);
         var asked = clock.GetUtcNow();

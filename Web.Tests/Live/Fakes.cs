@@ -170,6 +170,8 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<ChairDesk?> ChairDesk(Actor by) => throw new NotSupportedException();
 
+    public Task<SplitAnswer> Split(Actor by, SplitRequest request, bool preview) => throw new NotSupportedException();
+
     public Task Sound(string member, byte[] packets) => throw new NotSupportedException();
 
     public Task Tick() => throw new NotSupportedException();

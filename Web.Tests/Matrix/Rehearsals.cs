@@ -37,6 +37,7 @@ public static class Rehearsals
             ?? scene.Lessons.Target(path)
             ?? scene.Records.Target(path)
             ?? scene.Votes.Target(path)
+            ?? scene.Stage.Target(path)
             ?? ContactScene.Target(path)
             ?? path switch
             {
@@ -152,6 +153,7 @@ public static class Rehearsals
             ?? RecordsScene.Body(row)
             ?? scene.Training.Body(row)
             ?? VoteScene.Body(row)
+            ?? scene.Stage.Body(row)
             ?? ContactScene.Body(row)
             ?? row switch
             {
@@ -369,6 +371,7 @@ public static class Rehearsals
             "PauseFloor" => [gathering, "true"],
             "FloorRules" => [gathering, "true", "120"],
             "Listen" => [gathering, "\"text\""],
+            "FindGroup" => [gathering],
             "Heard" => ["0"],
             "OpenMicrophone" => [gathering, "\"t-1\"", "false"],
             "CloseMicrophone" => [gathering, "1"],

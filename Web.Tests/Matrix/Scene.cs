@@ -48,6 +48,7 @@ public sealed record Scene(
     public RecordsScene Records { get; init; } = new();
 
     public VoteScene Votes { get; init; } = new();
+    public StageScene Stage { get; init; } = new();
     public string Paper { get; init; } = "p-none";
 
     public string Card { get; init; } = "c-none";
@@ -201,6 +202,7 @@ public sealed record Scene(
             Talk = await TalkScene.SetAsync(hub, Speaks),
             Records = await RecordsScene.SetAsync(hub, Speaks),
             Votes = await VoteScene.SetAsync(hub, Speaks),
+            Stage = await StageScene.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Activities = await ActivityScene.SetAsync(hub, Speaks),
             Bookings = await BookingScene.SetAsync(hub, Speaks),

@@ -145,6 +145,9 @@ public sealed class RightsMatrixTests
             typeof(CloseMicrophone)
         ),
         .. Of("inside: the chair, the lecturer, who has the floor, or anybody in free talk", typeof(OpenMicrophone)),
+        .. Of("the chair, the lecturer, or who has the floor", typeof(ShowPage)),
+        .. Of("inside, for oneself", typeof(FindGroup), typeof(FollowConference)),
+        .. Of("the people of the group, one at a time", typeof(WriteSummary)),
         .. Of("inside, and the electorate of the poll", typeof(Vote)),
         .. Of(
             "Lead",
@@ -224,7 +227,7 @@ public sealed class RightsMatrixTests
         .. Of("the contact's link, or whoever acts as secretary", typeof(AskAttestation), typeof(AttestationStep)),
         .. Of("one's own", typeof(SetPrivacy)),
         .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
-        .. Of("Lead", "IGatheringGrain.Sign"),
+        .. Of("Lead", "IGatheringGrain.Sign", "IGatheringGrain.Split"),
         .. Of(
             "Personnel of the node above, at the root of itself; of a move and a merge on both sides",
             typeof(FoundNode),

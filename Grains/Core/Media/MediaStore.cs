@@ -47,6 +47,12 @@ public enum MediaPurpose
 
     /// <summary>A piece of an unfinished upload: <see cref="ResumableUploads"/>.</summary>
     Part,
+
+    /// <summary>A page that can be put on stage.</summary>
+    Slide,
+
+    /// <summary>A few seconds of one speaker in a recorded gathering.</summary>
+    Sound,
 }
 
 /// <summary>A picture to save; the caller has looked at its type and size in pixels.</summary>
@@ -125,7 +131,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
     private const string SavedSql = """
         select coalesce(sum(bytes), 0) from media
         where owner = @Owner and created_at >= @Since and coalesce(gathering, '') not like 'chat-%'
-            and purpose not in ('Lesson', 'Part')
+            and purpose not in ('Lesson', 'Part', 'Sound')
         """;
 
     // A picture that no entry carries, uploaded long enough ago that its message cannot still be under way. Messages have
@@ -149,6 +155,10 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             and not exists (select 1 from fund_entry e where e.attachment = m.id)
             and not exists (select 1 from project_picture e where e.media = m.id)
             and not exists (select 1 from transfer_paper e where e.transfer = m.transfer and e.media = m.id)
+            and not exists (select 1 from slide e where e.small = m.id)
+            and not exists (select 1 from slide e where e.large = m.id)
+            and not exists (
+                select 1 from gathering e where m.purpose = 'Sound' and e.id = m.gathering and e.trial = 0)
             and not exists (select 1 from lesson e where e.media = m.id)
         order by m.created_at limit @Count
         """;
@@ -175,7 +185,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             throw new MediaTooLargeException();
         }
 
-        if (media.Purpose != MediaPurpose.Part && content.CanWrite)
+        if (media.Purpose is not (MediaPurpose.Part or MediaPurpose.Sound) && content.CanWrite)
         {
             Geotags.Remove(content);
         }

@@ -1,6 +1,6 @@
 namespace Grains.Core;
 
-/// <summary>Sound or video that plays on both Android and iPhone: MP4 (H.264/AAC), M4A or MP3.</summary>
+/// <summary>Sound or video that plays on both Android and iPhone: MP4 (H.264/AAC), M4A, MP3 or, in the client, Ogg Opus.</summary>
 public sealed record Recording(string ContentType, double Duration, bool IsHdr = false)
 {
     public bool IsVideo => ContentType.StartsWith("video/", StringComparison.Ordinal);
@@ -35,7 +35,7 @@ public sealed record Recording(string ContentType, double Duration, bool IsHdr =
     }
 
     /// <summary>
-    /// Opus or Vorbis in WebM or Ogg, which voice messages may also be. A browser writes these as a stream that tells no length, so the
+    /// Opus or Vorbis in WebM or Ogg, which voice messages may also be. A browser may write these as a stream that tells no length, so the
     /// duration is 0. Null for any other file.
     /// </summary>
     public static Recording? ProbeStreamedVoice(Stream file)
@@ -66,7 +66,9 @@ public sealed record Recording(string ContentType, double Duration, bool IsHdr =
             Span<byte> start = stackalloc byte[8];
             file.Position = 0;
             file.ReadExactly(start);
-            return start.EndsWith("ftyp"u8) ? new Mp4Probe(file).Read() : Mp3Probe.Read(file);
+            return start.EndsWith("ftyp"u8) ? new Mp4Probe(file).Read()
+                : start.StartsWith("OggS"u8) ? OggProbe.Read(file)
+                : Mp3Probe.Read(file);
         }
         catch (Exception error) when (error is EndOfStreamException or InvalidDataException)
         {

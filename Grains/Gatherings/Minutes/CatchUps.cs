@@ -14,7 +14,11 @@ public sealed record CatchUpRequest(string? RequestId, string? Text);
 public sealed record CatchUpMaterial(string Media, string Name, ClipRef? Clip, bool Opened);
 
 /// <summary>What is left to do for 补学, and until when.</summary>
-public sealed record CatchUpTask(DateTimeOffset Until, CatchUpMaterial[] Materials);
+public sealed record CatchUpTask(DateTimeOffset Until, CatchUpMaterial[] Materials)
+{
+    /// <summary>Whether its replay has been played. Absent if the meeting has none.</summary>
+    public bool? Replayed { get; init; }
+}
 
 /// <summary>A finished 补学.</summary>
 [method: ExplicitConstructor]
@@ -26,11 +30,13 @@ public sealed class CatchUps(
     HubDatabase database,
     MeetingPapers papers,
     LogQueries log,
+    Recordings sound,
     IGrainFactory grains,
     TimeProvider clock
 ) : IFeature
 {
     public const string TheMinutes = "minutes";
+    public const string TheReplay = "replay";
 
     private const int MinDifferentCharacters = 20;
     private const int MaxNotes = 500;
@@ -76,7 +82,10 @@ public sealed class CatchUps(
                     opened.Contains(it.Clip.Media)
                 )),
             ]
-        );
+        )
+        {
+            Replayed = await sound.Any(gathering) ? opened.Contains(TheReplay) : null,
+        };
     }
 
     /// <summary>
@@ -103,6 +112,7 @@ public sealed class CatchUps(
 
             if (
                 !(await OpenedBy(charter.Id, by.Member)).Contains(TheMinutes)
+                || task.Replayed == false
                 || task.Materials.Any(static it => !it.Opened)
             )
             {

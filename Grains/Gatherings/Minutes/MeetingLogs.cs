@@ -133,6 +133,11 @@ public sealed class MeetingLogs(
             .May(MediaStore.Remove($"gathering = {id}"))
             .May($"delete from catch_up_opened where gathering = {id}");
 
+        foreach (var statement in Decks.Erase(id).Concat(Breakouts.Erase(id)))
+        {
+            changes.May(statement);
+        }
+
         // The index holds pairs of characters, from which a text could be pieced together. Its ids begin with the time.
         Sql indexed = $"""
             from search_text where place = {id}

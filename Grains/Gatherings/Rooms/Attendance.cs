@@ -92,6 +92,10 @@ public sealed record RosterLine(
     [Id(8)]
     public bool OnSite { get; init; }
 
+    /// <summary>When the member last followed the link to the video conference.</summary>
+    [Id(9)]
+    public DateTimeOffset? ConferenceAt { get; init; }
+
     /// <summary>What rights are asked for: whoever stands on the roster has it as home here.</summary>
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
 }

@@ -71,6 +71,14 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         return Mark(who, inside: on || who.Connected, now);
     }
 
+    /// <summary>Keeps the seat of somebody inside who goes on in another app.</summary>
+    public void FollowConference(Attendee who, DateTimeOffset now)
+    {
+        (who.ConferenceAt, who.Lost) = (now, null);
+        Touch(who.Member);
+        Moved?.Invoke(who);
+    }
+
     public void Apply(AttendanceMark mark)
     {
         if (!_people.TryGetValue(mark.Member, out var who))
@@ -238,7 +246,7 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 
     private void Linger(Attendee who, DateTimeOffset lostAt, DateTimeOffset atLeastUntil = default)
     {
-        if (who.OnSite)
+        if (who.OnSite || who.IsInConference)
         {
             return;
         }

@@ -32,6 +32,11 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
     /// <summary>现场: in the hall. This keeps the interval open without a device.</summary>
     public bool OnSite { get; set; } = line is { OnSite: true };
 
+    public DateTimeOffset? ConferenceAt { get; set; } = line?.ConferenceAt;
+
+    /// <summary>Has followed the link to the video conference and not left since: the seat needs no device.</summary>
+    public bool IsInConference => Inside && ConferenceAt >= _since;
+
     /// <summary>列席: no count includes them.</summary>
     public bool SitsIn { get; set; }
 

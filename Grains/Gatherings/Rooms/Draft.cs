@@ -44,6 +44,9 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     /// <summary>Members whose own messages were judged.</summary>
     public HashSet<string> Told { get; } = [];
 
+    /// <summary>Groups whose rows change, to be told once that is committed. Null in nearly every turn.</summary>
+    public HashSet<string>? ChangedGroups { get; set; }
+
     public bool IsEmpty =>
         _entries.Count
             + _marks.Count

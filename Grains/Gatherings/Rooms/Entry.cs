@@ -171,7 +171,7 @@ public enum EntryKind
     /// <summary>The author changed the text of the message in the target.</summary>
     Edited,
 
-    /// <summary>The agenda, the current item, the voice or somebody's role changed.</summary>
+    /// <summary>The agenda, the current item, the voice, the stage, the groups or somebody's role changed.</summary>
     Proceedings,
 }
 

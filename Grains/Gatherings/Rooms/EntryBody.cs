@@ -56,6 +56,7 @@ internal sealed record EntryBody(
 [JsonSerializable(typeof(MinutesBody))]
 [JsonSerializable(typeof(PollForm))]
 [JsonSerializable(typeof(Proceedings))]
+[JsonSerializable(typeof(GroupSeat[]))]
 [JsonSerializable(typeof(int[]))]
 internal sealed partial class StoredJson : JsonSerializerContext
 {
@@ -78,6 +79,8 @@ internal sealed partial class StoredJson : JsonSerializerContext
                     new JsonStringEnumConverter<GatheringType>(),
                     // Proceedings go to clients as they are stored.
                     new JsonStringEnumConverter<VoiceMode>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<SplitBy>(JsonNamingPolicy.CamelCase),
+                    new JsonStringEnumConverter<RecordingState>(JsonNamingPolicy.CamelCase),
                 },
             }
         );

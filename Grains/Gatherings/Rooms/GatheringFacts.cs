@@ -43,6 +43,17 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         must: true
     );
 
+    private static readonly RowStatement AdvanceGroup = new(
+        "update breakout set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
+        """
+        update breakout b
+        set head = f.next, alive_at = f.at
+        from unnest($1, $2, $3, $4, $5) as f (id, fence, head, next, at)
+        where b.id = f.id and b.fence = f.fence and b.head = f.head
+        """,
+        must: true
+    );
+
     private static readonly RowStatement Message = RowStatement.Insert(
         "message",
         "gathering, seq, kind, at, author, client_id, target, body"
@@ -119,6 +130,7 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
             .Rows(
                 BelowItem ? AdvanceThread
                 : Chat.Is(Gathering) ? AdvanceChat
+                : Breakout.Is(Gathering) ? AdvanceGroup
                 : Advance
             )
             .Bind(Gathering)
@@ -181,7 +193,12 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
 
     internal override void Committed(HubDatabase database)
     {
-        SearchIndex.Heard(database, Gathering, Entries);
+        // What is said in a group stays there.
+        if (!Breakout.Is(Gathering))
+        {
+            SearchIndex.Heard(database, Gathering, Entries);
+        }
+
         foreach (var relations in Relations)
         {
             relations.Committed(database);

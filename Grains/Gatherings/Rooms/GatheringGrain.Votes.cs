@@ -26,6 +26,7 @@ internal sealed partial class GatheringGrain
 
         var draft = room.Begin(Now);
         var answer = await Clerk.Decide(room, draft, by, order);
+        room.CheckRecording(draft);
         return await Commit(draft) is { } refusal ? refusal : answer;
     }
 

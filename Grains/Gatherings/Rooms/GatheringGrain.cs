@@ -49,6 +49,8 @@ internal sealed partial class GatheringGrain(
         }
 
         await ReadWithheld(room, commands);
+        await ReadUnitsOfLatecomers(room, commands);
+        await ReadRecordingBars(room, commands);
         var newcomers = await Newcomers(room, commands);
         var draft = room.Begin(Now, node);
         foreach (var line in newcomers)
@@ -158,6 +160,7 @@ internal sealed partial class GatheringGrain(
         var polls = await store.Polls(Id, cancellation);
         room.Polls.Load(polls);
         await LoadVotes(room, polls);
+        await LoadGroups(room);
         room.Load(await store.PostingRules(row.Charter, cancellation));
         room.Moderation.Flags.Load(await store.Flags(Id, cancellation));
         foreach (var excuse in await store.Excuses(Id, cancellation))
@@ -279,6 +282,7 @@ internal sealed partial class GatheringGrain(
         }
 
         await FollowVoters(room);
+        await FollowRecording(room);
         var now = time.Now;
         foreach (var node in _relays.Expire(now))
         {
@@ -287,6 +291,7 @@ internal sealed partial class GatheringGrain(
 
         var draft = room.Begin(now);
         room.Beat(draft, time.Set);
+        room.CheckRecording(draft);
         room.CheckMicrophones(now);
         if (draft.IsEmpty && now - _aliveAt < RoomLimits.AliveEvery)
         {
@@ -331,6 +336,7 @@ internal sealed partial class GatheringGrain(
         }
 
         draft.TellMembers(GrainFactory);
+        TellGroups(draft);
         if (draft.ChangesDesk)
         {
             GrainFactory.Known<IDeskGrain>(IDeskGrain.Key).Changed(room.Charter.Node).Ignore();
@@ -338,6 +344,7 @@ internal sealed partial class GatheringGrain(
 
         if (!room.IsOpen)
         {
+            await SaveLastSound(room);
             _time = null;
             _beat?.Dispose();
             _beat = null;

@@ -94,7 +94,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
         return await database.Query<RosterLine>(
             $"""
-            select member, name, unit, category, relation, expected, eligible, granted, on_site from roster_line
+            select member, name, unit, category, relation, expected, eligible, granted, on_site, conference_at
+            from roster_line
                 where gathering = {charter.Id} order by member
             """,
             cancellation

@@ -73,6 +73,10 @@ public interface IGatheringGrain : IRoomGrain
     [Alias("sound"), AlwaysInterleave]
     Task Sound(string member, byte[] packets);
 
+    /// <summary>Splits those present into groups, or with <paramref name="preview"/> only says how it would.</summary>
+    [Alias("split")]
+    Task<SplitAnswer> Split(Actor by, SplitRequest request, bool preview);
+
     /// <summary>
     /// Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets
     /// nothing.

@@ -98,6 +98,8 @@ internal sealed partial class Room
             LowerHandOf(mute.Member, draft);
         }
 
+        MuteInGroup(mute.Member, on, draft);
+
         var entry = new Entry(
             draft.NextSeq,
             on ? EntryKind.Muted : EntryKind.Unmuted,

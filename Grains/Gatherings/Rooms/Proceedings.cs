@@ -29,6 +29,26 @@ public sealed record Proceedings(
     [Id(7)]
     public NamedPerson? Lecturer { get; init; }
 
+    /// <summary>The page that everybody sees.</summary>
+    [Id(8)]
+    public StagePage? Stage { get; init; }
+
+    /// <summary>When the link to a video conference was set. The link itself is only for those who have a seat.</summary>
+    [Id(9)]
+    public long? ConferenceAt { get; init; }
+
+    /// <summary>Present while the hall is split into groups.</summary>
+    [Id(10)]
+    public GroupSplit? Split { get; init; }
+
+    /// <summary>Present in the room of a group.</summary>
+    [Id(11)]
+    public GroupState? Group { get; init; }
+
+    /// <summary>Absent unless recording was turned on at some time.</summary>
+    [Id(12)]
+    public RecordingState? Recording { get; init; }
+
     /// <summary>A mode as <see cref="Voice"/> holds it.</summary>
     public static VoiceMode? Stored(VoiceMode? mode) => mode == VoiceMode.Text ? null : mode;
 
@@ -37,7 +57,9 @@ public sealed record Proceedings(
 
     /// <summary>Null if there is nothing to say, as in most 闪聚.</summary>
     public string? ToJson() =>
-        this is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null }
+        this
+            is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null }
+                and { Stage: null, ConferenceAt: null, Split: null, Group: null, Recording: null }
             ? null
             : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }

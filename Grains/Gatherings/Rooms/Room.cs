@@ -119,6 +119,7 @@ internal sealed partial class Room : ITalk
         }
 
         TellPolls(draft);
+        EndGroupsInTime(draft);
         new Voting(this, draft).Beat(OvertimeBegins);
         var ended = TakeEndInOutage();
         if (_lostToOutage || LacksChair(draft.At))
@@ -141,6 +142,9 @@ internal sealed partial class Room : ITalk
 
     private void EndLog(Draft draft, Actor? by, DateTimeOffset? ended = null)
     {
+        CallGroupsBack(draft);
+        StopRecording(draft, RecordingState.Off);
+        ForgetConference(draft);
         if (Reactions.TakePending() is { Length: > 0 } counters)
         {
             Write(draft, new Entry(draft.NextSeq, EntryKind.Reactions, draft.At, Counters: counters));

@@ -38,7 +38,12 @@ public sealed record RoomAnswer(
     [property: Id(3)] string? ClientId = null,
     [property: Id(4)] EntranceView? Entrance = null,
     [property: Id(5)] Worth? Worth = null
-);
+)
+{
+    /// <summary>For <see cref="FindGroup"/>: the id of the group's room.</summary>
+    [Id(6)]
+    public string? Group { get; init; }
+}
 
 /// <summary>What a member who came in may do here.</summary>
 [GenerateSerializer, Immutable, Alias("entrance-view")]

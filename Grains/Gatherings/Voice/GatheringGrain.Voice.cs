@@ -7,9 +7,14 @@ internal sealed partial class GatheringGrain
 
     public Task Sound(string member, byte[] packets)
     {
-        if (!_dropped && _room?.Microphones.Admit(member, packets, Now) is { } run)
+        var now = Now;
+        if (!_dropped && _room?.Microphones.Admit(member, packets, now) is { } run)
         {
             _relays.Play(run);
+            if (_room.IsRecording)
+            {
+                (_tape ??= new Tape()).Add(member, packets, now);
+            }
         }
 
         return Task.CompletedTask;

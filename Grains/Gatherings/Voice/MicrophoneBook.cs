@@ -52,6 +52,8 @@ internal sealed class MicrophoneBook(long fence)
         }
     }
 
+    public void CloseWhere(Func<HeldMicrophone, bool> closes) => Check(held => !closes(held), static _ => true);
+
     /// <summary>Closes those that may not be heard. Those that are not connected go too, but can be resumed.</summary>
     public void Check(Func<HeldMicrophone, bool> mayBeHeard, Func<HeldMicrophone, bool> isConnected)
     {

@@ -36,7 +36,9 @@ public sealed record NameLecturer(Actor By, [property: Id(0)] string? Member, [p
 /// <summary>What the chair settles about voice. It is part of the <see cref="Gatherings.Proceedings"/>.</summary>
 internal sealed partial class Room
 {
-    private bool IsTooFullForFreeTalk => Attendance.Counts.Inside > VoiceLimits.MaxFreeRoom;
+    // Visitors and latecomers must not silence a full group.
+    private bool IsTooFullForFreeTalk =>
+        Proceedings.Group is null && Attendance.Counts.Inside > VoiceLimits.MaxFreeRoom;
 
     internal RoomAnswer DecideVoice(SetVoice set, Draft draft)
     {

@@ -9,4 +9,8 @@ public static class VoteTopics
     public const string ElectionMethod = "election.method";
     public const string ElectionBallot = "election.ballot";
     public const string ElectionReduce = "election.reduce";
+
+    /// <summary>It is about admitting or electing somebody.</summary>
+    public static bool IsPersonal(string topic) =>
+        topic is Admission or Conversion or Extension or ElectionMethod or ElectionBallot or ElectionReduce;
 }

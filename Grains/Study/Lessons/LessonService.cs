@@ -24,7 +24,21 @@ public sealed class LessonService(
         SendLesson asked,
         Stream scratch,
         Func<Stream, Task<Refusal?>>? convert = null
-    ) => commands.Run(by.Member, asked.Id, "send lesson", async now =>
+    ) => Publish(by, asked, async () =>
+        {
+            scratch.SetLength(0);
+            await uploads.Assemble(by.Member, asked.Id!, scratch, default);
+            return scratch.Length != asked.Bytes ? (LessonRefusals.Incomplete, null)
+                : convert is not null && await convert(scratch) is { } refusal ? (refusal, null)
+                : await Store(by.Member, scratch);
+        });
+
+    /// <summary>The same for a recording that the hub has made.</summary>
+    public Task<Refusal?> Send(Actor by, string? id, string? title, Stream recording) =>
+        Publish(by, new SendLesson(id, title, recording.Length, null, null), () => Store(by.Member, recording));
+
+    private Task<Refusal?> Publish(Actor by, SendLesson asked, Func<Task<(Refusal?, string?)>> store) =>
+        commands.Run(by.Member, asked.Id, "send lesson", async now =>
         {
             var (id, title) = (asked.Id!, PlainText.Clean(asked.Title));
             var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
@@ -37,9 +51,7 @@ public sealed class LessonService(
                 : asked.Call is not null && caller is null ? LessonRefusals.CallOver
                 : await lessons.Get(id) is not null ? Rulebook.Conflict
                 : null;
-            (refusal, var file) = refusal is null
-                ? await Store(by.Member, id, asked.Bytes, scratch, convert)
-                : (refusal, null);
+            (refusal, var file) = refusal is null ? await store() : (refusal, null);
             if (refusal is not null)
             {
                 return refusal;
@@ -172,32 +184,20 @@ public sealed class LessonService(
     }
 
     // If the lesson is not committed after all, nothing refers to the file, and the daily clean-up removes it.
-    private async Task<(Refusal? Refusal, string? Media)> Store(
-        string member,
-        string upload,
-        long bytes,
-        Stream file,
-        Func<Stream, Task<Refusal?>>? convert
-    )
+    private async Task<(Refusal? Refusal, string? Media)> Store(string member, Stream file)
     {
-        file.SetLength(0);
-        await uploads.Assemble(member, upload, file, default);
-        return file.Length != bytes ? (LessonRefusals.Incomplete, null)
-            : convert is not null && await convert(file) is { } refusal ? (refusal, null)
-            : Recording.Probe(file) is not { } recording ? (MediaRefusals.RecordingType, null)
-            : recording.Seconds > LessonRules.SecondsMost ? (MediaRefusals.LessonSize, null)
-            : (
-                null,
-                (
-                    await media.SaveAsync(
-                        new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0)
-                        {
-                            Seconds = recording.Seconds,
-                            Most = ResumableUploads.FileMost,
-                        },
-                        file
-                    )
-                ).Id
-            );
+        if (Recording.Probe(file) is not { } recording)
+        {
+            return (MediaRefusals.RecordingType, null);
+        }
+
+        var lesson = new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0)
+        {
+            Seconds = recording.Seconds,
+            Most = ResumableUploads.FileMost,
+        };
+        return recording.Seconds > LessonRules.SecondsMost
+            ? (MediaRefusals.LessonSize, null)
+            : (null, (await media.SaveAsync(lesson, file)).Id);
     }
 }

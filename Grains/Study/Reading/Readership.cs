@@ -387,6 +387,9 @@ public sealed class Readership(
         return await shelves.Open(id) is { WithdrawnAt: null } item && item.Places.Any(may);
     }
 
+    public async Task<(string Title, string Body)?> TextOf(Actor actor, string id) =>
+        await MayRead(actor, id) && await shelves.Open(id) is { Text: var text } ? (text.Title, text.Body) : null;
+
     /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
     public async ValueTask<bool> IsCounted(Actor actor, string id) =>
         await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };

@@ -4,6 +4,7 @@ using Grains.Organisation;
 using Storage;
 using Web.Cases;
 using Web.Organisation;
+using Web.Tests.Gatherings;
 using Web.Tests.Organisation;
 using Web.Tests.Services;
 using Web.Tests.Supervision;
@@ -25,7 +26,7 @@ internal sealed class Keys(Setting on)
             ["sign-in", "second-step"] => SecondStepAsync(),
             ["admin", "key" or "sign-in"] => OperatorAsync(),
             ["guest", ..] => GuestAsync(),
-            ["hall", "sound"] => ScreenAsync(),
+            ["hall", "sound" or "decks", ..] => ScreenAsync(),
             ["join", "slip", ..] => SlipAsync(),
             ["join", .. var steps] => ClaimAsync(steps[^1]),
             ["box", "open" or "add" or "picture"] => ReportAsync(),
@@ -104,6 +105,16 @@ internal sealed class Keys(Setting on)
         );
         await on.PostAsync(null, $"/api/guest/{id}/enter", new { name = "周经理", code });
         (on.Given["/id"], on.Given["code"]) = (id, code);
+        if (on.Operation.Path.Split('/')[4] is "stage" or "decks")
+        {
+            await on.PostAsync(null, $"/api/guest/{id}/follow", new { head = 0 });
+            var member = await on.Database.First<string>(
+                $"select member from roster_line where gathering = {id} and name = '周经理'"
+            );
+            await on.PostAsync(Tenant.Officer, $"/api/gatherings/{id}/lecturer", new { member });
+            var deck = await StageScene.ShowAsync(on.Hub, id, member!);
+            (on.Given["/deck"], on.Given["deck"]) = (deck, deck);
+        }
     }
 
     private async Task ScreenAsync()
@@ -124,6 +135,7 @@ internal sealed class Keys(Setting on)
         var pairing = new { requestId = Moves.Request(), code };
         var paired = await officer.SendAsync($"/api/gatherings/{id}/screens", pairing);
         Assert.True((int)paired.Status < 300, paired.Text);
+        on.Given["/deck"] = await StageScene.ShowAsync(on.Hub, id, Tenant.Officer.Id);
     }
 
     private async Task SlipAsync()

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Globalization;
 using Microsoft.Extensions.Logging;
 
 namespace Web.Core;
@@ -17,7 +18,9 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
     public SemaphoreSlim Turns { get; } = new(atOnce);
 
     /// <summary>Null where it is not installed. Looked for each time, so that installing it needs no restart.</summary>
-    public string? Program =>
+    public string? Program => Path.IsPathRooted(names[0]) ? names[0] : Find(names);
+
+    public static string? Find(string[] names) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(Path.PathSeparator)
             .Where(static folder => Path.IsPathRooted(folder))
@@ -27,8 +30,18 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
             )
             .FirstOrDefault(File.Exists);
 
-    /// <summary>Whether it succeeded. The process is gone when this ends, however it does.</summary>
-    public async Task<bool> RunAsync(DirectoryInfo folder, string arguments, CancellationToken cancellation)
+    /// <summary>Whether it succeeded.</summary>
+    public async Task<bool> RunAsync(DirectoryInfo folder, string arguments, CancellationToken cancellation) =>
+        await ExitCodeAsync(folder, arguments, [], cancellation) == 0;
+
+    /// <summary>Null if it took too much memory or disk. The process is gone when this ends, however it does.</summary>
+    /// <param name="own">Variables that it needs.</param>
+    public async Task<int?> ExitCodeAsync(
+        DirectoryInfo folder,
+        string arguments,
+        IEnumerable<(string Name, string? Value)> own,
+        CancellationToken cancellation
+    )
     {
         using var process = new Process();
         process.StartInfo = new ProcessStartInfo(Program ?? names[0], arguments)
@@ -43,6 +56,11 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
             variables.Remove(variable);
         }
 
+        foreach (var (name, value) in own.Where(static it => it.Value is not null))
+        {
+            variables[name] = value;
+        }
+
         string? complaint = null;
         process.ErrorDataReceived += (_, line) => complaint ??= line.Data;
         try
@@ -52,7 +70,7 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
         catch (Win32Exception error)
         {
             Failed(log, names[0], error.Message);
-            return false;
+            return -1;
         }
 
         process.BeginOutputReadLine();
@@ -68,11 +86,13 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
             // It has ended already, or the hub itself runs at a lower priority.
         }
 
+        var isTooLarge = false;
         try
         {
-            while (await Task.WhenAny(exit, Task.Delay(Watch, cancellation)) != exit && !IsTooLarge(process, folder))
+            while (!isTooLarge && await Task.WhenAny(exit, Task.Delay(Watch, cancellation)) != exit)
             {
                 cancellation.ThrowIfCancellationRequested();
+                isTooLarge = IsTooLarge(process, folder);
             }
         }
         finally
@@ -86,7 +106,7 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
             Failed(log, names[0], complaint ?? $"exit code {process.ExitCode}");
         }
 
-        return process.ExitCode == 0;
+        return isTooLarge ? null : process.ExitCode;
     }
 
     public void Dispose() => Turns.Dispose();
@@ -95,15 +115,27 @@ internal sealed partial class MediaTool(string[] names, int atOnce, ILogger log)
     {
         try
         {
-            process.Refresh();
-            return process.WorkingSet64 > MemoryMost
+            return MemoryOf(process.Id) > MemoryMost
                 || folder.EnumerateFiles().Sum(static it => it.Length) > FolderMost;
         }
-        catch (InvalidOperationException)
+        catch (Exception gone) when (gone is InvalidOperationException or ArgumentException or IOException)
         {
-            // It has just ended.
+            // It has just ended, or a file has just gone.
             return false;
         }
+    }
+
+    /// <summary>On Linux with its children, because some programs are started by a script.</summary>
+    private static long MemoryOf(int id)
+    {
+        using var process = Process.GetProcessById(id);
+        var threads = $"/proc/{id}/task";
+        var children = (Directory.Exists(threads) ? Directory.GetDirectories(threads) : [])
+            .Select(static thread => Path.Combine(thread, "children"))
+            .Where(File.Exists)
+            .SelectMany(static file => File.ReadAllText(file).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        return process.WorkingSet64
+            + children.Sum(static child => MemoryOf(int.Parse(child, CultureInfo.InvariantCulture)));
     }
 
     [LoggerMessage(

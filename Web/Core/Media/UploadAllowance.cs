@@ -24,7 +24,8 @@ public sealed class UploadOptions
 
 /// <summary>Says before a byte is read whether a member may upload now.</summary>
 public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<UploadOptions> options, TimeProvider clock)
-    : IFeature
+    : IFeature,
+        IDiskReserve
 {
     /// <summary>
     /// Uploads of one member at once; what is under way counts towards the day's limit as if it were in.
@@ -35,13 +36,15 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
 
     private readonly Dictionary<string, (int Count, long Bytes)> _running = new(StringComparer.Ordinal);
 
+    public bool IsReached => spool.Free() < options.Value.FreeMegabytes * Megabyte;
+
     /// <param name="ownLimit">It is for a chat or a lesson, which have limits of their own.</param>
     /// <summary>
     /// To be disposed of when the upload of <paramref name="bytes"/> is over, also where it is refused.
     /// </summary>
     public async Task<Turn> AskAsync(string member, long bytes, bool ownLimit, CancellationToken cancellation)
     {
-        if (spool.Free() < options.Value.FreeMegabytes * Megabyte)
+        if (IsReached)
         {
             return new Turn(MediaRefusals.Disk, null);
         }

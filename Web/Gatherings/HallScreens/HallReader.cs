@@ -31,6 +31,28 @@ public sealed record HallView(
 
     /// <summary>Absent for 仅文字.</summary>
     public VoiceMode? Voice { get; init; }
+
+    public HallSlide? Slide { get; init; }
+
+    /// <summary>Present while the groups are out.</summary>
+    public HallGroups? Groups { get; init; }
+
+    /// <summary>正在录音</summary>
+    public bool? Recording { get; init; }
+}
+
+/// <summary>The page on stage.</summary>
+public sealed record HallSlide(string Deck, int Page, int Pages)
+{
+    public static HallSlide? Of(StagePage? page) =>
+        page is null ? null : new HallSlide(page.Deck, page.Page, page.Pages);
+}
+
+/// <summary>What the groups discuss, and until when.</summary>
+public sealed record HallGroups(string Question, long EndsAt)
+{
+    public static HallGroups? Of(GroupSplit? split) =>
+        split is null ? null : new HallGroups(split.Question, split.EndsAt);
 }
 
 /// <summary>应到, 实到 and 请假. <paramref name="Here"/> are the people in the room now, or after the end those who came.</summary>
@@ -160,6 +182,9 @@ public sealed class HallReader(
         {
             Trial = charter.Trial ? true : null,
             Voice = terms.Proceedings.Voice,
+            Slide = isOpen ? HallSlide.Of(terms.Proceedings.Stage) : null,
+            Groups = HallGroups.Of(terms.Proceedings.Split),
+            Recording = terms.Proceedings.Recording == RecordingState.On ? true : null,
         };
     }
 

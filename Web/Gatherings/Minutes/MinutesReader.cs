@@ -28,7 +28,11 @@ public sealed record MinutesContent(
     PollView[] Polls,
     MeetingPaper[] Papers,
     string[] Published
-);
+)
+{
+    /// <summary>分组讨论: each question with the groups that wrote a 小结. Absent if the hall was never split.</summary>
+    public GroupRound[]? Groups { get; init; }
+}
 
 /// <summary>One version of the minutes; a draft while <paramref name="SignedBy"/> is absent.</summary>
 /// <param name="People">The people who came. Only the officers' copy also has the excused and the absent.</param>
@@ -77,7 +81,8 @@ public sealed class MinutesReader(
     WithheldNames names,
     IAttendanceDisputes disputes,
     NotJoinedQueries notJoined,
-    MinutesTalk talks
+    MinutesTalk talks,
+    Breakouts breakouts
 ) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) =>
@@ -214,6 +219,16 @@ public sealed class MinutesReader(
             [.. (await log.Polls(charter.Id)).Select(PollView.Of)],
             await papers.Latest(charter.Id),
             [.. (await published.Of(charter.Id)).Select(static it => it.Decision)]
-        );
+        )
+        {
+            Groups = await breakouts.Rounds(charter.Id) is { Length: > 0 } rounds
+                ? Array.ConvertAll(rounds, static round =>
+                    round with
+                    {
+                        Groups = Array.FindAll(round.Groups, static it => it.Summary is not null),
+                    }
+                )
+                : null,
+        };
     }
 }

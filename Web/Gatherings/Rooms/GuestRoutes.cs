@@ -49,6 +49,22 @@ public sealed record GuestRoom(
     /// <summary>True while the guest is the lecturer or has the floor.</summary>
     public bool? OnStage { get; init; }
 
+    public HallSlide? Slide { get; init; }
+
+    /// <summary>The furthest page of that deck which the room has seen.</summary>
+    public int? Shown { get; init; }
+
+    /// <summary>True while the guest may turn its pages.</summary>
+    public bool? Turns { get; init; }
+
+    /// <summary>Changes with the link to the video conference; absent if there is none.</summary>
+    public long? ConferenceAt { get; init; }
+
+    /// <summary>Present while the members are in groups. Guests stay in the hall.</summary>
+    public HallGroups? Groups { get; init; }
+
+    public RecordingState? Recording { get; init; }
+
     public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) =>
         new(
             charter.Topic,
@@ -69,6 +85,16 @@ public sealed record GuestRoom(
         )
         {
             Voice = state.Proceedings.Voice,
+            Slide = HallSlide.Of(state.Proceedings.Stage),
+            Shown = state.Proceedings.Stage?.Shown,
+            Turns =
+                guest.Member == state.Proceedings.Lecturer?.Member
+                || (guest.Member == state.Floor.Speaker?.Member && guest.Member == state.Proceedings.Stage?.By)
+                    ? true
+                    : null,
+            ConferenceAt = state.Proceedings.ConferenceAt,
+            Groups = HallGroups.Of(state.Proceedings.Split),
+            Recording = state.Proceedings.Recording,
             OnStage =
                 guest.Member == state.Proceedings.Lecturer?.Member || guest.Member == state.Floor.Speaker?.Member
                     ? true

@@ -11,6 +11,9 @@ public interface ILiveRooms
     /// <summary>Null if the room is not live.</summary>
     Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering);
 
+    /// <summary>The room's proceedings if the member sits in it on this node; otherwise null.</summary>
+    Proceedings? SeatedIn(string gathering, string member);
+
     /// <summary>For a page without a live connection. Null if the room is not live.</summary>
     Task<SoundView?> Hear(string gathering, long after);
 }

@@ -6,7 +6,7 @@ namespace Web.Live;
 /// <summary>The grains that the live path talks to.</summary>
 public interface ILiveGrains
 {
-    /// <summary>A gathering or a chat, by its id.</summary>
+    /// <summary>A gathering, one of its groups or a chat, by its id.</summary>
     IRoomGrain Room(string id);
     IReflectionsGrain Reflections(string item);
     IMemberGrain Member(string id);
@@ -29,7 +29,9 @@ public interface ILiveGrains
 public sealed class LiveGrains(IGrainFactory factory) : ILiveGrains
 {
     public IRoomGrain Room(string id) =>
-        Chat.Is(id) ? factory.Known<IChatGrain>(id) : factory.Known<IGatheringGrain>(id);
+        Chat.Is(id) ? factory.Known<IChatGrain>(id)
+        : Breakout.Is(id) ? factory.Known<IBreakoutGrain>(id)
+        : factory.Known<IGatheringGrain>(id);
 
     public IReflectionsGrain Reflections(string item) => factory.Known<IReflectionsGrain>(item);
 

@@ -1,3 +1,4 @@
+using Grains.Gatherings;
 using Storage.Journal;
 using Web.Core;
 
@@ -55,7 +56,7 @@ public sealed class WebNodeFigures(
         };
         // How much is said in a chat is for nobody to know.
         var rooms = relays
-            .All.Where(static relay => !Chat.Is(relay.Room.Gathering))
+            .All.Where(static relay => !Chat.Is(relay.Room.Gathering) && !Breakout.Is(relay.Room.Gathering))
             .Select(relay => new RoomFigures(
                 relay.Room.Gathering,
                 options.Node,

@@ -287,7 +287,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                     IsProgram = seat.Connection.IsProgram,
                 }
             );
-            if (Chat.Is(_gathering) && entered.Refusal?.Rule == Rulebook.NotFound.Rule)
+            if ((Chat.Is(_gathering) || Breakout.Is(_gathering)) && entered.Refusal?.Rule == Rulebook.NotFound.Rule)
             {
                 Dismiss(seat.Connection.Member);
             }

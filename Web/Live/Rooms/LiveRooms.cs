@@ -4,12 +4,18 @@ using Web.Gatherings;
 namespace Web.Live;
 
 /// <summary>Lets HTTP routes use the relays of this node.</summary>
-public sealed class LiveRooms(RelayDirectory relays) : IFeature, ILiveRooms
+public sealed class LiveRooms(RelayDirectory relays, HubConnections connections) : IFeature, ILiveRooms
 {
     public Task<RoomAnswer> Submit(string gathering, RoomCommand command) => relays.Gate(gathering).Submit(command);
 
     public async Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering) =>
         await relays.Open(gathering) is { Room: { Charter: { } charter } room } ? (charter, room.State()) : null;
+
+    public Proceedings? SeatedIn(string gathering, string member) =>
+        relays.Find(gathering) is { Room: { IsClosed: false } room }
+        && Array.Exists(connections.Of(member), connection => connection.Seats.Find(gathering) is not null)
+            ? room.Proceedings
+            : null;
 
     public async Task<SoundView?> Hear(string gathering, long after)
     {

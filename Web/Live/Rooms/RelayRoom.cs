@@ -61,6 +61,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>The highest head heard of; above <see cref="Head"/> entries are missing.</summary>
     public long Target { get; private set; }
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
+    public Proceedings? Proceedings => _fold?.Proceedings;
     public int RosterWatchers { get; set; }
 
     /// <summary>Messages that were not shown live (<see cref="DisplayCap"/>).</summary>

@@ -28,9 +28,12 @@ public sealed partial class ActivityHub
             (by, id) => new OpenMicrophone(by, me.Id, id, resume),
             inside: true
         );
-        if (answer is Ack { Refusal: null } opened && grains.Room(gathering!) is IGatheringGrain grain)
+        if (answer is Ack { Refusal: null } opened)
         {
-            (me.Voice ??= new ConnectionVoice()).Microphone = new OwnMicrophone((int)opened.Seq, grain);
+            (me.Voice ??= new ConnectionVoice()).Microphone = new OwnMicrophone(
+                (int)opened.Seq,
+                grains.Room(gathering!)
+            );
         }
 
         return answer;
@@ -109,7 +112,7 @@ public sealed partial class ActivityHub
         // Packets of its last microphone may still be on their way.
         if (number == own.Number)
         {
-            own.Grain.Sound(me.Member, packets).Ignore();
+            own.Sound(me.Member, packets).Ignore();
         }
 
         return null;

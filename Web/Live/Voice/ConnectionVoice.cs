@@ -12,4 +12,14 @@ public sealed class ConnectionVoice
     public SoundAllowance Allowance { get; } = new();
 }
 
-public sealed record OwnMicrophone(int Number, IGatheringGrain Grain);
+public sealed record OwnMicrophone(int Number, IRoomGrain Grain)
+{
+    // The interfaces share no method for it, because a method's wire name includes its interface.
+    public Task Sound(string member, byte[] packets) =>
+        Grain switch
+        {
+            IGatheringGrain hall => hall.Sound(member, packets),
+            IBreakoutGrain group => group.Sound(member, packets),
+            _ => Task.CompletedTask,
+        };
+}

@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Dapper;
+
+namespace Grains.Gatherings;
+
+/// <summary>The id and the limits of a discussion group (分组讨论). It is no 党小组, and lasts for minutes.</summary>
+public static class Breakout
+{
+    public const int MaxGroups = 1_000;
+    public const int MaxPeople = VoiceLimits.MaxFreeRoom;
+    public const int MaxMinutes = 120;
+    public const int QuestionCodePoints = 200;
+    public const int SummaryCodePoints = 500;
+
+    /// <summary>Somebody who has written nothing for so long lets go of the 小结.</summary>
+    public static readonly TimeSpan WriterIdle = TimeSpan.FromSeconds(60);
+
+    private const string Prefix = "grp-";
+
+    public static bool Is(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
+
+    internal static string IdOf(string gathering, long round, int number) => $"{Prefix}{gathering}-{round}-{number}";
+}
+
+/// <summary>Somebody who belongs to a group.</summary>
+/// <param name="Muted">In the hall, and so here.</param>
+internal sealed record GroupSeat(string Member, string Name, bool Muted = false)
+{
+    public static string Write(GroupSeat[] seats) => JsonSerializer.Serialize(seats, StoredJson.Compact.GroupSeatArray);
+
+    public static GroupSeat[] Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.GroupSeatArray)!;
+}
+
+/// <summary>A group as it is stored.</summary>
+/// <param name="Seats">JSON of <see cref="GroupSeat"/>s.</param>
+[method: ExplicitConstructor]
+internal sealed record BreakoutRow(
+    string Id,
+    string Gathering,
+    long Round,
+    string Question,
+    string Name,
+    string Unit,
+    string Seats,
+    bool Ended,
+    string Summary,
+    bool HandedIn,
+    long Head,
+    long Fence,
+    DateTimeOffset AliveAt
+);
+
+/// <summary>One split of a hall, with its groups in order.</summary>
+public sealed record GroupRound(string Question, bool Ended, GroupLine[] Groups);
+
+/// <param name="Summary">小结; absent until it is handed in or the groups are back.</param>
+public sealed record GroupLine(string Id, string Name, int People, string? Summary);

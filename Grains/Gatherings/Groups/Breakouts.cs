@@ -1,0 +1,110 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>The rows of discussion groups. Conversations go with the gathering's log, and the 小结 stay with its minutes.</summary>
+public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
+{
+    public IEnumerable<MyDataPart> Parts =>
+        [
+            new(
+                "groupMessages",
+                "分组讨论中的发言",
+                ["breakout"],
+                """
+                select g.topic, b.name as group_name, m.seq, m.kind, m.at, m.target, m.body
+                from message m join breakout b on b.id = m.gathering join gathering g on g.id = b.gathering
+                where m.author = @Member order by m.at
+                """
+            ),
+        ];
+
+    private static Sql Columns =>
+        $"id, gathering, round, question, name, unit, seats, ended, summary, handed_in, head, fence, alive_at";
+
+    /// <summary>Every split of the gathering, the first one first.</summary>
+    public async Task<GroupRound[]> Rounds(string gathering) =>
+        [
+            .. (
+                await database.Query<BreakoutRow>(
+                    $"select {Columns} from breakout where gathering = {gathering} order by round, number"
+                )
+            )
+                .GroupBy(static row => row.Round)
+                .Select(static rows => new GroupRound(
+                    rows.First().Question,
+                    rows.First().Ended,
+                    [.. rows.Select(LineOf)]
+                )),
+        ];
+
+    /// <summary>Null unless it is a group of this gathering.</summary>
+    public async Task<GroupLine?> Line(string gathering, string id) =>
+        await Read(id) is { } row && row.Gathering == gathering ? LineOf(row) : null;
+
+    internal Task<BreakoutRow?> Read(string id) =>
+        database.First<BreakoutRow>($"select {Columns} from breakout where id = {id}");
+
+    internal Task<IReadOnlyList<BreakoutRow>> Of(string gathering, long round) =>
+        database.Query<BreakoutRow>(
+            $"select {Columns} from breakout where gathering = {gathering} and round = {round} order by number"
+        );
+
+    /// <summary>Raises the fence of a group that is out: from now on no older activation can write.</summary>
+    internal Task<BreakoutRow?> Take(string id, CancellationToken cancellation) =>
+        database.WriteAsync(
+            async (_, transaction) =>
+                await transaction.Query<BreakoutRow>(
+                    $"update breakout set fence = fence + 1 where id = {id} and ended = 0 returning {Columns}"
+                )
+                    is [var row]
+                    ? row
+                    : null,
+            cancellation
+        );
+
+    /// <summary>
+    /// The branch or 党小组 of people on the roster. Somebody who takes part here with an activity card counts for the
+    /// host.
+    /// </summary>
+    /// <param name="only">Null for everybody.</param>
+    internal async Task<Dictionary<string, SplitUnit>> Units(
+        GatheringCharter charter,
+        SplitBy by,
+        string[]? only = null
+    )
+    {
+        Sql some = only is null ? $"" : Among(only);
+        var rows = await database.Query<(string Member, string Id, string Name)>(
+            $"""
+            select s.member, u.id, u.name from roster_line r
+            join membership s on s.member = r.member and s.until is null and s.kind in ('Card', 'Home')
+            join node n on n.id = s.node
+            join node u on u.id = case when {by == SplitBy.Branch} = 1 and n.kind = 'Group' then n.parent else n.id end
+            where r.gathering = {charter.Id} {some}
+            order by case when substr(n.path, 1, length({charter.NodePath})) = {charter.NodePath} then 0 else 1 end, s.kind
+            """
+        );
+        return rows.DistinctBy(static row => row.Member)
+            .ToDictionary(static row => row.Member, static row => new SplitUnit(row.Id, row.Name));
+
+        static Sql Among(string[] members) => $"and r.member in {members}";
+    }
+
+    internal static Sql[] Erase(string gathering)
+    {
+        Sql groups = $"select id from breakout where gathering = {gathering}";
+        Sql messages = $"delete from message where gathering in ({groups})";
+        Sql reactions = $"delete from reaction where gathering in ({groups})";
+        Sql seats = $"update breakout set seats = '[]', head = 0, fence = fence + 1 where gathering = {gathering}";
+        return [messages, reactions, seats];
+    }
+
+    private static GroupLine LineOf(BreakoutRow row) =>
+        new(
+            row.Id,
+            row.Name,
+            GroupSeat.Read(row.Seats).Length,
+            row.Summary.Length > 0 && (row.HandedIn || row.Ended) ? row.Summary : null
+        );
+}

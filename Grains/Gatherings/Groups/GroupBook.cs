@@ -1,0 +1,46 @@
+namespace Grains.Gatherings;
+
+/// <summary>Who is in which group while a hall is split. Guarded by the gathering's turn.</summary>
+internal sealed class GroupBook
+{
+    private readonly Dictionary<string, PlannedGroup> _groups = [];
+    private readonly Dictionary<string, string> _groupOf = [];
+
+    public IEnumerable<string> Ids => _groups.Keys;
+
+    /// <summary>Read before a turn in which latecomers ask for their group.</summary>
+    public Dictionary<string, SplitUnit> UnitsOfLatecomers { get; set; } = [];
+
+    public string? GroupOf(string member) => _groupOf.GetValueOrDefault(member);
+
+    public void Add(string id, PlannedGroup group)
+    {
+        _groups[id] = group;
+        foreach (var seat in group.Seats)
+        {
+            _groupOf[seat.Member] = id;
+        }
+    }
+
+    /// <summary>The smallest group of their unit that has room, or else the smallest of all.</summary>
+    public string GroupForLatecomer(string member)
+    {
+        var unit = UnitsOfLatecomers.GetValueOrDefault(member)?.Id;
+        return _groups
+            .MinBy(group =>
+                (group.Value.Unit != unit || group.Value.Seats.Length >= Breakout.MaxPeople, group.Value.Seats.Length)
+            )
+            .Key;
+    }
+
+    /// <summary>Adds or replaces a seat, and returns all of that group.</summary>
+    public GroupSeat[] Seat(string id, GroupSeat seat)
+    {
+        var seats = _groups[id].Seats;
+        seats = _groupOf.ContainsKey(seat.Member)
+            ? Array.ConvertAll(seats, it => it.Member == seat.Member ? seat : it)
+            : [.. seats, seat];
+        Add(id, _groups[id] with { Seats = seats });
+        return seats;
+    }
+}

@@ -1,0 +1,54 @@
+namespace Grains.Gatherings;
+
+public static class RecordingRefusals
+{
+    public static readonly Refusal LifeMeeting = new(
+        "recording.life",
+        "组织生活会和民主生活会不能录音。",
+        "A 组织生活会 or 民主生活会 cannot be recorded."
+    );
+
+    public static readonly Refusal Personal = new(
+        "recording.personal",
+        "这次会议有评议、发展党员或选举的事项，不能录音。",
+        "This meeting has an evaluation, an admission or an election before it, and cannot be recorded."
+    );
+
+    public static readonly Refusal NoVoice = new(
+        "recording.no-voice",
+        "这次会议仅用文字，没有声音可录。请先选“按顺序发言”或“自由发言”。",
+        "This gathering uses text only, so there is nothing to record. Turn voice on first."
+    );
+
+    public static readonly Refusal Disk = new(
+        "recording.disk",
+        "服务器空间不足，不能录音；会议照常进行。",
+        "The hub is running out of space and cannot record. The meeting goes on."
+    );
+
+    public static readonly Refusal NotOver = new(
+        "replay.not-over",
+        "会议结束后才有回放。",
+        "The replay is ready when the gathering is over."
+    );
+
+    public static readonly Refusal None = new(
+        "replay.none",
+        "这次会议没有录音，或者录音已经撤回、到期删除。",
+        "This gathering has no recording, or it has been withdrawn or has expired.",
+        404
+    );
+
+    public static readonly Refusal LecturerOnly = new(
+        "replay.lecturer",
+        "只有主讲人可以把自己的讲课发布为微党课。",
+        "Only the lecturer can publish their own parts as a lesson.",
+        403
+    );
+
+    public static readonly Refusal NothingSaid = new(
+        "replay.nothing-said",
+        "从这里起，录音里没有你的讲话。",
+        "From here on, the recording has nothing that you said."
+    );
+}

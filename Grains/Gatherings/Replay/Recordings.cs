@@ -1,0 +1,74 @@
+using System.Globalization;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// The recorded sound of gatherings. Each <see cref="Take"/> is an upload of its speaker, named <c>start/length</c>, so it is
+/// backed up, held and expires with the room's other media.
+/// </summary>
+public sealed class Recordings(HubDatabase database, MediaStore media, CommandRunner commands) : IFeature
+{
+    public Task Save(string gathering, Take take) =>
+        media.SaveAsync(
+            new NewMedia(take.Member, gathering, MediaPurpose.Sound, null, "application/octet-stream", 0, 0)
+            {
+                Name = string.Create(CultureInfo.InvariantCulture, $"{take.Start}/{take.Length}"),
+            },
+            new MemoryStream(take.Packets, writable: false)
+        );
+
+    public async Task<bool> Any(string gathering) =>
+        await database.First<string>($"select id from media where {SoundOf(gathering)} limit 1") is not null;
+
+    public async Task<StoredTake[]> Of(string gathering) =>
+        [
+            .. (
+                await database.Query<(string Id, string Owner, string Name)>(
+                    $"select id, owner, name from media where {SoundOf(gathering)}"
+                )
+            ).Select(static row =>
+            {
+                var place = Array.ConvertAll(row.Name.Split('/'), static it =>
+                    long.Parse(it, CultureInfo.InvariantCulture)
+                );
+                return new StoredTake(row.Id, row.Owner, place[0], (int)place[1]);
+            }),
+        ];
+
+    /// <summary>The names of those who were recorded, guests among them.</summary>
+    public async Task<Dictionary<string, string>> Speakers(string gathering) =>
+        (
+            await database.Query<(string Member, string Name)>(
+                $"""
+                select s.owner, coalesce(r.name, m.name, '') from (select distinct owner from media where {SoundOf(
+                    gathering
+                )}) s
+                left join roster_line r on r.gathering = {gathering} and r.member = s.owner
+                left join member m on m.id = s.owner
+                """
+            )
+        ).ToDictionary(static row => row.Member, static row => row.Name);
+
+    /// <summary>Empty if it has been withdrawn meanwhile.</summary>
+    public async Task<byte[]> Packets(StoredTake take, CancellationToken cancellation)
+    {
+        await using var stored = await media.FindAsync(take.Media, cancellation) is { } row
+            ? await media.OpenAsync(row, cancellation)
+            : null;
+        var packets = new byte[stored?.Length ?? 0];
+        await (stored ?? Stream.Null).ReadExactlyAsync(packets, cancellation);
+        return packets;
+    }
+
+    /// <summary>Takes away all that the speaker said.</summary>
+    public Task<Refusal?> Withdraw(string gathering, string speaker) =>
+        commands.Run(
+            new Changes()
+                .May(MediaStore.Remove($"{SoundOf(gathering)} and owner = {speaker}"))
+                .Audit(RecordingActions.Withdraw, gathering),
+            speaker
+        );
+
+    private static Sql SoundOf(string gathering) => $"gathering = {gathering} and purpose = {MediaPurpose.Sound}";
+}

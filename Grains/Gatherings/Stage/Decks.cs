@@ -1,0 +1,133 @@
+using Dapper;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Pages that can be put on stage.</summary>
+/// <param name="Pages">0 until the file has been opened.</param>
+/// <param name="Fault">The rule by which its file was refused.</param>
+[method: ExplicitConstructor]
+public sealed record Deck(
+    string Id,
+    string Gathering,
+    string Owner,
+    string Name,
+    int Pages,
+    int Drawn,
+    int Shown,
+    string? Fault,
+    DateTimeOffset At
+)
+{
+    public bool IsReady => Pages > 0 && Drawn == Pages && Fault is null;
+
+    /// <summary>Why it will never be ready; null if it is, or may yet be.</summary>
+    public Refusal? Failure(DateTimeOffset now) =>
+        Fault is not null ? StageRefusals.OfRule(Fault)
+        : !IsReady && now - At > StageLimits.Abandoned ? StageRefusals.Interrupted
+        : null;
+}
+
+/// <summary>One page: its text, and unless it is text alone its picture for phones and for screens.</summary>
+[method: ExplicitConstructor]
+public sealed record Slide(int Page, string Text, string? Small, string? Large);
+
+/// <summary>The decks of gatherings. Pictures expire with the room's media, and the text with its log.</summary>
+public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, IPersonalData
+{
+    public IEnumerable<MyDataPart> Parts =>
+        [
+            new(
+                "decks",
+                "投放的课件",
+                ["deck"],
+                """
+                select g.topic, d.name, d.pages, d.at from deck d join gathering g on g.id = d.gathering
+                where d.owner = @Member order by d.at
+                """
+            ),
+        ];
+
+    private static Sql Select => $"select id, gathering, owner, name, pages, drawn, shown, fault, at from deck";
+
+    public Task<IReadOnlyList<Deck>> Of(string gathering) =>
+        database.Query<Deck>($"{Select} where gathering = {gathering} order by at desc, id");
+
+    public Task<Deck?> Find(string gathering, string id) =>
+        database.First<Deck>($"{Select} where id = {id} and gathering = {gathering}");
+
+    public Task<Slide?> Page(string deck, int page) =>
+        database.First<Slide>($"select page, text, small, large from slide where deck = {deck} and page = {page}");
+
+    public Task<string?> Conference(string gathering) =>
+        database.First<string>($"select conference from gathering where id = {gathering}");
+
+    /// <summary>Begins a deck without pages. A refusal if the id is taken or the gathering has too many.</summary>
+    public async Task<Refusal?> Begin(string id, string gathering, string owner, string name)
+    {
+        await database.Execute(
+            $"delete from deck where gathering = {gathering} and owner = {owner} and fault is not null"
+        );
+        Sql count = $"select count(*) from deck where gathering = {gathering}";
+        var begun = await database.Execute(
+            $"""
+            insert into deck (id, gathering, owner, name, pages, drawn, shown, at)
+            select {id}, {gathering}, {owner}, {name}, 0, 0, 0, {clock.Now()} where ({count}) < {StageLimits.MaxDecks}
+            on conflict do nothing
+            """
+        );
+        return begun == 1 ? null
+            : await database.First<long>(count) >= StageLimits.MaxDecks ? StageRefusals.TooManyDecks
+            : Rulebook.Conflict;
+    }
+
+    /// <summary>Adds the next page. False if the deck has been removed meanwhile.</summary>
+    public Task<bool> Add(string deck, Slide slide, int pages) =>
+        database.WriteAsync(
+            async (_, transaction) =>
+                await transaction.Execute(
+                    $"update deck set pages = {pages}, drawn = {slide.Page}, at = {clock.Now()} where id = {deck}"
+                ) == 1
+                && await transaction.Execute(
+                    $"""
+                    insert into slide (deck, page, text, small, large)
+                    values ({deck}, {slide.Page}, {slide.Text}, {slide.Small}, {slide.Large})
+                    """
+                ) == 1,
+            CancellationToken.None
+        );
+
+    /// <summary>Its row stays, for a page that has lost the answer and asks how far it is.</summary>
+    public Task Fail(string deck, Refusal why)
+    {
+        Sql noteFault = $"update deck set fault = {why.Rule}, drawn = 0 where id = {deck}";
+        return Empty(deck, noteFault);
+    }
+
+    public Task Remove(string deck)
+    {
+        Sql remove = $"delete from deck where id = {deck}";
+        return Empty(deck, remove);
+    }
+
+    /// <summary>Their pictures go with the gathering's other media.</summary>
+    internal static Sql[] Erase(string gathering)
+    {
+        Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";
+        Sql decks = $"delete from deck where gathering = {gathering}";
+        return [slides, decks];
+    }
+
+    private Task<int> Empty(string deck, Sql then) =>
+        database.WriteAsync(
+            async (_, transaction) =>
+            {
+                Sql pictures =
+                    $"id in (select small from slide where deck = {deck} union all select large from slide where deck = {deck})";
+                await transaction.Execute(MediaStore.Remove(pictures));
+                await transaction.Execute($"delete from slide where deck = {deck}");
+                return await transaction.Execute(then);
+            },
+            CancellationToken.None
+        );
+}

@@ -1,0 +1,96 @@
+using Grains.Gatherings;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Tests.Support;
+
+namespace Web.Tests.Gatherings;
+
+/// <summary>
+/// For the matrix: a hall with the secretary's page on stage and "member" in a group, and a closed gathering in which the
+/// secretary was recorded.
+/// </summary>
+public sealed record StageScene(
+    string Hall = "g-none",
+    string Deck = "k-none",
+    string Group = "grp-none",
+    string Recorded = "g-none"
+)
+{
+    private const string Question = "先补哪一条？";
+    private static readonly string[] OfHall = ["{id}/stage", "/decks", "/conference", "/breakouts"];
+
+    /// <param name="open">Opens a gathering of the branch with the secretary and one more member inside.</param>
+    public static async Task<StageScene> SetAsync(HubServer hub, Func<string, bool> speaks, Func<Task<string>> open)
+    {
+        var scene = OfHall.Any(speaks) ? await SplitAsync(hub, await open()) : new StageScene();
+        return speaks("/replay") ? scene with { Recorded = await RecordAsync(hub, await open()) } : scene;
+    }
+
+    public static string NewDeckId() => $"k-{Guid.NewGuid().ToString("N")[..22]}";
+
+    /// <summary>The secretary puts a deck of one page on stage.</summary>
+    public static async Task<string> ShowAsync(HubServer hub, string gathering, string owner)
+    {
+        var (decks, deck) = (hub.Services.GetRequiredService<Decks>(), NewDeckId());
+        Assert.Null(await decks.Begin(deck, gathering, owner, "交接班"));
+        Assert.True(await decks.Add(deck, new Slide(1, "上一班留下了什么", null, null), pages: 1));
+        await hub.SubmitAsync(
+            gathering,
+            new ShowPage(await hub.ActorAsync(Tenant.Officer), new StagePage(deck, 1, 1, 0, owner))
+        );
+        return deck;
+    }
+
+    public string? Target(string path)
+    {
+        var id = path.Split('/') switch
+        {
+            [_, _, "breakouts", ..] => Group,
+            [_, _, "gatherings" or "guest", _, "replay" or "replay.opus", ..] => Recorded,
+            [_, _, "gatherings" or "guest", _, "stage" or "decks" or "conference" or "breakouts", ..]
+            or [_, _, "hall", "decks", ..] => Hall,
+            _ => null,
+        };
+        return id is null
+            ? null
+            : path.Replace("{id}", id, StringComparison.Ordinal)
+                .Replace("{deck}", Deck, StringComparison.Ordinal)
+                .Replace("{page}", "1", StringComparison.Ordinal);
+    }
+
+    public string? Body(string row) =>
+        row switch
+        {
+            "POST /api/gatherings/{id}/stage" => $$"""{"deck":"{{Deck}}","page":1}""",
+            "POST /api/gatherings/{id}/decks/from" => $$"""{"id":"{{NewDeckId()}}","group":"{{Group}}"}""",
+            "POST /api/gatherings/{id}/breakouts" or "POST /api/gatherings/{id}/breakouts/preview" =>
+                $$"""{"by":"branch","question":"{{Question}}","minutes":10}""",
+            "POST /api/gatherings/{id}/recording" => """{"on":false}""",
+            "POST /api/breakouts/{id}/summary" => """{"step":"pause"}""",
+            _ => null,
+        };
+
+    private static async Task<StageScene> SplitAsync(HubServer hub, string hall)
+    {
+        var (officer, member) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.Member));
+        await hub.SubmitAsync(hall, new Enter(member, "d-member"));
+        var request = new SplitRequest(SplitBy.Branch, null, Question, 10);
+        Assert.Null(
+            (await hub.GrainFactory.GetGrain<IGatheringGrain>(hall).Split(officer, request, preview: false)).Refusal
+        );
+        var group = (await hub.SubmitAsync(hall, new FindGroup(member)))[0].Group!;
+        Assert.Null(
+            (await hub.GrainFactory.GetGrain<IBreakoutGrain>(group).Submit("test", [new Enter(member, "d-member")]))[
+                0
+            ].Refusal
+        );
+        return new StageScene(hall, await ShowAsync(hub, hall, officer.Member), group);
+    }
+
+    private static async Task<string> RecordAsync(HubServer hub, string gathering)
+    {
+        byte[] silence = [0, 1, 0, 0, 3, 0xF8, 0xFF, 0xFE];
+        await hub.Services.GetRequiredService<Recordings>().Save(gathering, new Take(Tenant.Officer.Id, 1, 1, silence));
+        await hub.SubmitAsync(gathering, new Close(await hub.ActorAsync(Tenant.Officer)));
+        return gathering;
+    }
+}

@@ -1,0 +1,167 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+public sealed record RecordingRequest(bool? On);
+
+/// <summary>A recording. Positions and lengths are milliseconds; long silences are left out.</summary>
+/// <param name="MayPublish">The caller is the lecturer, and was recorded.</param>
+public sealed record ReplayView(int Length, ReplayTurn[] Turns, bool MayDownload, bool MayPublish);
+
+/// <summary>What one person said in one go.</summary>
+/// <param name="At">When it began, to keep pages and messages in step.</param>
+public sealed record ReplayTurn(int Position, int Length, long At, string Name, bool Own);
+
+public sealed record ReplaySound(ReplayTake[] Takes);
+
+/// <param name="Speaker">The same number for the same person within this answer.</param>
+/// <param name="Packets">As in a live room, but numbered from 0 at the position.</param>
+public sealed record ReplayTake(int Position, int Speaker, byte[] Packets);
+
+/// <summary>Recording a gathering, and its replay.</summary>
+[Tags("Gatherings")]
+public sealed class ReplayRoutes : IRoutes
+{
+    /// <summary>Milliseconds of sound in one answer.</summary>
+    private const int Window = 30_000;
+    private const int Packet = SoundPackets.PacketMilliseconds;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/gatherings/{id}/recording", Record);
+        api.MapGet("/gatherings/{id}/replay", Read);
+        api.MapGet("/gatherings/{id}/replay/sound", Sound);
+        api.MapGet("/gatherings/{id}/replay.opus", Download).Produces<Stream>(contentType: ReplayFile.ContentType);
+        api.MapDelete("/gatherings/{id}/replay/own", (Entrance? entrance, Recordings recordings) =>
+            Withdraw(entrance?.Gathering, entrance?.Actor, recordings)
+        );
+        api.MapDelete(
+                "/guest/{id}/replay/own",
+                async (GuestCaller? guest, GatheringQueries gatherings, Recordings recordings) =>
+                    await Withdraw(
+                        guest is null ? null : await gatherings.One(guest.Gathering),
+                        guest?.Actor,
+                        recordings
+                    )
+            )
+            .AllowAnonymous();
+    }
+
+    private static Task<Answer> Record(RecordingRequest request, Entrance? entrance, ILiveRooms rooms) =>
+        entrance.RunAsOfficer(async officer =>
+            request.On is { } on
+                ? (await rooms.Submit(officer.Id, new SetRecording(officer.Actor, on))).Refusal
+                : Rulebook.Invalid
+        );
+
+    private static async Task<Answer<ReplayView>> Read(Entrance? entrance, ReplayDoor door, Recordings recordings)
+    {
+        var (refusal, timeline) = await door.Open(entrance);
+        if (timeline is null)
+        {
+            return refusal!;
+        }
+
+        var (me, names) = (entrance!.Actor.Member, await recordings.Speakers(entrance.Id));
+        return new ReplayView(
+            timeline.Length * Packet,
+            [
+                .. timeline
+                    .Turns()
+                    .Select(turn => new ReplayTurn(
+                        turn.Position * Packet,
+                        turn.Take.Length * Packet,
+                        turn.Take.Start * Packet,
+                        names.GetValueOrDefault(turn.Take.Member, ""),
+                        turn.Take.Member == me
+                    )),
+            ],
+            entrance.Officer,
+            ReplayDoor.IsLecturer(entrance) && names.ContainsKey(me)
+        );
+    }
+
+    private static async Task<Answer<ReplaySound>> Sound(
+        Entrance? entrance,
+        ReplayDoor door,
+        Recordings recordings,
+        CatchUps catchUps,
+        int from = 0,
+        CancellationToken cancellation = default
+    )
+    {
+        var (refusal, timeline) = from < 0 ? (Rulebook.Invalid, null) : await door.Open(entrance);
+        if (timeline is null)
+        {
+            return refusal!;
+        }
+
+        var (takes, speakers) = (new List<ReplayTake>(), new Dictionary<string, int>());
+        foreach (var (take, position) in timeline.Between(from / Packet, ((long)from + Window) / Packet))
+        {
+            speakers.TryAdd(take.Member, speakers.Count);
+            takes.Add(
+                new ReplayTake(position * Packet, speakers[take.Member], await recordings.Packets(take, cancellation))
+            );
+        }
+
+        if (takes.Count > 0)
+        {
+            await catchUps.Opened(entrance!.Id, entrance.Actor.Member, CatchUps.TheReplay);
+        }
+
+        return new ReplaySound([.. takes]);
+    }
+
+    private static async Task<IResult> Download(
+        Entrance? entrance,
+        ReplayDoor door,
+        Looks looks,
+        ReplayFile file,
+        CancellationToken cancellation
+    )
+    {
+        var (refusal, timeline) = entrance is { Officer: false }
+            ? (RightRefusals.OfficerOnly, null)
+            : await door.Open(entrance);
+        refusal ??= await looks.NoteAsync(entrance!.Actor.Member, RecordingActions.Download, entrance.Id, "");
+        return refusal is not null
+            ? Answers.Refused(refusal)
+            : Results.Stream(
+                body => file.WriteAsync(timeline!, body, int.MaxValue, cancellation),
+                ReplayFile.ContentType,
+                $"{entrance!.Id}.opus"
+            );
+    }
+
+    // Before the end, the room still holds a few seconds that would be stored afterwards.
+    private static async Task<Answer> Withdraw(GatheringSummary? gathering, Actor? speaker, Recordings recordings) =>
+        gathering is null || speaker is null ? Rulebook.NotFound
+        : gathering.Terms.State is GatheringState.Planned or GatheringState.Open ? RecordingRefusals.NotOver
+        : Answers.Done(await recordings.Withdraw(gathering.Charter.Id, speaker.Member));
+}
+
+/// <summary>A replay is for those who may read the log, once the gathering is over.</summary>
+public sealed class ReplayDoor(Recordings recordings, MeetingLogs logs) : IFeature
+{
+    /// <summary>Where no lecturer was named, the chair gave the talk.</summary>
+    public static bool IsLecturer(Entrance entrance) =>
+        entrance.Gathering is { Terms.Proceedings: var proceedings, Charter.Summoner: var summoner }
+        && entrance.Actor.Member == (proceedings.Lecturer?.Member ?? proceedings.Chair?.Member ?? summoner);
+
+    public async Task<(Refusal? Refusal, ReplayTimeline? Timeline)> Open(Entrance? entrance)
+    {
+        var refusal =
+            entrance is null ? Rulebook.NotFound
+            : entrance.Gathering.Terms.State is GatheringState.Planned or GatheringState.Open
+                ? RecordingRefusals.NotOver
+            : await logs.Ask(entrance.Id, entrance.Actor.Member);
+        return refusal is not null ? (refusal, null)
+            : await recordings.Of(entrance!.Id) is { Length: > 0 } takes ? (null, new ReplayTimeline(takes))
+            : (RecordingRefusals.None, null);
+    }
+}

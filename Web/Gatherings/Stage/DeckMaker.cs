@@ -1,0 +1,120 @@
+using System.Globalization;
+using Grains.Gatherings;
+using Markdig;
+using Storage;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>Makes decks of files, papers, study items and 小结. Asked again with the same id, it answers the same deck.</summary>
+public sealed class DeckMaker(
+    Decks decks,
+    StageDoor door,
+    SlideConverter converter,
+    MeetingPapers papers,
+    MediaStore media,
+    IStudyMaterial study,
+    Breakouts breakouts,
+    UploadAllowance allowance,
+    Spool spool
+) : IFeature
+{
+    private const string Prefix = "k-";
+    private const int IdLength = 24;
+    private const string Unnamed = "课件";
+    private static readonly MarkdownPipeline Prose = new MarkdownPipelineBuilder()
+        .UsePipeTables()
+        .DisableHtml()
+        .Build();
+
+    public async Task<Refusal?> Ask(StageCaller caller, string? id) =>
+        await door.AskPresent(caller)
+        ?? (
+            id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
+                ? null
+                : Rulebook.Invalid
+        );
+
+    public Task<(Refusal?, DeckView?)> FromFile(StageCaller caller, string id, string? name, Stream file) =>
+        Make(caller, id, Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/')), deck =>
+            converter.FillAsync(deck, file)
+        );
+
+    public async Task<(Refusal?, DeckView?)> FromPaper(StageCaller caller, string id, string paper)
+    {
+        if (!(await papers.Of(caller.Id)).Any(it => it.Media == paper) || await media.FindAsync(paper) is not { } row)
+        {
+            return (Rulebook.NotFound, null);
+        }
+
+        using var turn = await allowance.AskAsync(caller.Actor.Member, 0, ownLimit: false, CancellationToken.None);
+        if (turn.Refusal is { } full)
+        {
+            return (full, null);
+        }
+
+        await using var file = spool.Create();
+        await using (var stored = await media.OpenAsync(row))
+        {
+            await (stored ?? Stream.Null).CopyToAsync(file);
+        }
+
+        return await FromFile(caller, id, row.Name, file);
+    }
+
+    public async Task<(Refusal?, DeckView?)> FromItem(StageCaller caller, string id, string item) =>
+        Threads.IsStudyItem(item) && await study.TextOf(caller.Actor, item) is var (title, body)
+            ? await FromText(caller, id, title, Markdown.ToPlainText(body, Prose))
+            : (Rulebook.NotFound, null);
+
+    public async Task<(Refusal?, DeckView?)> FromGroup(StageCaller caller, string id, string group) =>
+        !caller.MayChair ? (AgendaRefusals.ChairOnly, null)
+        : await breakouts.Line(caller.Id, group) is not { } line ? (Rulebook.NotFound, null)
+        : line.Summary is null ? (GroupRefusals.NoSummary, null)
+        : await FromText(caller, id, $"{line.Name}的小结", line.Summary);
+
+    private async Task<(Refusal?, DeckView?)> FromText(StageCaller caller, string id, string title, string text)
+    {
+        var pages = TextPages.Of(text);
+        if (pages.Count is 0 or > StageLimits.MaxPages)
+        {
+            return (pages.Count == 0 ? StageRefusals.Empty : StageRefusals.TooManyPages, null);
+        }
+
+        return await Make(caller, id, title, async deck =>
+        {
+            foreach (var (nth, page) in pages.Index())
+            {
+                await decks.Add(deck.Id, new Slide(nth + 1, page, null, null), pages.Count);
+            }
+
+            return null;
+        });
+    }
+
+    private async Task<(Refusal?, DeckView?)> Make(
+        StageCaller caller,
+        string id,
+        string name,
+        Func<Deck, Task<Refusal?>> fill
+    )
+    {
+        var known = await decks.Find(caller.Id, id);
+        if (known is not { Fault: null })
+        {
+            var refusal = await decks.Begin(id, caller.Id, caller.Actor.Member, Shortened(name))
+                ?? (await decks.Find(caller.Id, id) is { } begun ? await fill(begun) : Rulebook.NotFound);
+            if (refusal is not null)
+            {
+                return (refusal, null);
+            }
+        }
+
+        return await door.Find(caller, id) is { } deck ? (null, door.ViewOf(caller, deck)) : (Rulebook.Conflict, null);
+    }
+
+    private static string Shortened(string name) =>
+        new StringInfo(name) is { LengthInTextElements: > 0 and var length } text
+            ? text.SubstringByTextElements(0, Math.Min(length, UploadLimits.FileNameLength))
+            : Unnamed;
+}

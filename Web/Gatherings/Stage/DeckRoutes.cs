@@ -1,0 +1,118 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>Makes a deck of something that the hub has. One of the last three is set.</summary>
+/// <param name="Id">The caller's own: <c>k-</c> and 22 letters, digits, hyphens or underscores.</param>
+/// <param name="Paper">The <c>media</c> of one of the meeting's papers.</param>
+/// <param name="Item">A study item that the caller may read.</param>
+/// <param name="Group">A discussion group, for its 小结.</param>
+public sealed record DeckSource(string? Id, string? Paper = null, string? Item = null, string? Group = null);
+
+/// <summary>Adding and removing what can be put on stage.</summary>
+[Tags("Gatherings")]
+public sealed class DeckRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/gatherings/{id}/decks", Upload).Takes<Stream>("application/octet-stream");
+        api.MapPost("/guest/{id}/decks", Upload).Takes<Stream>("application/octet-stream").AllowAnonymous();
+        api.MapPost("/gatherings/{id}/decks/from", Copy);
+        api.MapDelete("/gatherings/{id}/decks/{deck}", Remove);
+        api.MapDelete("/guest/{id}/decks/{deck}", Remove).AllowAnonymous();
+    }
+
+    private static async Task<Answer<DeckView>> Upload(
+        string? deck,
+        string? name,
+        StageCaller? caller,
+        HttpContext context,
+        DeckMaker maker,
+        UploadAllowance allowance,
+        Spool spool
+    )
+    {
+        if (caller is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+        {
+            // More than the limit, so that the sender of a larger file can still read the refusal.
+            size.MaxRequestBodySize = 4 * StageLimits.MaxFileBytes;
+        }
+
+        var refusal = await maker.Ask(caller, deck)
+            ?? (context.Request.ContentLength > StageLimits.MaxFileBytes ? StageRefusals.Size : null);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        using var turn = await allowance.AskAsync(caller.Actor.Member, 0, ownLimit: false, context.RequestAborted);
+        if (turn.Refusal is { } full)
+        {
+            return full;
+        }
+
+        await using var file = spool.Create();
+        return await Spool.CopyAsync(context.Request.Body, file, StageLimits.MaxFileBytes, context.RequestAborted)
+            ? Answers.Either(await maker.FromFile(caller, deck!, name, file))
+            : StageRefusals.Size;
+    }
+
+    private static async Task<Answer<DeckView>> Copy(DeckSource source, StageCaller? caller, DeckMaker maker) =>
+        caller is null ? Rulebook.NotFound
+        : await maker.Ask(caller, source.Id) is { } refusal ? refusal
+        : source switch
+        {
+            { Paper: { } paper, Item: null, Group: null } => Answers.Either(
+                await maker.FromPaper(caller, source.Id!, paper)
+            ),
+            { Paper: null, Item: { } item, Group: null } => Answers.Either(
+                await maker.FromItem(caller, source.Id!, item)
+            ),
+            { Paper: null, Item: null, Group: { } group } => Answers.Either(
+                await maker.FromGroup(caller, source.Id!, group)
+            ),
+            _ => (Answer<DeckView>)Rulebook.Invalid,
+        };
+
+    private static async Task<Answer> Remove(
+        string deck,
+        StageCaller? caller,
+        StageDoor door,
+        Decks decks,
+        ILiveRooms rooms
+    )
+    {
+        if (caller is null || await door.Find(caller, deck) is not { } found)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (!StageDoor.MayRemove(caller, found))
+        {
+            return StageRefusals.NotYours;
+        }
+
+        if (
+            caller is { Gathering.Terms.State: GatheringState.Open, Proceedings.Stage: { } shown }
+            && shown.Deck == deck
+            && (await rooms.Submit(caller.Id, new ShowPage(caller.Actor, null))).Refusal is { } refusal
+        )
+        {
+            return refusal;
+        }
+
+        await decks.Remove(deck);
+        return Answers.Done(null);
+    }
+}

@@ -1,0 +1,69 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>One page of a deck, for members, guests and the hall's screen.</summary>
+[Tags("Gatherings")]
+public sealed class SlideRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/decks/{deck}/pages/{page}", ForMember).Produces<SlideView>();
+        api.MapGet("/guest/{id}/decks/{deck}/pages/{page}", ForGuest)
+            .Produces<SlideView>()
+            .AllowAnonymous()
+            .DisableRateLimiting();
+        api.MapGet("/hall/decks/{deck}/pages/{page}", ForScreen).Produces<SlideView>().AllowAnonymous();
+    }
+
+    // Thousands ask for one page at once. For those who sit in the room, this node knows the answer without the database.
+    private static async Task<IResult> ForMember(
+        string id,
+        string deck,
+        int page,
+        HttpContext context,
+        ILiveRooms rooms,
+        StageDoor door,
+        SlideShelf shelf,
+        bool large = false
+    ) =>
+        page <= StageDoor.LastFetchable(rooms.SeatedIn(id, context.User.Member())?.Stage, deck)
+        || (await StageCaller.BindAsync(context) is { } caller && await door.Find(caller, deck, page) is not null)
+            ? await shelf.Serve(id, deck, page, large)
+            : Answers.Refused(Rulebook.NotFound);
+
+    private static async Task<IResult> ForGuest(
+        string deck,
+        int page,
+        StageCaller? caller,
+        HttpContext context,
+        Throttle throttle,
+        StageDoor door,
+        SlideShelf shelf,
+        bool large = false
+    ) =>
+        // Counted by guest, because a whole hall may share one address.
+        !throttle.Allows(caller is null ? Throttle.AddressOf(context) : $"slides {caller.Actor.Member}")
+            ? Answers.Refused(Rulebook.TooMany)
+        : caller is null || await door.Find(caller, deck, page) is null ? Answers.Refused(Rulebook.NotFound)
+        : await shelf.Serve(caller.Id, deck, page, large);
+
+    private static async Task<IResult> ForScreen(
+        string deck,
+        int page,
+        HttpContext context,
+        HallScreens screens,
+        ILiveRooms rooms,
+        SlideShelf shelf,
+        bool large = false
+    ) =>
+        context.Request.Cookies[HallRoutes.Cookie] is { } token
+        && await screens.Find(token) is { Gathering: { } id }
+        && page <= StageDoor.LastFetchable((await rooms.Read(id))?.State.Proceedings.Stage, deck)
+            ? await shelf.Serve(id, deck, page, large)
+            : Answers.Refused(Rulebook.NotFound);
+}

@@ -1,0 +1,36 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Web.Gatherings;
+
+/// <summary>A member, or below <c>/guest</c> a guest, of the gathering in the route. Null for anybody else.</summary>
+public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool IsSeated)
+{
+    public string Id => Gathering.Charter.Id;
+    public bool IsGuest => Guests.IsGuest(Actor.Member);
+    public Proceedings Proceedings => Gathering.Terms.Proceedings;
+    public bool MayChair => !IsGuest && RosterScope.MayChair(Gathering.Charter, Actor);
+
+    /// <summary>They see every deck whole, also before it is shown.</summary>
+    public bool Leads => MayChair || Actor.Member == Proceedings.Lecturer?.Member;
+
+    public static StageCaller? Of(Entrance? entrance) =>
+        entrance is null ? null : new StageCaller(entrance.Gathering, entrance.Actor, entrance.Place?.Inside == true);
+
+    public static async ValueTask<StageCaller?> BindAsync(HttpContext context)
+    {
+        if (!context.Request.Path.StartsWithSegments("/api/guest"))
+        {
+            return Of(await Entrance.BindAsync(context));
+        }
+
+        // A guest sees the room only while it is open, and is counted and seen meanwhile.
+        return
+            await GuestCaller.BindAsync(context) is { } guest
+            && (await guest.Submit(static by => new GuestHere(by))).Refusal is null
+            && await context.RequestServices.GetRequiredService<GatheringQueries>().One(guest.Gathering) is { } open
+            ? new StageCaller(open, guest.Actor, IsSeated: true)
+            : null;
+    }
+}

@@ -1,0 +1,75 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <param name="Deck">If absent, the stage is cleared.</param>
+/// <param name="Page">From 1.</param>
+public sealed record ShowRequest(string? Deck = null, int Page = 1);
+
+/// <param name="Link">The link or the whole invitation. If absent, there is no conference.</param>
+public sealed record ConferenceRequest(string? Link = null);
+
+/// <summary>What is on stage, and the link to a video conference.</summary>
+[Tags("Gatherings")]
+public sealed class StageRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/stage", Read);
+        api.MapGet("/guest/{id}/stage", Read).AllowAnonymous();
+        api.MapPost("/gatherings/{id}/stage", Show);
+        api.MapPost("/guest/{id}/stage", Show).AllowAnonymous();
+        api.MapPost("/gatherings/{id}/conference", SetConference);
+        api.MapPost("/gatherings/{id}/conference/follow", Follow);
+        api.MapPost("/guest/{id}/conference/follow", Follow).AllowAnonymous();
+    }
+
+    private static async Task<Answer<StageView>> Read(StageCaller? caller, StageDoor door) =>
+        caller is null ? Rulebook.NotFound : await door.Read(caller);
+
+    private static async Task<Answer> Show(ShowRequest request, StageCaller? caller, StageDoor door, ILiveRooms rooms)
+    {
+        if (caller is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        StagePage? page = null;
+        if (request.Deck is { } id)
+        {
+            if (await door.Find(caller, id) is not { } deck)
+            {
+                return Rulebook.NotFound;
+            }
+
+            if (!deck.IsReady || request.Page < 1 || request.Page > deck.Pages)
+            {
+                return deck.IsReady ? StageRefusals.NoSuchPage : StageRefusals.NotReady;
+            }
+
+            // Whoever has the floor may bring back what the room has seen of another's deck, and no more of it.
+            if (!caller.Leads && deck.Owner != caller.Actor.Member && request.Page > deck.Shown)
+            {
+                return await door.AskPresent(caller) ?? StageRefusals.NotYours;
+            }
+
+            page = new StagePage(deck.Id, request.Page, deck.Pages, deck.Shown, caller.Actor.Member);
+        }
+
+        return Answers.Done((await rooms.Submit(caller.Id, new ShowPage(caller.Actor, page))).Refusal);
+    }
+
+    private static Task<Answer> SetConference(ConferenceRequest request, Entrance? entrance, ILiveRooms rooms) =>
+        entrance.RunAsOfficer(async officer =>
+            (await rooms.Submit(officer.Id, new SetConference(officer.Actor, Shape.Short(request.Link)))).Refusal
+        );
+
+    private static async Task<Answer> Follow(StageCaller? caller, ILiveRooms rooms) =>
+        caller is null
+            ? Rulebook.NotFound
+            : Answers.Done((await rooms.Submit(caller.Id, new FollowConference(caller.Actor))).Refusal);
+}

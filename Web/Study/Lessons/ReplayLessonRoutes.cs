@@ -1,0 +1,61 @@
+using Grains.Gatherings;
+using Grains.Study;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Gatherings;
+
+namespace Web.Study;
+
+/// <param name="Id">The lesson's id, chosen by the caller.</param>
+/// <param name="From">The position in the replay at which it begins, in milliseconds.</param>
+public sealed record ReplayLesson(string? Id, string? Title, int From = 0);
+
+/// <summary>A lecturer publishes what they said in a gathering as a 微党课.</summary>
+[Tags("Lessons")]
+[PartOf(OptionalPart.Study)]
+public sealed class ReplayLessonRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) => api.MapPost("/gatherings/{id}/replay/lesson", Publish);
+
+    private static async Task<Answer> Publish(
+        ReplayLesson request,
+        Entrance? entrance,
+        ReplayDoor door,
+        ReplayFile replay,
+        LessonService lessons,
+        UploadAllowance allowance,
+        CancellationToken cancellation
+    )
+    {
+        var (refusal, timeline) =
+            entrance is not null && !ReplayDoor.IsLecturer(entrance)
+                ? (RecordingRefusals.LecturerOnly, null)
+                : await door.Open(entrance);
+        if (timeline is null)
+        {
+            return refusal!;
+        }
+
+        var own = new ReplayTimeline(
+            timeline
+                .Between(request.From / SoundPackets.PacketMilliseconds, timeline.Length)
+                .Select(static it => it.Take)
+                .Where(take => take.Member == entrance!.Actor.Member)
+        );
+        if (own.Length == 0 || allowance.IsReached)
+        {
+            return own.Length == 0 ? RecordingRefusals.NothingSaid : MediaRefusals.Disk;
+        }
+
+        using var file = new MemoryStream();
+        await replay.WriteAsync(
+            own,
+            file,
+            LessonRules.SecondsMost * 1_000 / SoundPackets.PacketMilliseconds,
+            cancellation
+        );
+        return Answers.Done(await lessons.Send(entrance!.Actor, request.Id, request.Title, file));
+    }
+}
