@@ -36,7 +36,8 @@ internal static class Probes
     public const string Page = $$"""
         {{Recorder}}
         tapOutput((node, context) => {
-          const tap = context.createScriptProcessor(8192, 1, 1)
+          // One for each context, or the silence of a room that was left would be cut into the next one's sound.
+          const tap = (context.tap ??= context.createScriptProcessor(8192, 1, 1))
           tap.onaudioprocess = ({ inputBuffer }) => probe.add(0, inputBuffer.getChannelData(0))
           node.connect(tap).connect(context.destination)
         })

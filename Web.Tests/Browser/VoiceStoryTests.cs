@@ -8,7 +8,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>Speech goes in as the microphone, and what reaches the listener's loudspeaker is compared with it.</summary>
 [Trait("Category", "Browser")]
-public sealed class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallHub>
+public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallHub>
 {
     /// <summary>Two seconds of speech.</summary>
     private const int WindowsToMatch = 8;

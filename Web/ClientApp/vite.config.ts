@@ -11,7 +11,8 @@ import { SCRIPT_TARGET } from './scripts/floor/targets.ts'
 /** What only officers and operators load: these chunks carry a prefix, by which the service worker leaves them out. */
 const OFFICERS = /\/src\/(officer|admin)\/|node_modules\/(echarts|zrender)\//
 /** Members' pages that come when somebody goes there, and are of no use without the network. The worker leaves them out too. */
-const LATER = /\/src\/later\/|\/gatherings\/voice\/(?!lazy)|node_modules\/(opus-decoder|libopus-wasm)\//
+const LATER =
+  /\/src\/later\/|\/gatherings\/(voice|stage|groups)\/(?!lazy)|node_modules\/(opus-decoder|libopus-wasm)\//
 /** These belong to the page that collects them, whichever folder they lie in (`shared/featureTexts.ts`). */
 const COLLECTED = /\/(audit|notices|deskLines)\.ts(\?|$)/
 

@@ -1,13 +1,16 @@
 import { isStudy, isTopic } from '@/shared/live/ids'
 import { del, get, link, post } from './http'
 import type { SummonRequest } from './schema'
-import { isChat } from '@/shared/live/ids'
+import { hallOf, isChat } from '@/shared/live/ids'
 import type { Message, Presence } from '@/shared/api/wire'
 
 export const readNow = () => get('/api/now')
 export const readGathering = (id: string) => get('/api/gatherings/{id}', { id })
 export const readLog = (id: string, after: number, count: number) =>
-  get(isChat(id) ? '/api/chats/{id}/log' : '/api/gatherings/{id}/log', { id, after, count }) as Promise<{
+  get(
+    isChat(id) ? '/api/chats/{id}/log' : hallOf(id) ? '/api/breakouts/{id}/log' : '/api/gatherings/{id}/log',
+    { id, after, count },
+  ) as Promise<{
     entries: Message[]
     head: number
   }>

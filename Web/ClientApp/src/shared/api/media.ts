@@ -44,14 +44,22 @@ export function uploadFile(room: string, file: File, progress: (share: number) =
   return upload<SentFile>(room, form, progress)
 }
 
-/** XMLHttpRequest, because fetch tells nothing of how much has been sent. */
 function upload<T>(room: string, form: FormData, progress: (share: number) => void): Promise<T> {
+  const place = isConsultation(room) ? 'consultation' : isTransfer(room) ? 'transfer' : 'gathering'
+  // The picture of a first message goes up before its consultation exists.
+  const draft = place === 'consultation' ? '&draft=true' : ''
+  return sendWithProgress(`/api/media?${place}=${encodeURIComponent(room)}${draft}`, form, progress)
+}
+
+/** XMLHttpRequest, because fetch tells nothing of how much has been sent. */
+export function sendWithProgress<T>(
+  path: string,
+  body: FormData | Blob,
+  progress: (share: number) => void,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest()
-    const place = isConsultation(room) ? 'consultation' : isTransfer(room) ? 'transfer' : 'gathering'
-    // The picture of a first message goes up before its consultation exists.
-    const draft = place === 'consultation' ? '&draft=true' : ''
-    request.open('POST', `/api/media?${place}=${encodeURIComponent(room)}${draft}`)
+    request.open('POST', path)
     request.setRequestHeader('X-Hub-Client', '1')
     request.upload.onprogress = (event) => event.lengthComputable && progress(event.loaded / event.total)
     request.onerror = request.onabort = () => reject(new RefusedError(UNREACHABLE, 0))
@@ -60,6 +68,6 @@ function upload<T>(room: string, form: FormData, progress: (share: number) => vo
       if (request.status >= 200 && request.status < 300) resolve(answer as T)
       else reject(refuse(request.status, answer))
     }
-    request.send(form)
+    request.send(body)
   })
 }

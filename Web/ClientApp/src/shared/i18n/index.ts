@@ -41,6 +41,10 @@ export async function useWords(folders: readonly string[]): Promise<void> {
   await Promise.all(folders.map((folder) => loadWords(i18n.global.locale.value, folder)))
 }
 
+/** A part that is loaded on demand, once its words are there too. */
+export const withWords = async <T>(folders: readonly string[], part: Promise<T>): Promise<T> =>
+  (await Promise.all([part, useWords(folders)]))[0]
+
 async function loadWords(locale: Locale, folder: string): Promise<void> {
   const file = `${folder}/words.${locale}.ts`
   const words = carried[file] ?? ((await files[file]?.()) as Words | undefined)

@@ -18,6 +18,11 @@ export const isConsultation = (id: string) => id.startsWith('q-')
 export const chatOf = (node: string) => `chat-${node}`
 export const isChat = (id: string) => id.startsWith('chat-')
 
+/** The gathering that a discussion group belongs to; undefined for any other room. */
+export const hallOf = (id: string): string | undefined => /^grp-(.+)-\d+-\d+$/.exec(id)?.[1]
+/** Drafts for a gathering's groups are kept in one place, where the hall finds them afterwards. */
+export const groupPlace = (hall: string): string => `grp-${hall}`
+
 /** Chosen by the device, so that a transfer sent twice opens one case. */
 export const transferId = () => `t-${randomId()}`
 export const isTransfer = (id: string) => id.startsWith('t-')
@@ -36,7 +41,7 @@ export const isStudy = (id: string) => id.startsWith('s-')
 export const isTopic = (id: string) => id.startsWith('tp-')
 /** Where something was said: in a gathering, in a lesson, in the forum, or below a study item. */
 export const talkPath = (id: string) =>
-  `/${isStudy(id) ? 'study' : id.startsWith('y-') ? 'study/lessons' : isTopic(id) ? 'services/forum' : 'room'}/${id}`
+  `/${isStudy(id) ? 'study' : id.startsWith('y-') ? 'study/lessons' : isTopic(id) ? 'services/forum' : 'room'}/${hallOf(id) ?? id}`
 
 /** The room, class or other place that the id of a notice begins with. */
 export const placeOf = (id: string) => id.split('/')[0]!

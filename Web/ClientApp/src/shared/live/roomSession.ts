@@ -2,7 +2,7 @@ import { refusalOf } from '@/shared/api/refusal'
 import { readGathering, readLog } from '@/shared/api/gatherings'
 import { LIMITS, type Frame, type Joined, type Refusal, type Replayed, type Seat } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
-import { isChat } from './ids'
+import { hallOf, isChat } from './ids'
 import type { RoomGap } from './roomItem'
 import { RoomLog } from './roomLog'
 
@@ -160,8 +160,8 @@ export class RoomSession {
   /** The room may be over, and then its log is still there to be read. */
   private async refused(refusal?: Refusal): Promise<void> {
     try {
-      // A chat is never over.
-      if (isChat(this.id)) throw new Error('not mine')
+      // A chat is never over, and nobody reads a group afterwards.
+      if (isChat(this.id) || hallOf(this.id)) throw new Error('not mine')
       const brief = await readGathering(this.id)
       if (brief.state === 'planned' || brief.state === 'open') throw new Error('not over')
       const { head } = await readLog(this.id, 0, 1)

@@ -66,8 +66,12 @@ onMounted(async () => {
   for (const type of MOVES) props.field.addEventListener(type, follow)
   document.addEventListener('keydown', key, true)
   follow()
+  const { group } = props.room.proceedings.value
   // Without the list, a name that is typed in full still counts.
-  listed.value = (await readMentionable(props.room.id).catch(() => undefined))?.names ?? []
+  listed.value =
+    group?.people.map((it) => it.name) ??
+    (await readMentionable(props.room.id).catch(() => undefined))?.names ??
+    []
 })
 onUnmounted(() => {
   for (const type of MOVES) props.field.removeEventListener(type, follow)

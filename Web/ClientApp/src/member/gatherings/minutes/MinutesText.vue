@@ -61,6 +61,12 @@ const facts = computed(() => {
         </p>
       </div>
     </section>
+    <section v-for="(round, nth) in content.groups" :key="nth" data-testid="minutes-groups">
+      <h3>{{ t('minutes.groups', { question: round.question }) }}</h3>
+      <p v-for="it in round.groups" :key="it.id" class="lines outcome">
+        <b>{{ it.name }}</b> {{ it.summary }}
+      </p>
+    </section>
     <section v-if="minutes.quotes.length">
       <h3>{{ t('minutes.quotes') }}</h3>
       <p v-for="it in minutes.quotes" :key="it.seq" class="lines" data-testid="minutes-quote">

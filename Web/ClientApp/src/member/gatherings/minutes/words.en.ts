@@ -41,6 +41,7 @@ const words: typeof zh = {
   decisions: 'Decisions',
   noted: '{text} (not put to a vote)',
   noDecisions: 'No decisions on record.',
+  groups: 'Group discussion: {question}',
   polls: 'Opinion polls, not resolutions',
   poll: '{title} ({n} answer) | {title} ({n} answers)',
   pollSealed: 'The result is withheld to keep the answers anonymous.',

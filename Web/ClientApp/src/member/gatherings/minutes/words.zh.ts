@@ -39,6 +39,7 @@ export default {
   decisions: '决定',
   noted: '{text}（未经表决）',
   noDecisions: '没有记录决定。',
+  groups: '分组讨论：{question}',
   polls: '征求意见，不形成决议',
   poll: '{title}（{n} 人回答）',
   pollSealed: '为保护匿名，不公布结果。',

@@ -4,6 +4,7 @@ import Pending from '@/shared/pages/Pending.vue'
 import PlannedVotes from '@/member/gatherings/votes/PlannedVotes.vue'
 import { get, link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import { withWords } from '@/shared/i18n'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
@@ -16,6 +17,9 @@ import Replies from './Replies.vue'
 
 /** The invitation to a planned meeting, and for officers the place to arrange it. */
 const props = defineProps<{ id: string }>()
+const PreparedDecks = defineAsyncComponent(() =>
+  withWords(['stage', 'voice'], import('@/member/gatherings/stage/PreparedDecks.vue')),
+)
 const Arrange = defineAsyncComponent(() => import('@/officer/gatherings/plans/Arrange.vue'))
 const { t, term, day, clock } = useFormat()
 const { data: plan, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/plan', { id: props.id }))
@@ -88,6 +92,7 @@ const session = useSession()
         <Proposals :plan="plan" :reload="load" />
       </section>
       <PlannedVotes v-if="state === 'planned'" :gathering="id" />
+      <PreparedDecks v-if="state === 'planned'" :gathering="id" />
       <Papers class="card" :gathering="id" />
     </div>
     <div class="stack">

@@ -10,7 +10,7 @@ import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { serverNow } from '@/shared/live/clock'
-import { isChat } from '@/shared/live/ids'
+import { hallOf, isChat } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { RoomView } from './useRoom'
 
@@ -122,7 +122,7 @@ async function attempt(work: () => Promise<unknown>) {
       {{ $t('room.copy') }}
     </button>
     <button
-      v-if="room.isOpen.value && !own"
+      v-if="room.isOpen.value && !own && !hallOf(room.id)"
       type="button"
       class="button wide"
       data-testid="action-flag"
@@ -140,7 +140,7 @@ async function attempt(work: () => Promise<unknown>) {
       {{ $t('room.edit') }}
     </button>
     <button
-      v-if="message.editedAt && (officer || own) && !isChat(room.id)"
+      v-if="message.editedAt && (officer || own) && !isChat(room.id) && !hallOf(room.id)"
       type="button"
       class="button wide"
       data-testid="action-versions"

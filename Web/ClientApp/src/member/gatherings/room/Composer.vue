@@ -6,9 +6,9 @@ import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { codePoints } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
-import { useWords } from '@/shared/i18n'
+import { withWords } from '@/shared/i18n'
 import { useNow } from '@/shared/live/clock'
-import { isConsultation } from '@/shared/live/ids'
+import { groupPlace, hallOf, isConsultation } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { Draft } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
@@ -33,14 +33,19 @@ const emit = defineEmits<{ sent: []; cancelReply: [] }>()
 const { t } = useFormat()
 const live = useLive()
 const RecordSheet = defineAsyncComponent(() => import('./RecordSheet.vue'))
-const withWords = async <T>(part: Promise<T>) => (await Promise.all([part, useWords(['chat'])]))[0]
-const Attachments = defineAsyncComponent(() => withWords(import('@/member/gatherings/chat/Attachments.vue')))
-const MentionList = defineAsyncComponent(() => withWords(import('@/member/gatherings/chat/MentionList.vue')))
+const Attachments = defineAsyncComponent(() =>
+  withWords(['chat'], import('@/member/gatherings/chat/Attachments.vue')),
+)
+const MentionList = defineAsyncComponent(() =>
+  withWords(['chat'], import('@/member/gatherings/chat/MentionList.vue')),
+)
 const recording = ref(false)
+/** Set in a discussion group, which takes only text. */
+const hall = hallOf(props.gathering)
 // A browser that cannot record shows no button.
-const recordable = !isConsultation(props.gathering) && canRecord()
+const recordable = !hall && !isConsultation(props.gathering) && canRecord()
 const text = ref('')
-useDraft(props.gathering, text)
+useDraft(hall ? groupPlace(hall) : props.gathering, text)
 const field = ref<HTMLTextAreaElement>()
 const upload = useUpload(props.gathering)
 const { preview, progress, fault, refusal, uploaded } = upload
@@ -99,7 +104,8 @@ function key(event: KeyboardEvent) {
 function take(handed: File[]) {
   const first = handed[0]
   if (!first) return
-  if (handed.length === 1 && !preview.value && !faultOf(first)) void upload.choose(first)
+  if (hall) fault.value = 'groups.textOnly'
+  else if (handed.length === 1 && !preview.value && !faultOf(first)) void upload.choose(first)
   else attached.value = [...files.value, ...handed.map((file) => ({ file }))]
   if (enterSends) field.value?.focus()
 }
@@ -140,12 +146,12 @@ function chosen(event: Event) {
     <Attachments v-if="attached.length" :gathering="gathering" :files="files" />
     <MentionList v-if="room && field && /[@＠]/.test(text)" :room="room" :field="field" />
     <div class="line" :class="{ filled: filled || !recordable }">
-      <label class="add" :class="{ spare: text }">
+      <label v-if="!hall" class="add" :class="{ spare: text }">
         <span class="sr-only">{{ t('room.addPicture') }}</span>
         <input type="file" :accept="PICTURE_TYPES.join()" data-testid="composer-picture" @change="chosen" />
         <Icon name="picture" />
       </label>
-      <label class="add">
+      <label v-if="!hall" class="add">
         <span class="sr-only">{{ t('room.addFile') }}</span>
         <input type="file" multiple data-testid="composer-file" @change="chosen" />
         <Icon name="plus" />

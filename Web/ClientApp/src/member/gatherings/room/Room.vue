@@ -7,12 +7,13 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
-import { useWords } from '@/shared/i18n'
+import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import { RoomVoice } from '@/member/gatherings/voice/lazy'
+import { GroupRoom, GroupsOut, RoomStage, UnsentInGroups } from '@/member/gatherings/stage/lazy'
 import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
 import HandButton from './HandButton.vue'
@@ -21,6 +22,8 @@ import RoomHeader from './RoomHeader.vue'
 import RulesGate from './RulesGate.vue'
 import SlowLine from './SlowLine.vue'
 import SpeakerRow from './SpeakerRow.vue'
+import { useOwnGroup } from './useOwnGroup'
+import { useRoles } from './useRoles'
 import { useRoom } from './useRoom'
 
 // Beside the conversation on wide screens, behind a button on a phone: who only talks need not load them.
@@ -32,11 +35,12 @@ const UnsentDraft = defineAsyncComponent(() => import('./UnsentDraft.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
 const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
 const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
-const withWords = async <T>(part: Promise<T>) => (await Promise.all([part, useWords(['agenda'])]))[0]
 const CurrentItem = defineAsyncComponent(() =>
-  withWords(import('@/member/gatherings/agenda/CurrentItem.vue')),
+  withWords(['agenda'], import('@/member/gatherings/agenda/CurrentItem.vue')),
 )
-const AgendaPane = defineAsyncComponent(() => withWords(import('@/member/gatherings/agenda/AgendaPane.vue')))
+const AgendaPane = defineAsyncComponent(() =>
+  withWords(['agenda'], import('@/member/gatherings/agenda/AgendaPane.vue')),
+)
 /** The topic of every gathering that is opened from a study item. Other rooms need not ask for one. */
 const STUDY_TOPIC = '一起学'
 
@@ -54,10 +58,16 @@ const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.stud
 const unsent = computed(() => room.outgoing.value.filter((it) => !it.seq))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 const session = useSession()
+const { group, mayHaveUnsent } = useOwnGroup(room)
+const { isOnStage } = useRoles(room)
+const hasStage = computed(() => proceedings.value.stage || proceedings.value.conferenceAt || isOnStage.value)
 </script>
 
 <template>
-  <div class="room">
+  <div v-if="group && proceedings.split" class="room">
+    <GroupRoom :id="group" :key="group" :hall="room" :split="proceedings.split" @back="$router.push('/')" />
+  </div>
+  <div v-else class="room">
     <RoomHeader :room="room" :wide="wide" :panes="panes" @more="more = true" />
     <ConnectionLine figures :behind="room.behind.value" :catching-up="phase === 'catchingUp'" />
     <TrialLine v-if="brief?.trial && isOpen" />
@@ -100,6 +110,8 @@ const session = useSession()
           v-if="session.has('elections') && isOpen && brief.type === 'organisationalLife'"
           :node="brief.node"
         />
+        <GroupsOut v-if="proceedings.split" class="top" :groups="proceedings.split" />
+        <RoomStage v-else-if="isOpen && seat && hasStage" :room="room" />
         <RoomVoice v-if="isOpen && seat && proceedings.voice" :room="room" />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
@@ -120,6 +132,7 @@ const session = useSession()
         />
         <footer>
           <RefusalNote :refusal="refusal" />
+          <UnsentInGroups v-if="mayHaveUnsent && !proceedings.split" :hall="id" />
           <UnsentDraft v-if="!isOpen" :place="id" />
           <p v-if="!isOpen" class="notice" data-testid="room-read-only">
             {{ $t('room.readOnly') }}
@@ -223,7 +236,7 @@ footer {
 }
 /* While somebody writes, the keyboard leaves little: that is the conversation's. */
 @media (max-width: 767px) and (max-height: 520px) {
-  .middle:has(textarea:focus) > :is(.top, .poll, .votes) {
+  .middle:has(textarea:focus) > :is(.top, .stage, .poll, .votes) {
     display: none;
   }
 }

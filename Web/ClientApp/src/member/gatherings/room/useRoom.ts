@@ -25,7 +25,9 @@ export function useRoom(id: string, watching = false) {
   const accepted = ref(0)
   let scheduled = false
 
-  function changed() {
+  function changed(): void {
+    // A hidden page draws no frames, but has to follow the hall into its groups and back.
+    if (document.hidden && session.log.proceedings !== proceedings.value) version.value++
     if (scheduled) return
     scheduled = true
     requestAnimationFrame(() => {
@@ -38,6 +40,7 @@ export function useRoom(id: string, watching = false) {
   const read = <T>(make: () => T) => computed(() => (void version.value, make()))
   const phase = read(() => session.phase)
   const brief = read(() => session.log.brief)
+  const proceedings = read(() => session.log.proceedings)
   const rules = read(() => session.log.rules)
   const polls = read(() => session.log.polls)
   const floor = read(() => session.log.floor)
@@ -126,7 +129,7 @@ export function useRoom(id: string, watching = false) {
     brief,
     items: read(() => session.log.items),
     counts: read(() => session.log.counts),
-    proceedings: read(() => session.log.proceedings),
+    proceedings,
     notices: read(() => session.log.notices),
     decisions: read(() => session.log.decisions),
     polls,

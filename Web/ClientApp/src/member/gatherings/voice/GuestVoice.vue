@@ -11,6 +11,8 @@ const line = usePolledLine((after) => get('/api/guest/{id}/sound', { id: props.i
 <template>
   <VoiceBar
     :line="line"
+    :gathering="id"
+    :recording="room.groups ? undefined : room.recording"
     :mode="room.voice!"
     :may-speak="!room.whyMuted && (room.voice === 'free' || !!room.onStage)"
     :is-my-turn="room.onStage"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
-import { useSession } from '@/shared/stores/session'
+import { useRoles } from '@/member/gatherings/room/useRoles'
 import { useLiveLine } from './useLiveLine'
 import VoiceBar from './VoiceBar.vue'
 
@@ -9,30 +9,20 @@ import VoiceBar from './VoiceBar.vue'
 const props = defineProps<{ room: RoomView }>()
 /** Above so many people inside, the hub lets nobody speak out of turn. */
 const MAX_FREE_ROOM = 50
-const { proceedings, seat, brief, counts, speaking, meMuted, place, officer, holdsVotes, me } = props.room
-const name = useSession().me?.name
+const { proceedings, seat, counts, speaking, place, officer } = props.room
+const { mayPost, isOnStage } = useRoles(props.room)
 const line = useLiveLine(props.room.session)
 const mode = computed(() =>
   proceedings.value.voice === 'free' && (counts.value?.inside ?? 0) <= MAX_FREE_ROOM ? 'free' : 'turns',
 )
-/** A meeting that votes has one chair. Any officer leads the other kinds. */
-const chairs = computed(() => {
-  const { chair } = proceedings.value
-  return (
-    officer.value && (!holdsVotes.value || (chair ? chair.member === me : brief.value?.summoner === name))
-  )
-})
-const maySpeak = computed(
-  () =>
-    seat.value?.maySpeak !== false &&
-    !meMuted.value &&
-    (mode.value === 'free' || chairs.value || speaking.value || proceedings.value.lecturer?.member === me),
-)
+const maySpeak = computed(() => mayPost.value && (mode.value === 'free' || isOnStage.value))
 </script>
 
 <template>
   <VoiceBar
     :line="line"
+    :gathering="room.id"
+    :recording="proceedings.split ? undefined : proceedings.recording"
     :mode="mode"
     :may-speak="maySpeak"
     :is-my-turn="speaking && maySpeak"

@@ -1,20 +1,21 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref, watch } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
-import type { VoiceMode } from '@/shared/api/schema'
+import type { RecordingState, VoiceMode } from '@/shared/api/schema'
 import Avatar from '@/shared/components/Avatar.vue'
 import Icon from '@/shared/components/Icon.vue'
-import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import type { VoiceLine } from './line'
 import MicrophoneTest from './MicrophoneTest.vue'
 import SoundSwitch from './SoundSwitch.vue'
-import { useListening } from './useListening'
-import { useMicrophone } from './useMicrophone'
+import { useVoice } from './useVoice'
+import VoiceFaults from './VoiceFaults.vue'
 
 /** Whose microphone is open, the sound's switch, and one's own microphone. */
 const props = defineProps<{
   line: VoiceLine
+  gathering: string
+  recording?: RecordingState
   mode: VoiceMode
   maySpeak: boolean
   /** The floor was given to this person. */
@@ -27,15 +28,15 @@ const props = defineProps<{
   onSite?: boolean
 }>()
 const { t } = useFormat()
-const microphone = useMicrophone(props.line)
-const { state, number, fault, refusal } = microphone
-const listening = useListening(props.line, {
-  startsOn: !props.onSite,
-  plays: (it) => it.number !== number.value,
-  track: () => microphone.track.value,
-})
-const { open, hasFailed } = listening
-const others = computed(() => open.value.filter((it) => it.number !== number.value))
+const voice = useVoice(props.line, props.gathering, props.onSite)
+const { microphone, listening, others } = voice
+const { state, refusal } = microphone
+const { open } = listening
+// A speaker is told first, also one whose browser is still asking for permission.
+watch(
+  () => props.recording,
+  (now) => now === 'on' && state.value !== 'closed' && microphone.close('ended'),
+)
 const testing = ref(false)
 
 async function closeOther(other: number) {
@@ -68,6 +69,15 @@ async function closeOther(other: number) {
       </p>
       <SoundSwitch :listening="listening" />
     </div>
+    <p
+      v-if="recording && recording !== 'off'"
+      class="small"
+      :class="recording === 'on' ? 'running' : 'fault'"
+      role="status"
+      data-testid="recording"
+    >
+      {{ t(`voice.recording.${recording === 'on' && maySpeak ? 'speaker' : recording}`) }}
+    </p>
     <div v-if="state !== 'closed'" class="line own" data-testid="microphone-own" :data-state="state">
       <p role="status"><Icon name="mic" />{{ t(`voice.states.${state}`) }}</p>
       <button type="button" class="button slim" data-testid="microphone-close" @click="microphone.close()">
@@ -92,11 +102,7 @@ async function closeOther(other: number) {
         <Icon name="mic" />{{ t('voice.open') }}
       </button>
     </div>
-    <p v-if="fault" class="small" role="alert" data-testid="microphone-fault">
-      {{ t(`voice.faults.${fault}`) }}
-    </p>
-    <p v-if="hasFailed" class="small" role="alert">{{ t('voice.cannotPlay') }}</p>
-    <RefusalNote :refusal="refusal" />
+    <VoiceFaults :voice="voice" />
     <MicrophoneTest v-if="testing" @close="testing = false" />
   </section>
 </template>

@@ -7,7 +7,13 @@ import type { VoiceLine } from './line'
 import { readPackets } from './packets'
 import { Player } from './player'
 
+/** Sound that was turned off stays off on the way into a group and back. */
+const chosen = new Map<string, boolean>()
+/** The next room begins to listen before the last one has let go of the page's audio. */
+let listeners = 0
+
 interface ListeningOptions {
+  gathering?: string
   startsOn: boolean
   /** Whether this page plays that microphone. */
   plays: (microphone: Microphone) => boolean
@@ -16,13 +22,15 @@ interface ListeningOptions {
 }
 
 /** Plays a room's open microphones for as long as the component lives. Nothing is downloaded while nothing can be played. */
-export function useListening(line: VoiceLine, { startsOn, plays, track }: ListeningOptions) {
+export function useListening(line: VoiceLine, { gathering = '', startsOn, plays, track }: ListeningOptions) {
   const context = wakeAudio()
   const output = context.createGain()
   output.connect(context.destination)
   const players = new Map<number, Player>()
   const open = shallowRef<Microphone[]>([])
-  const isOn = ref(startsOn)
+  const isOn = ref(chosen.get(gathering) ?? startsOn)
+  watch(isOn, (on) => chosen.set(gathering, on))
+  listeners++
   /** False until the browser lets the page play, which may take a tap. */
   const isAwake = ref(context.state === 'running')
   const hasFailed = ref(false)
@@ -60,7 +68,7 @@ export function useListening(line: VoiceLine, { startsOn, plays, track }: Listen
       isOn.value = false
     }
   }
-  void turn(startsOn)
+  void turn(isOn.value)
   watch(
     isListening,
     (listens) => {
@@ -85,7 +93,7 @@ export function useListening(line: VoiceLine, { startsOn, plays, track }: Listen
     document.removeEventListener('visibilitychange', wake)
     keepPlayers([])
     output.disconnect()
-    context.suspend().catch(() => undefined)
+    if (--listeners === 0) context.suspend().catch(() => undefined)
   })
 
   return { open, isOn, isAwake, hasFailed, turn }

@@ -1,10 +1,11 @@
-import { onUnmounted, ref, shallowRef } from 'vue'
+import { onUnmounted, ref, shallowRef, watch } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import { randomId } from '@/shared/live/ids'
 import { capture, CaptureError, type Capture, type CaptureFault } from './capture'
 import { createEncoder, type Encoder } from './codec'
 import type { VoiceLine } from './line'
+import { isOnAir } from './onAir'
 import { MAX_OPUS_BYTES, writePacket } from './packets'
 
 /** A microphone that has not reached the hub for so long is released. */
@@ -117,7 +118,11 @@ export function useMicrophone(line: VoiceLine) {
   line.on('microphones', (all) => all.some((it) => it.number === number.value) || resume())
   line.on('lost', wait)
   line.on('back', () => resume())
-  onUnmounted(close)
+  watch(state, (now) => (isOnAir.value = now === 'open'))
+  onUnmounted(() => {
+    close()
+    isOnAir.value = false
+  })
 
   return { state, number, track, fault, refusal, open, close }
 }

@@ -42,6 +42,13 @@ const words: typeof zh = {
     offline:
       'The connection was lost for too long, so your microphone is closed. Open it again once you are back.',
   },
+  recording: {
+    on: 'Recording',
+    speaker: 'Recording: what you say will be kept',
+    failed: 'The hub cannot store the sound, so recording has stopped. The meeting goes on.',
+    barred: 'Recording has stopped for an evaluation, an admission or an election.',
+    stop: 'Stop recording',
+  },
   test: {
     title: 'Test my microphone',
     ready: 'Speak for five seconds, then hear it played back. Nobody else hears it.',

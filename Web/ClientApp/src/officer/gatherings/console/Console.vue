@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -11,6 +11,9 @@ import { plannedMotion } from '@/officer/gatherings/summon/motion'
 import TrialLine from '@/member/gatherings/room/TrialLine.vue'
 import TrialOver from '@/member/gatherings/room/TrialOver.vue'
 import { RoomVoice } from '@/member/gatherings/voice/lazy'
+import { GroupRoom } from '@/member/gatherings/stage/lazy'
+import GroupsControls from '@/officer/gatherings/groups/GroupsControls.vue'
+import GroupsDesk from '@/officer/gatherings/groups/GroupsDesk.vue'
 import Agenda from './Agenda.vue'
 import VotePanel from '@/officer/gatherings/votes/VotePanel.vue'
 import Decide from './Decide.vue'
@@ -18,6 +21,7 @@ import Polls from './Polls.vue'
 import Questions from './Questions.vue'
 import Queue from './Queue.vue'
 import Roll from './Roll.vue'
+import StageTools from './StageTools.vue'
 import Talk from './Talk.vue'
 import TopLine from './TopLine.vue'
 import { useConsole } from './useConsole'
@@ -39,6 +43,17 @@ const over = computed(() => state.value === 'closed' || state.value === 'signed'
 const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order' : 'roster')
 const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
 const session = useSession()
+const split = computed(() => room.proceedings.value.split)
+const visited = ref<string>()
+/** While the groups are out, the chair can still go back to the roster and the agenda. */
+const showsHall = ref(false)
+watch(
+  () => split.value?.round,
+  () => {
+    visited.value = undefined
+    showsHall.value = false
+  },
+)
 </script>
 
 <template>
@@ -53,12 +68,28 @@ const session = useSession()
         </template>
       </div>
     </template>
+    <GroupRoom
+      v-else-if="split && visited"
+      :id="visited"
+      :hall="room"
+      :split="split"
+      from-console
+      @back="visited = undefined"
+    />
     <template v-else>
-      <TopLine :view="view" />
+      <TopLine :view="view">
+        <GroupsControls v-if="split && !showsHall" :gathering="id" :split="split" :chairs="view.chairs.value">
+          <button type="button" class="link small" @click="showsHall = true">{{ t('groups.toHall') }}</button>
+        </GroupsControls>
+      </TopLine>
+      <button v-if="split && showsHall" type="button" class="link" @click="showsHall = false">
+        {{ t('groups.toGroups') }}
+      </button>
       <ConnectionLine figures :behind="room.behind.value" :catching-up="room.phase.value === 'catchingUp'" />
       <TrialLine v-if="brief.trial && live" />
       <TrialOver v-if="brief.trial && !live" />
       <Report v-else-if="over" :view="view" />
+      <GroupsDesk v-else-if="split && !showsHall" :view="view" :split="split" @visit="visited = $event" />
       <template v-else>
         <RoomVoice v-if="live && room.seat.value && room.proceedings.value.voice" :room="room" />
         <div v-if="!wide" class="tabs" role="tablist">
@@ -98,6 +129,7 @@ const session = useSession()
               leads
             />
             <Queue v-if="live" :room="room" :dropped="view.roster.dropped" />
+            <StageTools :view="view" :live="live" />
             <VoiceSettings v-if="view.chairs.value" :view="view" />
             <Polls :room="room" :live="live" :over="false" />
             <Decide v-if="live" :room="room" />

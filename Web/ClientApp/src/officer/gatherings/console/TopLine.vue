@@ -42,65 +42,67 @@ async function extend() {
         {{ term('type', brief.trial ? 'trial' : brief.type) }}
       </p>
     </div>
-    <p class="state small">
-      <span
-        v-if="state && !(brief.trial && state !== 'open')"
-        :class="{ running: state === 'open' }"
-        data-testid="console-state"
-        :data-state="state"
-        >{{ term('state', state) }}</span
-      >
-      <Countdown v-if="state === 'open'" v-slot="{ text, left }" :to="closesAt">
-        <b>{{ left > 0 ? t('room.left', { t: text }) : t('room.over') }}</b>
-      </Countdown>
-      <Countdown v-else-if="state === 'planned'" v-slot="{ text }" :to="brief.opensAt">
-        <b>{{ t('console.notYet', { t: text }) }}</b>
-      </Countdown>
-    </p>
-    <div class="does">
-      <GuestLink v-if="brief.guests && (state === 'open' || state === 'planned')" :brief="brief" />
-      <QrButton
-        v-if="state === 'open' || state === 'planned'"
-        :path="`/room/${brief.id}`"
-        :what="brief.topic"
-        kind="room"
-      />
-      <button
-        v-if="state === 'open'"
-        type="button"
-        class="button slim"
-        :aria-busy="busy"
-        data-testid="console-extend"
-        @click="extend"
-      >
-        {{ t('console.extend') }}
-      </button>
-      <RouterLink
-        v-else-if="!brief.openedAt && !brief.trial"
-        class="button slim"
-        :to="`/meeting/${brief.id}`"
-        data-testid="console-plan"
-        >{{ t('room.invitation') }}</RouterLink
-      >
-      <button
-        v-if="state === 'open' || state === 'planned'"
-        type="button"
-        class="button slim"
-        data-testid="console-hall"
-        @click="pairing = true"
-      >
-        <Icon name="screen" />{{ t('console.hall') }}
-      </button>
-      <button
-        v-if="state === 'open'"
-        type="button"
-        class="button slim"
-        data-testid="console-close"
-        @click="closing = true"
-      >
-        {{ t(brief.trial ? 'console.closeTrial' : 'console.closeSign') }}
-      </button>
-    </div>
+    <slot>
+      <p class="state small">
+        <span
+          v-if="state && !(brief.trial && state !== 'open')"
+          :class="{ running: state === 'open' }"
+          data-testid="console-state"
+          :data-state="state"
+          >{{ term('state', state) }}</span
+        >
+        <Countdown v-if="state === 'open'" v-slot="{ text, left }" :to="closesAt">
+          <b>{{ left > 0 ? t('room.left', { t: text }) : t('room.over') }}</b>
+        </Countdown>
+        <Countdown v-else-if="state === 'planned'" v-slot="{ text }" :to="brief.opensAt">
+          <b>{{ t('console.notYet', { t: text }) }}</b>
+        </Countdown>
+      </p>
+      <div class="does">
+        <GuestLink v-if="brief.guests && (state === 'open' || state === 'planned')" :brief="brief" />
+        <QrButton
+          v-if="state === 'open' || state === 'planned'"
+          :path="`/room/${brief.id}`"
+          :what="brief.topic"
+          kind="room"
+        />
+        <button
+          v-if="state === 'open'"
+          type="button"
+          class="button slim"
+          :aria-busy="busy"
+          data-testid="console-extend"
+          @click="extend"
+        >
+          {{ t('console.extend') }}
+        </button>
+        <RouterLink
+          v-else-if="!brief.openedAt && !brief.trial"
+          class="button slim"
+          :to="`/meeting/${brief.id}`"
+          data-testid="console-plan"
+          >{{ t('room.invitation') }}</RouterLink
+        >
+        <button
+          v-if="state === 'open' || state === 'planned'"
+          type="button"
+          class="button slim"
+          data-testid="console-hall"
+          @click="pairing = true"
+        >
+          <Icon name="screen" />{{ t('console.hall') }}
+        </button>
+        <button
+          v-if="state === 'open'"
+          type="button"
+          class="button slim"
+          data-testid="console-close"
+          @click="closing = true"
+        >
+          {{ t(brief.trial ? 'console.closeTrial' : 'console.closeSign') }}
+        </button>
+      </div>
+    </slot>
     <RefusalNote :refusal="refusal" />
     <HallTools v-if="pairing" :gathering="brief.id" @close="pairing = false" />
     <ConfirmSheet

@@ -16,6 +16,9 @@ export default [
       if (brief?.state === 'cancelled' || brief?.state === 'notHeld') return `/meeting/${id}`
       return !brief || brief.mine?.officer || { name: 'room', params: { id } }
     },
-    meta: { full: true, words: ['minutes', 'hall', 'branch', 'agenda', 'summon', 'votes', 'voice'] },
+    meta: {
+      full: true,
+      words: ['minutes', 'hall', 'branch', 'agenda', 'summon', 'votes', 'voice', 'stage', 'groups'],
+    },
   },
 ] satisfies RouteRecordRaw[]

@@ -1,22 +1,32 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, watchEffect } from 'vue'
 import QrCode from '@/shared/pages/QrCode.vue'
 import SpeakerTime from '@/member/gatherings/room/SpeakerTime.vue'
 import { HallVoice } from '@/member/gatherings/voice/lazy'
 import type { HallView } from '@/shared/api/schema'
 import Seats from '@/shared/components/Seats.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { withWords } from '@/shared/i18n'
+import { GroupsOut } from '@/member/gatherings/stage/lazy'
 import { serverSaid } from '@/shared/live/clock'
 import WallBars from './WallBars.vue'
 import WallVote from './WallVote.vue'
 
 /** The picture on the wall of the hall. */
 const props = defineProps<{ view: HallView; stale: boolean; paired?: boolean }>()
+const WallSlide = defineAsyncComponent(() =>
+  withWords(['stage', 'voice'], import('@/member/gatherings/stage/WallSlide.vue')),
+)
 /** A longer title is set smaller, so that it keeps to two lines. */
 const LONG_TITLE = 24
 const { t, term, count, clock } = useFormat()
 const over = computed(() => props.view.state !== 'planned' && props.view.state !== 'open')
 const crowded = computed(() => !!(props.view.vote ?? props.view.poll ?? props.view.pinned))
+/** A vote, an open poll or the groups' question comes before the page. */
+const slide = computed(() => {
+  const { vote, poll, groups } = props.view
+  return vote || groups || (poll && !poll.closed) ? undefined : props.view.slide
+})
 const address = computed(
   () =>
     location.origin +
@@ -27,15 +37,17 @@ watchEffect(() => serverSaid(props.view.serverAt))
 </script>
 
 <template>
-  <div class="hall" data-testid="hall">
+  <div class="hall" :class="{ presenting: slide }" data-testid="hall">
     <header>
       <img src="/icons/hub.svg" alt="" />
       <p>{{ view.organisation }} · {{ term('type', view.trial ? 'trial' : view.type) }}</p>
+      <p v-if="view.recording && !view.groups" class="running">{{ t('hall.recording') }}</p>
       <p v-if="stale" role="status">{{ t('hall.stale', { t: clock(view.serverAt) }) }}</p>
       <time v-else>{{ clock(view.serverAt) }}</time>
     </header>
     <section class="what">
-      <h1 :class="{ long: crowded || [...view.topic].length > LONG_TITLE }">
+      <WallSlide v-if="slide" :id="view.id" class="page-box" :slide="slide" :paired="paired" />
+      <h1 :class="{ long: crowded || [...view.topic].length > LONG_TITLE, 'sr-only': slide }">
         <!-- A line ends where a part of the sentence does. -->
         <span v-for="(part, index) in view.topic.match(/.*?[，。：；、！？]|.+/gs)" :key="index">{{
           part
@@ -52,9 +64,10 @@ watchEffect(() => serverSaid(props.view.serverAt))
         ><SpeakerTime :speaker="view.speaker" />
       </p>
       <HallVoice v-if="view.voice && view.state === 'open'" :id="paired ? undefined : view.id" />
+      <GroupsOut v-if="view.groups" :groups="view.groups" />
       <blockquote v-if="view.pinned" data-testid="hall-pinned">{{ view.pinned }}</blockquote>
       <WallVote v-if="view.vote" :vote="view.vote" />
-      <section v-else-if="view.poll" data-testid="hall-poll">
+      <section v-else-if="view.poll && !slide" data-testid="hall-poll">
         <h2>{{ view.poll.title }}</h2>
         <WallBars
           :rows="view.poll.options.map((label, index) => ({ label, votes: view.poll!.counts?.[index] }))"
@@ -225,6 +238,22 @@ aside {
   }
   .join svg {
     width: 9.5em;
+  }
+}
+.page-box {
+  height: 66vh;
+  font-size: 1.5em;
+}
+@media (min-width: 768px) {
+  .presenting {
+    grid-template-columns: minmax(0, 1fr) 13em;
+  }
+  .presenting .attendance > :first-child {
+    width: 100%;
+  }
+  .presenting .join {
+    flex-direction: column;
+    font-size: 1.2em;
   }
 }
 /* White on white, the code itself keeps to the margins. */

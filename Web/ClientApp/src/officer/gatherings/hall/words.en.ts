@@ -1,6 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
+  recording: 'Recording',
   scan: 'Scan to check in',
   scanPlan: 'Scan for the agenda',
   orType: 'or enter',

@@ -1,4 +1,5 @@
 export default {
+  recording: '正在录音',
   scan: '扫码签到',
   scanPlan: '查看议程',
   orType: '或输入',

@@ -1,17 +1,22 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { GuestRoom } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { withWords } from '@/shared/i18n'
+import { GroupsOut } from '@/member/gatherings/stage/lazy'
 import Observers from '@/member/gatherings/agenda/Observers.vue'
 import { GuestVoice } from '@/member/gatherings/voice/lazy'
 
 /** What is said and asked in the room, and the ways a guest can join in. */
 const props = defineProps<{ id: string; room: GuestRoom; trouble?: Refusal }>()
 const emit = defineEmits<{ changed: [] }>()
+const GuestStage = defineAsyncComponent(() =>
+  withWords(['stage', 'voice'], import('@/member/gatherings/stage/GuestStage.vue')),
+)
 const NEAR_END_PX = 80
 const { t, term, clock } = useFormat()
 const text = ref('')
@@ -52,6 +57,8 @@ const hand = useSubmit(async () => {
         {{ t('room.floor.speaking', { name: room.speaker }) }}
       </p>
       <Observers :people="room.observers.map((name) => ({ name }))" />
+      <GroupsOut v-if="room.groups" :groups="room.groups" />
+      <GuestStage v-else-if="room.slide || room.conferenceAt || room.onStage" :id="id" :room="room" />
       <GuestVoice v-if="room.voice" :id="id" class="sound" :room="room" />
     </header>
     <div ref="log" class="log" role="log" tabindex="0" :aria-label="t('room.log')">

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+import type { GuestRoom } from '@/shared/api/schema'
+import { stageApi } from './api'
+import StagePanel from './StagePanel.vue'
+
+const props = defineProps<{ id: string; room: GuestRoom }>()
+const api = stageApi(props.id, true)
+</script>
+
+<template>
+  <StagePanel
+    :api="api"
+    :slide="room.slide"
+    :shown="room.shown"
+    :conference-at="room.conferenceAt"
+    :may-present="!!room.onStage && !room.whyMuted"
+    :turns="!!room.turns && !room.whyMuted"
+    :is-recorded="room.recording === 'on' && !room.groups"
+    :cue="[room.onStage, room.recording].join()"
+  />
+</template>

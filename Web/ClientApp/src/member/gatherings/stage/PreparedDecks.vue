@@ -1,0 +1,32 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { stageApi } from './api'
+import DeckSheet from './DeckSheet.vue'
+
+/** On the invitation: the chair and the lecturer add their slides before the day. */
+const props = defineProps<{ gathering: string }>()
+const api = stageApi(props.gathering)
+const { data, load } = useLoaded(api.read)
+const ready = computed(() => data.value?.decks.filter((it) => it.ready) ?? [])
+const isChoosing = ref(false)
+
+function close() {
+  isChoosing.value = false
+  void load()
+}
+</script>
+
+<template>
+  <section v-if="data?.mayPresent" class="card stack">
+    <h2>{{ $t('stage.title') }}</h2>
+    <p v-for="it in ready" :key="it.id">{{ it.name }} · {{ $t('stage.pages', { n: it.pages }) }}</p>
+    <p v-if="!ready.length" class="small quiet">{{ $t('stage.prepareHint') }}</p>
+    <p>
+      <button type="button" class="button slim" data-testid="stage-decks" @click="isChoosing = true">
+        {{ $t('stage.prepare') }}
+      </button>
+    </p>
+    <DeckSheet v-if="isChoosing" :api="api" @close="close" />
+  </section>
+</template>

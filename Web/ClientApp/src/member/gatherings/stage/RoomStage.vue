@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoles } from '@/member/gatherings/room/useRoles'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { stageApi } from './api'
+import StagePanel from './StagePanel.vue'
+
+/** The stage for a member, in the room or at the console. */
+const props = defineProps<{ room: RoomView; atConsole?: boolean }>()
+const { id, me, proceedings, speaking, polls, votes } = props.room
+const api = stageApi(id)
+const { isChair, isLecturer, isOnStage } = useRoles(props.room)
+/** An officer who only listens looks back like anybody else, without turning everybody's page. */
+const leads = computed(
+  () => props.atConsole || isChair.value || isLecturer.value || proceedings.value.stage?.by === me,
+)
+const cue = computed(() =>
+  [speaking.value, polls.value.length, votes.value.at(-1)?.id, proceedings.value.recording].join(),
+)
+</script>
+
+<template>
+  <StagePanel
+    :api="api"
+    :slide="proceedings.stage"
+    :shown="proceedings.stage?.shown"
+    :conference-at="proceedings.conferenceAt"
+    :may-present="!atConsole && isOnStage && (leads || speaking)"
+    :turns="isOnStage && leads"
+    :is-recorded="proceedings.recording === 'on' && !proceedings.split"
+    :cue="cue"
+  />
+</template>

@@ -1,0 +1,31 @@
+import { del, get, link, post } from '@/shared/api/http'
+import { sendWithProgress } from '@/shared/api/media'
+import type { DeckSource, DeckView } from '@/shared/api/schema'
+import { randomId } from '@/shared/live/ids'
+
+/** Chosen by the device, so that it can ask how far the conversion is. */
+export const deckId = (): string => `k-${randomId()}`
+
+/** The stage of one gathering. Guests have the same routes under another prefix. */
+export function stageApi(id: string, isGuest = false) {
+  const base = isGuest ? '/api/guest/{id}' : '/api/gatherings/{id}'
+  return {
+    id,
+    isGuest,
+    read: () => get(`${base}/stage`, { id }),
+    page: (deck: string, page: number, large: boolean) =>
+      get(`${base}/decks/{deck}/pages/{page}`, { id, deck, page, large: large || undefined }),
+    /** Without a deck, it clears the stage. */
+    show: (deck?: string, page = 1) => post(`${base}/stage`, { deck, page }, { id }),
+    upload: (deck: string, file: File, progress: (share: number) => void) =>
+      sendWithProgress<DeckView>(
+        link(`${base}/decks`, { id, deck, name: file.name }),
+        file.slice(0, file.size, 'application/octet-stream'),
+        progress,
+      ),
+    copy: (source: DeckSource) => post('/api/gatherings/{id}/decks/from', source, { id }),
+    remove: (deck: string) => del(`${base}/decks/{deck}`, { id, deck }),
+    followConference: () => post(`${base}/conference/follow`, {}, { id }),
+  }
+}
+export type StageApi = ReturnType<typeof stageApi>

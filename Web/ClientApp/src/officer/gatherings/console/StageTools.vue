@@ -1,0 +1,118 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { stageApi } from '@/member/gatherings/stage/api'
+import DeckSheet from '@/member/gatherings/stage/DeckSheet.vue'
+import RoomStage from '@/member/gatherings/stage/RoomStage.vue'
+import SplitSheet from '@/officer/gatherings/groups/SplitSheet.vue'
+import Summaries from '@/officer/gatherings/groups/Summaries.vue'
+import { get, post } from '@/shared/api/http'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import ActButton from '@/shared/pages/ActButton.vue'
+import { useResource } from '@/shared/pages/requests'
+import TextField from '@/shared/pages/TextField.vue'
+import type { ConsoleView } from './useConsole'
+
+/** The chair's side of the stage: slides, groups and their 小结, the recording, and a video conference. */
+const props = defineProps<{ view: ConsoleView; live: boolean }>()
+const { id, brief, room, proceedings, chairs, closesAt, load } = props.view
+const api = stageApi(id)
+const sheet = ref<'decks' | 'split'>()
+const { data } = useResource(
+  () => get('/api/gatherings/{id}/breakouts', { id }),
+  [() => proceedings.value.split?.round],
+)
+const rounds = computed(() => data.value?.rounds.filter((it) => it.ended).reverse() ?? [])
+
+const stopRecording = useSubmit(() => post('/api/gatherings/{id}/recording', { on: false }, { id }))
+
+const link = ref('')
+async function readLink() {
+  link.value = ''
+  const stage = await api.read().catch(() => undefined)
+  link.value ||= stage?.conference ?? ''
+}
+const saveLink = () => post('/api/gatherings/{id}/conference', { link: link.value }, { id }).then(load)
+</script>
+
+<template>
+  <section v-if="chairs || proceedings.stage || rounds.length" class="card stack" data-testid="console-stage">
+    <h2>{{ $t('stage.tools') }}</h2>
+    <RoomStage v-if="live" :room="room" at-console />
+    <div v-if="chairs" class="row">
+      <button type="button" class="button slim" data-testid="stage-decks" @click="sheet = 'decks'">
+        {{ $t(live ? 'stage.present' : 'stage.prepare') }}
+      </button>
+      <button
+        v-if="live && !proceedings.split"
+        type="button"
+        class="button slim"
+        data-testid="groups-split"
+        @click="sheet = 'split'"
+      >
+        {{ $t('groups.title') }}
+      </button>
+      <button
+        v-if="proceedings.recording === 'on'"
+        type="button"
+        class="button slim"
+        data-testid="recording-stop"
+        @click="stopRecording.submit"
+      >
+        {{ $t('voice.recording.stop') }}
+      </button>
+      <ActButton
+        :label="$t('stage.conference.title')"
+        :confirm="$t('act.save')"
+        testid="conference-set"
+        :run="saveLink"
+        @open="readLink"
+      >
+        <TextField
+          v-model="link"
+          :label="$t('stage.conference.field')"
+          :hint="$t('stage.conference.hint')"
+          :rows="3"
+          optional
+          testid="conference-text"
+        />
+      </ActButton>
+    </div>
+    <RefusalNote :refusal="stopRecording.refusal.value" />
+    <details v-for="(round, nth) in rounds" :key="round.groups[0]!.id" class="fold" :open="nth === 0">
+      <summary class="small">{{ $t('groups.summary.of', { question: round.question }) }}</summary>
+      <Summaries
+        class="summaries"
+        :gathering="id"
+        :groups="round.groups"
+        :chairs="chairs"
+        :current="proceedings.stage?.deck"
+      />
+    </details>
+    <DeckSheet
+      v-if="sheet === 'decks'"
+      :api="api"
+      :is-open="live"
+      :current="proceedings.stage?.deck"
+      @close="sheet = undefined"
+    />
+    <SplitSheet
+      v-else-if="sheet === 'split'"
+      :gathering="id"
+      :closes-at="closesAt"
+      :has-branches="!!brief?.subtree"
+      @close="sheet = undefined"
+    />
+  </section>
+</template>
+
+<style scoped>
+.card :deep(.page-box) {
+  height: 12.5rem;
+  border: 1px solid var(--line);
+  font-size: 0.9375rem;
+}
+.summaries {
+  max-height: 20rem;
+}
+</style>

@@ -1,0 +1,148 @@
+<script setup lang="ts">
+import { computed, onUnmounted } from 'vue'
+import { useOwnGroup } from '@/member/gatherings/room/useOwnGroup'
+import type { ConsoleView } from '@/officer/gatherings/console/useConsole'
+import { get, post } from '@/shared/api/http'
+import type { GroupSplit } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import Pending from '@/shared/pages/Pending.vue'
+import { useKeptText } from '@/shared/pages/useKeptText'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import Summaries from './Summaries.vue'
+
+/** The console while the groups are out: each group's size and 小结, and nothing of what is said in it. */
+const props = defineProps<{ view: ConsoleView; split: GroupSplit }>()
+const emit = defineEmits<{ visit: [group: string] }>()
+const REFRESH_MS = 3_000
+const { t, count } = useFormat()
+const { id, room, chairs, proceedings } = props.view
+const { group: own } = useOwnGroup(room)
+const { data, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/breakouts', { id }))
+const groups = computed(() => data.value?.rounds.at(-1)?.groups)
+const handedIn = computed(() => groups.value?.filter((it) => it.summary).length ?? 0)
+const timer = setInterval(() => document.hidden || load(), REFRESH_MS)
+onUnmounted(() => clearInterval(timer))
+
+const { text } = useKeptText(`${id}-groups`)
+const told = computed(() => (void room.version.value, room.session.log.find(props.split.notice ?? 0)?.text))
+const tell = useSubmit(async (clientId) => {
+  const sent = text.value
+  await post('/api/gatherings/{id}/breakouts/notice', { clientId, text: sent }, { id })
+  if (text.value === sent) text.value = ''
+})
+</script>
+
+<template>
+  <div class="desk" data-testid="groups-desk">
+    <section>
+      <h2>{{ split.question }}</h2>
+      <Pending v-if="!groups" :refusal="refusal" @retry="load" />
+      <template v-else>
+        <p class="quiet">{{ t('groups.overview', { n: count(groups.length), done: count(handedIn) }) }}</p>
+        <button v-if="own" type="button" class="link" @click="emit('visit', own)">
+          {{ t('groups.toOwn') }}
+        </button>
+        <ul class="groups">
+          <li v-for="it in groups" :key="it.id">
+            <button type="button" data-testid="group-card" :data-group="it.id" @click="emit('visit', it.id)">
+              <b>{{ it.name }}</b>
+              <span class="dots" aria-hidden="true"><i v-for="nth in it.people" :key="nth" /></span>
+              <span class="spread tiny quiet">
+                {{ t('groups.size', { n: it.people }) }}
+                <span :class="{ 'tag pine': it.summary }">{{
+                  t(it.summary ? 'groups.summary.handedIn' : 'groups.talking')
+                }}</span>
+              </span>
+            </button>
+          </li>
+        </ul>
+      </template>
+    </section>
+    <aside :aria-label="t('groups.summary.title')">
+      <h3>{{ t('groups.summary.title') }}</h3>
+      <Summaries :gathering="id" :groups="groups ?? []" :chairs="chairs" :current="proceedings.stage?.deck" />
+      <form class="stack" @submit.prevent="text.trim() && tell.submit()" @input="tell.renew">
+        <p v-if="told" class="small quiet" role="status">{{ t('groups.told', { text: told }) }}</p>
+        <RefusalNote :refusal="tell.refusal.value" />
+        <div class="spread">
+          <input
+            v-model="text"
+            class="input"
+            :placeholder="t('groups.tell')"
+            :aria-label="t('groups.tell')"
+            data-testid="groups-tell"
+          />
+          <button class="button soft" :aria-busy="tell.busy.value">{{ t('room.send') }}</button>
+        </div>
+      </form>
+    </aside>
+  </div>
+</template>
+
+<style scoped>
+.desk {
+  flex: 1;
+  min-height: 0;
+  overflow-y: auto;
+}
+.desk > * {
+  padding: 16px;
+}
+h2 {
+  font-size: 1.375rem;
+}
+.groups {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(11rem, 45%), 1fr));
+  gap: 12px;
+  margin-top: 16px;
+}
+.groups button {
+  display: grid;
+  grid-template: auto 1fr auto / minmax(0, 1fr);
+  gap: 8px;
+  width: 100%;
+  height: 100%;
+  padding: 12px 14px;
+  border-radius: var(--r-m);
+  background: var(--surface);
+  text-align: left;
+}
+.groups button:hover {
+  box-shadow: var(--lift);
+}
+.dots {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, 10px);
+  grid-auto-rows: 10px;
+  gap: 4px;
+  min-height: 24px;
+}
+.dots i {
+  border-radius: 50%;
+  background: var(--gold);
+  box-shadow: inset 0 0 0 1px var(--rim);
+}
+aside {
+  display: grid;
+  grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  gap: 12px;
+  background: var(--surface);
+}
+@media (min-width: 1100px) {
+  .desk {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) 400px;
+  }
+  .desk > section {
+    padding: 24px 28px;
+    overflow-y: auto;
+  }
+  .desk > aside {
+    padding: 24px 20px 16px;
+    border-left: 1px solid var(--line);
+  }
+}
+</style>

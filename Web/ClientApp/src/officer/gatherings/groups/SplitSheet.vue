@@ -1,0 +1,112 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { SplitBy } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { useResource } from '@/shared/pages/requests'
+import TextField from '@/shared/pages/TextField.vue'
+
+/** The question, the time and the way to split, with the groups that would come of it. */
+const props = defineProps<{ gathering: string; closesAt: number; hasBranches: boolean }>()
+const emit = defineEmits<{ close: [] }>()
+const WAYS: NonNullable<SplitBy>[] = ['branch', 'partyGroup', 'random']
+const USUAL_MINUTES = 10
+const { t, count } = useFormat()
+const id = props.gathering
+const question = ref('')
+const minutesLeft = Math.floor((props.closesAt - serverNow()) / 60_000)
+const minutes = ref(Math.max(1, Math.min(USUAL_MINUTES, minutesLeft - 2)))
+const by = ref<SplitBy>(props.hasBranches ? 'branch' : 'random')
+const size = ref(8)
+const way = computed(() => ({
+  by: by.value,
+  size: by.value === 'random' ? Math.floor(size.value) : undefined,
+}))
+const { data: preview, refusal } = useResource(
+  () => post('/api/gatherings/{id}/breakouts/preview', way.value, { id }),
+  [way],
+)
+const people = computed(() => preview.value?.groups.reduce((sum, it) => sum + it.people, 0) ?? 0)
+
+async function split() {
+  await post(
+    '/api/gatherings/{id}/breakouts',
+    { ...way.value, question: question.value, minutes: minutes.value },
+    { id },
+  )
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('groups.title')"
+    :confirm="t('groups.split.start')"
+    testid="split-start"
+    :fault="refusal"
+    :run="split"
+    @close="emit('close')"
+  >
+    <TextField v-model="question" :label="t('groups.split.question')" :most="200" testid="split-question" />
+    <fieldset>
+      <legend class="legend">{{ t('groups.split.how') }}</legend>
+      <div class="choices">
+        <label v-for="it in WAYS" :key="it" class="choice">
+          <input v-model="by" type="radio" name="by" :value="it" :data-testid="`split-by-${it}`" />
+          <span>{{ t(`groups.split.by.${it}`) }}</span>
+        </label>
+      </div>
+    </fieldset>
+    <div class="numbers">
+      <label class="field">
+        <span>{{ t('groups.split.minutes') }}</span>
+        <input
+          v-model="minutes"
+          class="input"
+          type="number"
+          min="1"
+          max="120"
+          required
+          data-testid="split-minutes"
+        />
+      </label>
+      <label v-if="by === 'random'" class="field">
+        <span>{{ t('groups.split.size') }}</span>
+        <input
+          v-model="size"
+          class="input"
+          type="number"
+          min="2"
+          max="50"
+          required
+          data-testid="split-size"
+        />
+      </label>
+    </div>
+    <div v-if="preview" class="preview small" tabindex="0" data-testid="split-preview">
+      <b role="status">{{
+        t('groups.split.preview', { people: count(people), n: count(preview.groups.length) })
+      }}</b>
+      <p v-for="(it, nth) in preview.groups" :key="nth" class="spread">
+        {{ it.name }}<span class="quiet">{{ t('groups.size', { n: it.people }) }}</span>
+      </p>
+    </div>
+  </FormSheet>
+</template>
+
+<style scoped>
+.numbers {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: 12px;
+}
+.preview {
+  max-height: 9.5rem;
+  padding: 8px 12px;
+  border-radius: var(--r-s);
+  background: var(--paper);
+  overflow-y: auto;
+}
+</style>
