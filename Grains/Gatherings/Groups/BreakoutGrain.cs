@@ -65,7 +65,9 @@ internal sealed partial class BreakoutGrain(
             return;
         }
 
-        var room = new Room(RoomOf(row, hall), options.Value);
+        // A group is open from the start: its log has no entry that opens it.
+        var stored = RoomOf(row, hall);
+        var room = new Room(stored, options.Value, RoomState.Before(stored.Terms));
         if (row.Head > 0)
         {
             foreach (var entry in await store.Entries(Id, 0, (int)row.Head, cancellationToken))

@@ -109,7 +109,7 @@ internal sealed class Keys(Setting on)
         {
             await on.PostAsync(null, $"/api/guest/{id}/follow", new { head = 0 });
             var member = await on.Database.First<string>(
-                $"select member from roster_line where gathering = {id} and name = '周经理'"
+                $"select member from roster_line where gathering = {id} and name like '周经理%'"
             );
             await on.PostAsync(Tenant.Officer, $"/api/gatherings/{id}/lecturer", new { member });
             var deck = await StageScene.ShowAsync(on.Hub, id, member!);
