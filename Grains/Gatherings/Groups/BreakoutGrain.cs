@@ -48,8 +48,16 @@ internal sealed partial class BreakoutGrain(
     private string Id => this.GetPrimaryKeyString();
     private Room? OpenRoom => _room is { IsOpen: true } && !_dropped ? _room : null;
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    public override Task OnActivateAsync(CancellationToken cancellationToken) => Load(cancellationToken);
+
+    /// <summary>An id can be asked for before its group exists, so an activation that found none looks again.</summary>
+    private async Task Load(CancellationToken cancellationToken = default)
     {
+        if (_room is not null)
+        {
+            return;
+        }
+
         if (!journal.IsUp)
         {
             throw new IOException("The database is away.");
@@ -60,8 +68,6 @@ internal sealed partial class BreakoutGrain(
             || await gatherings.One(row.Gathering, cancellationToken) is not { Charter: var hall }
         )
         {
-            // Its id can be guessed before it exists.
-            DeactivateOnIdle();
             return;
         }
 
@@ -85,6 +91,7 @@ internal sealed partial class BreakoutGrain(
 
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands)
     {
+        await Load();
         // A latecomer may be here before the gathering's word.
         if (OpenRoom is not null && Array.Exists(commands, it => it is Enter && !_door!.IsSeated(it.By.Member)))
         {
@@ -107,11 +114,12 @@ internal sealed partial class BreakoutGrain(
             : answers;
     }
 
-    public Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)
+    public async Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)
     {
+        await Load();
         if (OpenRoom is not { } room)
         {
-            return Task.FromResult<RoomSnapshot?>(null);
+            return null;
         }
 
         _relays.Renew(node, relay, clock.Now());
@@ -120,7 +128,7 @@ internal sealed partial class BreakoutGrain(
             this,
             new GrainTimerCreationOptions(RoomLimits.Beat, RoomLimits.Beat) { KeepAlive = true }
         );
-        return Task.FromResult<RoomSnapshot?>(room.ToSnapshot() with { Counts = Uncounted });
+        return room.ToSnapshot() with { Counts = Uncounted };
     }
 
     public Task Unsubscribe(string node)

@@ -133,7 +133,7 @@ internal sealed partial class Room
             );
         }
 
-        Microphones.CloseWhere(static _ => true);
+        Microphones.CloseAll();
         Proceed(
             draft,
             Proceedings with

@@ -63,8 +63,12 @@ internal sealed partial class Room
             return Refuse(refusal);
         }
 
-        // Whoever speaks has to be told first, and that is done when a microphone opens.
-        Microphones.CloseWhere(_ => set.On);
+        if (set.On)
+        {
+            // A speaker has to be told first, and that is done when a microphone opens.
+            Microphones.CloseAll();
+        }
+
         Proceed(draft, Proceedings with { Recording = set.On ? RecordingState.On : RecordingState.Off });
         draft.Audit(set.By.Member, set.On ? RecordingActions.Start : RecordingActions.Stop, Id);
         return Done with { At = draft.At };

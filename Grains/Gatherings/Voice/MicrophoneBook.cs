@@ -52,6 +52,16 @@ internal sealed class MicrophoneBook(long fence)
         }
     }
 
+    /// <summary>Also those that have lost their connection and would be resumed.</summary>
+    public void CloseAll()
+    {
+        CloseWhere(static _ => true);
+        foreach (var member in _resumable.Keys)
+        {
+            _resumable[member] = null;
+        }
+    }
+
     public void CloseWhere(Func<HeldMicrophone, bool> closes) => Check(held => !closes(held), static _ => true);
 
     /// <summary>Closes those that may not be heard. Those that are not connected go too, but can be resumed.</summary>

@@ -44,6 +44,8 @@ const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order
 const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
 const session = useSession()
 const split = computed(() => room.proceedings.value.split)
+/** In a room without voice, polls are used more than the stage. */
+const isPollFirst = computed(() => !view.proceedings.value.voice)
 const visited = ref<string>()
 /** While the groups are out, the chair can still go back to the roster and the agenda. */
 const showsHall = ref(false)
@@ -129,9 +131,10 @@ watch(
               leads
             />
             <Queue v-if="live" :room="room" :dropped="view.roster.dropped" />
+            <Polls v-if="isPollFirst" :room="room" :live="live" :over="false" />
             <StageTools :view="view" :live="live" />
             <VoiceSettings v-if="view.chairs.value" :view="view" />
-            <Polls :room="room" :live="live" :over="false" />
+            <Polls v-if="!isPollFirst" :room="room" :live="live" :over="false" />
             <Decide v-if="live" :room="room" />
             <Questions v-if="live" :room="room" :live="live" />
           </div>
