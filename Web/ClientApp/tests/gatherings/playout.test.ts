@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { joined, PACKET_SECONDS, readPackets, writePacket } from '@/member/gatherings/voice/packets'
+import { joined, PACKET_SECONDS, readPackets, writePacket } from '@/member/gatherings/sound/packets'
 import { Playout } from '@/member/gatherings/voice/playout'
 
 const PER_SECOND = 1 / PACKET_SECONDS

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import PaperLink from '@/member/gatherings/plans/PaperLink.vue'
+import { ReplayLink } from '@/member/gatherings/replay/lazy'
 import ClipPlayer from '@/member/gatherings/room/ClipPlayer.vue'
 import { post } from '@/shared/api/http'
 import type { CatchUpTask } from '@/shared/api/schema'
@@ -27,6 +28,10 @@ const { busy, refusal, submit } = useSubmit((requestId) =>
   <p v-if="brief.state !== 'signed'" class="small">{{ t('minutes.catchUp.unsigned') }}</p>
   <form v-else class="stack" data-testid="catch-up" @submit.prevent="submit">
     <ul class="list">
+      <li v-if="task.replayed != null" class="spread">
+        <ReplayLink :id="brief.id" />
+        <span v-if="task.replayed" class="tag pine">{{ t('minutes.catchUp.opened') }}</span>
+      </li>
       <li v-for="it in task.materials" :key="it.media" class="spread">
         <ClipPlayer v-if="it.clip" :clip="it.clip" :by="it.name" @play.capture="opened.add(it.media)" />
         <PaperLink v-else :gathering="brief.id" :paper="it" @click="opened.add(it.media)" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import { ReplayLink } from '@/member/gatherings/replay/lazy'
 import Pending from '@/shared/pages/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
 import { useFormat } from '@/shared/format/useFormat'
@@ -36,6 +37,7 @@ watch(
     <header class="row">
       <h1>{{ t('minutes.title') }}</h1>
       <template v-if="brief">
+        <ReplayLink v-if="brief.closedAt && brief.proceedings?.recording" :id="id" />
         <RouterLink class="button soft slim" :to="`/room/${id}`">{{ t('minutes.room') }}</RouterLink>
         <button type="button" class="button soft slim" data-testid="minutes-print" @click="print">
           {{ t('minutes.print') }}
@@ -52,7 +54,7 @@ watch(
 
 <style scoped>
 h1 {
-  flex: 1;
+  flex: 1 0 auto;
 }
 .page {
   max-width: 840px;

@@ -1,6 +1,8 @@
 import { canRecord } from '@/member/gatherings/room/recorder'
+import { CaptureError } from '@/member/gatherings/sound/capture'
 import type { Clip } from '@/shared/api/wire'
 import { defragment } from './defragment'
+import { recordOpus } from './opusRecorder'
 
 /** What plays on every phone. The codecs are spelled out: asked for plain MP4, Chrome may put Opus or VP9 in it. */
 const PORTABLE: Record<Clip['kind'], string[]> = {
@@ -16,7 +18,7 @@ const MARGIN_MS = 500
 
 const portableType = (kind: Clip['kind']) => PORTABLE[kind].find((it) => MediaRecorder.isTypeSupported(it))
 
-/** Whether this browser can record for every phone. Sound always can, because it is converted if necessary. */
+/** Whether this browser can record for every phone. Sound always can, as Opus. */
 export const recordsPortably = (kind: Clip['kind']) =>
   canRecord() && (kind === 'voice' || !!portableType(kind))
 
@@ -27,11 +29,20 @@ export interface Recording {
   done: Promise<{ blob: Blob; seconds: number }>
 }
 
+export const isDenied = (error: unknown): boolean =>
+  error instanceof CaptureError ? error.fault === 'refused' : (error as Error).name === 'NotAllowedError'
+
 /** Records until it is stopped or `limit` seconds are over. Rejects if the person does not allow it. */
-export async function record(kind: Clip['kind'], limit: number): Promise<Recording> {
+export function record(kind: Clip['kind'], limit: number): Promise<Recording> {
+  if (kind === 'video') return recordMp4(kind, limit)
+  // An old phone may lack AudioWorklet, or be offline without the encoder.
+  return recordOpus(limit).catch((error: unknown) =>
+    portableType(kind) && !isDenied(error) ? recordMp4(kind, limit) : Promise.reject(error),
+  )
+}
+
+async function recordMp4(kind: Clip['kind'], limit: number): Promise<Recording> {
   const mimeType = portableType(kind)
-  // Loaded first, because the network may be gone by the end.
-  const encoder = kind === 'voice' && !mimeType ? await import('./aac') : undefined
   const stream = await navigator.mediaDevices.getUserMedia({
     audio: true,
     video: kind === 'video' && { width: { ideal: 640 }, height: { ideal: 480 }, facingMode: 'user' },
@@ -58,7 +69,7 @@ export async function record(kind: Clip['kind'], limit: number): Promise<Recordi
     .then(async () => {
       const seconds = Math.min(limit, Math.max(1, Math.round((performance.now() - started) / 1000)))
       const blob = new Blob(parts, { type: parts[0]?.type.split(';')[0] })
-      return { blob: await (encoder ? encoder.toM4a(blob, limit) : defragment(blob)), seconds }
+      return { blob: await defragment(blob), seconds }
     })
   return { stream, stop, done }
 }

@@ -1,6 +1,6 @@
 import { onUnmounted, ref, shallowRef } from 'vue'
 import type { Clip } from '@/shared/api/wire'
-import { record, type Recording } from './recorder'
+import { isDenied, record, type Recording } from './recorder'
 
 /** Record, listen, record again. Leaving the component releases the microphone and camera. */
 export function useRecorder(limit: number, videoLimit = limit) {
@@ -49,11 +49,10 @@ export function useRecorder(limit: number, videoLimit = limit) {
       if (mine !== turn) return
       take(result.blob)
       seconds.value = result.seconds
-    } catch {
+    } catch (error) {
       if (mine !== turn) return
-      const began = !!running.value
       drop()
-      fault.value = began ? 'room.recordFailed' : 'room.recordDenied'
+      fault.value = isDenied(error) ? 'room.recordDenied' : 'room.recordFailed'
     }
   }
 

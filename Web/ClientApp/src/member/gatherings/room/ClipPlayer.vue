@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import AudioPlayer from '@/member/gatherings/sound/AudioPlayer.vue'
 import { mediaPath } from '@/shared/api/media'
 import type { Clip } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
@@ -11,7 +12,7 @@ const missing = ref(false)
 </script>
 
 <template>
-  <figure data-testid="clip" :data-kind="clip.kind" @error.capture="missing = true">
+  <figure data-testid="clip" :data-kind="clip.kind">
     <figcaption class="small">
       {{ t('room.clip', { kind: t(`room.${clip.kind}`), n: clip.seconds }) }}
       <span class="quiet">{{ t('room.clipSize', { n: count(Math.ceil(clip.bytes / 1024)) }) }}</span>
@@ -23,13 +24,14 @@ const missing = ref(false)
       preload="none"
       :src="mediaPath(clip.media)"
       :aria-label="t('room.clipBy', { name: by, kind: t('room.video'), n: clip.seconds })"
+      @error="missing = true"
     />
-    <audio
+    <AudioPlayer
       v-else
-      controls
       preload="none"
       :src="mediaPath(clip.media)"
       :aria-label="t('room.clipBy', { name: by, kind: t('room.voice'), n: clip.seconds })"
+      @error="missing = true"
     />
     <p v-if="missing" class="small quiet">{{ t('room.missing') }}</p>
   </figure>

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { recordsPortably } from '@/member/gatherings/recording/recorder'
 import { useRecorder } from '@/member/gatherings/recording/useRecorder'
+import AudioPlayer from '@/member/gatherings/sound/AudioPlayer.vue'
 import { uploadClip } from '@/shared/api/media'
 import { refusalOf } from '@/shared/api/refusal'
 import { LIMITS, type Clip, type Refusal } from '@/shared/api/wire'
@@ -75,7 +76,7 @@ async function send() {
     </template>
     <template v-else-if="made">
       <video v-if="kind === 'video'" controls playsinline :src="made.url" :aria-label="t('room.video')" />
-      <audio v-else controls :src="made.url" :aria-label="t('room.voice')" />
+      <AudioPlayer v-else :src="made.url" :blob="made.blob" :aria-label="t('room.voice')" />
       <p v-if="tooBig" class="small" role="alert">{{ t('room.recordTooBig') }}</p>
       <RefusalNote :refusal="refusal" />
       <p v-if="progress !== undefined" class="small" role="status">

@@ -11,6 +11,7 @@ import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import { useSession } from '@/shared/stores/session'
+import { ReplayLink } from '@/member/gatherings/replay/lazy'
 import { RoomVotes } from '@/member/gatherings/votes/lazy'
 import { RoomVoice } from '@/member/gatherings/voice/lazy'
 import { GroupRoom, GroupsOut, RoomStage, UnsentInGroups } from '@/member/gatherings/stage/lazy'
@@ -137,6 +138,7 @@ const hasStage = computed(() => proceedings.value.stage || proceedings.value.con
           <p v-if="!isOpen" class="notice" data-testid="room-read-only">
             {{ $t('room.readOnly') }}
             <RouterLink class="link" :to="`/minutes/${id}`">{{ $t('room.openMinutes') }}</RouterLink>
+            <ReplayLink v-if="proceedings.recording" :id="id" />
           </p>
           <p v-else-if="meMuted" class="notice" role="status" data-testid="room-muted">
             {{ $t('room.muted') }}

@@ -44,7 +44,7 @@ const words: typeof zh = {
   recordHintVideo: 'Up to {n} seconds of voice, or 5 minutes of video.',
   recordHint: 'At most {n} seconds. You can listen to it before you send it.',
   camera: 'Use the camera',
-  recordFailed: 'The recording failed. Please try again.',
+  recordFailed: 'The recording failed. Check the microphone and try again.',
   recordStop: 'Stop',
   recordAgain: 'Record again',
   recordSend: 'Send the recording',

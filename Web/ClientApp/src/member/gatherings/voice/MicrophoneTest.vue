@@ -2,8 +2,13 @@
 import { onUnmounted, ref } from 'vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { wakeAudio } from '@/shared/live/audio'
-import { capture, type Capture, type CaptureError, type CaptureFault } from './capture'
-import { PACKET_SAMPLES, PACKET_SECONDS, SAMPLE_RATE } from './packets'
+import {
+  capture,
+  type Capture,
+  type CaptureError,
+  type CaptureFault,
+} from '@/member/gatherings/sound/capture'
+import { PACKET_SAMPLES, PACKET_SECONDS, SAMPLE_RATE } from '@/member/gatherings/sound/packets'
 import { levelOf } from './player'
 
 /** 试一下麦克风: five seconds are played back to the person. They never leave the page. */

@@ -1,5 +1,5 @@
-import type { Decoder } from './codec'
-import { PACKET_SAMPLES, SAMPLE_RATE, type Packet } from './packets'
+import type { Decoder } from '@/member/gatherings/sound/codec'
+import { PACKET_SAMPLES, SAMPLE_RATE, type Packet } from '@/member/gatherings/sound/packets'
 import { Playout } from './playout'
 
 /** Below this root mean square, nobody says anything. */

@@ -1,4 +1,4 @@
-import { PACKET_SECONDS } from './packets'
+import { PACKET_SECONDS } from '@/member/gatherings/sound/packets'
 
 /** All in seconds. A packet that took so much longer than the fastest is old, and is not played. */
 const MAX_LATENESS = 0.9

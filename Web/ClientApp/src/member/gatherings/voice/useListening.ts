@@ -1,10 +1,10 @@
 import { onUnmounted, ref, shallowRef, watch } from 'vue'
 import type { Microphone } from '@/shared/api/schema'
 import { claimAudio, wakeAudio } from '@/shared/live/audio'
-import { loadDecoders, type Decoder } from './codec'
+import { loadDecoders, type Decoder } from '@/member/gatherings/sound/codec'
 import { needsEchoPath, playThroughPeer } from './echoPath'
 import type { VoiceLine } from './line'
-import { readPackets } from './packets'
+import { readPackets } from '@/member/gatherings/sound/packets'
 import { Player } from './player'
 
 /** Sound that was turned off stays off on the way into a group and back. */

@@ -4,7 +4,7 @@ import type { RoomSession } from '@/shared/live/roomSession'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { lineEvents, type VoiceLine } from './line'
-import { fromBase64, toBase64 } from './packets'
+import { fromBase64, toBase64 } from '@/member/gatherings/sound/packets'
 
 /** The hub stops sending at 16 KB unconfirmed. At random, or a whole room would confirm in the same instant. */
 const nextConfirmation = () => 1024 * (1 + 8 * Math.random())

@@ -2,11 +2,11 @@ import { onUnmounted, ref, shallowRef, watch } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import { randomId } from '@/shared/live/ids'
-import { capture, CaptureError, type Capture, type CaptureFault } from './capture'
-import { createEncoder, type Encoder } from './codec'
+import { capture, CaptureError, type Capture, type CaptureFault } from '@/member/gatherings/sound/capture'
+import { createEncoder, type Encoder } from '@/member/gatherings/sound/codec'
 import type { VoiceLine } from './line'
 import { isOnAir } from './onAir'
-import { MAX_OPUS_BYTES, writePacket } from './packets'
+import { MAX_OPUS_BYTES, writePacket } from '@/member/gatherings/sound/packets'
 
 /** A microphone that has not reached the hub for so long is released. */
 const MAX_OFFLINE_MS = 10_000

@@ -2,7 +2,7 @@ import { onUnmounted } from 'vue'
 import { del, post } from '@/shared/api/http'
 import type { SoundView } from '@/shared/api/schema'
 import { lineEvents, type VoiceLine } from './line'
-import { fromBase64, joined, toBase64 } from './packets'
+import { fromBase64, joined, toBase64 } from '@/member/gatherings/sound/packets'
 
 const SOUND_MS = 200
 /** The hub keeps a second of sound, so a speaker's first word is not missed. */

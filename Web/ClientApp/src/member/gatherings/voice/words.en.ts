@@ -47,6 +47,8 @@ const words: typeof zh = {
     speaker: 'Recording: what you say will be kept',
     failed: 'The hub cannot store the sound, so recording has stopped. The meeting goes on.',
     barred: 'Recording has stopped for an evaluation, an admission or an election.',
+    start: 'Record',
+    ask: 'Everybody sees that the meeting is recorded. Open microphones close, and their owners open them again. Afterwards there is a replay, from which speakers can withdraw their parts.',
     stop: 'Stop recording',
   },
   test: {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue'
+import AudioPlayer from '@/member/gatherings/sound/AudioPlayer.vue'
 import { link } from '@/shared/api/http'
 import type { Lesson } from '@/shared/api/schema'
 import { useLive } from '@/shared/stores/live'
@@ -36,7 +37,7 @@ onUnmounted(stopped)
 
 <template>
   <component
-    :is="lesson.video ? 'video' : 'audio'"
+    :is="lesson.video ? 'video' : AudioPlayer"
     controls
     playsinline
     preload="metadata"

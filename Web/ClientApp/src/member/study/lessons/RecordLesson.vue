@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { recordsPortably, secondsOf } from '@/member/gatherings/recording/recorder'
 import { useRecorder } from '@/member/gatherings/recording/useRecorder'
 import { ProseText } from '@/member/study/ProseText'
+import AudioPlayer from '@/member/gatherings/sound/AudioPlayer.vue'
 import { get } from '@/shared/api/http'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -100,7 +101,8 @@ const { submit } = useSubmit(async () => {
       </section>
       <form v-else-if="made" class="card main stack" @submit.prevent="submit">
         <component
-          :is="kind === 'video' ? 'video' : 'audio'"
+          :is="kind === 'video' ? 'video' : AudioPlayer"
+          :blob="kind === 'voice' ? made.blob : undefined"
           controls
           playsinline
           :src="made.url"
@@ -159,7 +161,7 @@ const { submit } = useSubmit(async () => {
           ref="files"
           type="file"
           hidden
-          accept="video/*,audio/mp4,audio/mpeg,.m4a,.mp3"
+          accept="video/*,audio/mp4,audio/mpeg,.m4a,.mp3,.opus"
           data-testid="lesson-file"
           @change="chosen"
         />

@@ -6,6 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import Gists from '@/member/gatherings/agenda/Gists.vue'
 import MinutesPanel from '@/member/gatherings/minutes/MinutesPanel.vue'
+import { ReplayLink } from '@/member/gatherings/replay/lazy'
 import Figures from './Figures.vue'
 import Flags from './Flags.vue'
 import Polls from './Polls.vue'
@@ -27,6 +28,7 @@ const session = useSession()
 <template>
   <div class="report">
     <div class="stack">
+      <ReplayLink v-if="proceedings.recording" :id="id" />
       <MinutesPanel v-if="brief" ref="minutes" :brief="{ ...brief, state: state ?? brief.state }" />
       <div class="stack" data-testid="report-charts">
         <p v-if="chartsStale" class="small quiet" role="status">{{ t('console.refreshFailed') }}</p>

@@ -24,7 +24,9 @@ const { data } = useResource(
 )
 const rounds = computed(() => data.value?.rounds.filter((it) => it.ended).reverse() ?? [])
 
-const stopRecording = useSubmit(() => post('/api/gatherings/{id}/recording', { on: false }, { id }))
+const record = (on: boolean) => post('/api/gatherings/{id}/recording', { on }, { id })
+const stopRecording = useSubmit(() => record(false))
+const isLifeMeeting = computed(() => ['organisationalLife', 'democraticLife'].includes(brief.value!.type))
 
 const link = ref('')
 async function readLink() {
@@ -61,6 +63,14 @@ const saveLink = () => post('/api/gatherings/{id}/conference', { link: link.valu
       >
         {{ $t('voice.recording.stop') }}
       </button>
+      <ActButton
+        v-else-if="live && proceedings.voice && !proceedings.split && !isLifeMeeting"
+        :label="$t('voice.recording.start')"
+        testid="recording-start"
+        :run="() => record(true)"
+      >
+        <p>{{ $t('voice.recording.ask') }}</p>
+      </ActButton>
       <ActButton
         :label="$t('stage.conference.title')"
         :confirm="$t('act.save')"

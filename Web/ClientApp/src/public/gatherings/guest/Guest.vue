@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onMounted, onUnmounted, ref, shallowRef } from 'vue'
 import { useRoute } from 'vue-router'
-import { post } from '@/shared/api/http'
+import { del, post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { GuestRoom as Room } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
@@ -9,11 +9,15 @@ import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import ActButton from '@/shared/pages/ActButton.vue'
+import { deviceStorage } from '@/shared/storage'
 import GuestRoom from './GuestRoom.vue'
 
 /** A meeting for somebody without an account: first their name, then the room. */
 const props = defineProps<{ id: string }>()
 const FOLLOW_MS = 1_000
+/** The last recorded meeting of this guest. Once it is over, the hub tells them nothing about it. */
+const RECORDED = 'hub.guest-recorded'
 const given = String(useRoute().query.code ?? '')
 const code = ref(given)
 const name = ref('')
@@ -28,6 +32,7 @@ async function follow() {
     const view = await post('/api/guest/{id}/follow', { head }, { id: props.id })
     head = view.head
     room.value = view.room ?? room.value
+    if (view.room?.recording) deviceStorage.setItem(RECORDED, props.id)
     trouble.value = undefined
   } catch (error) {
     const refusal = refusalOf(error)
@@ -49,6 +54,9 @@ const { busy, refusal, submit } = useSubmit(async () => {
   phase.value = 'inside'
   await follow()
 })
+const isWithdrawn = ref(false)
+const withdraw = () =>
+  del('/api/guest/{id}/replay/own', { id: props.id }).then(() => (isWithdrawn.value = true))
 /** The hall's code changes while a name is typed, so it can be corrected. A link's code stays out of sight. */
 const typesCode = /^\d*$/.test(given)
 </script>
@@ -70,7 +78,17 @@ const typesCode = /^\d*$/.test(given)
       {{ $t('guest.enter') }}
     </button>
   </form>
-  <StateBlock v-else-if="phase === 'over'" :text="$t('guest.over')" />
+  <StateBlock v-else-if="phase === 'over'" :text="$t('guest.over')">
+    <p v-if="isWithdrawn" role="status">{{ $t('replay.withdrawn') }}</p>
+    <ActButton
+      v-else-if="deviceStorage.getItem(RECORDED) === id"
+      :label="$t('replay.withdraw')"
+      testid="replay-withdraw"
+      :run="withdraw"
+    >
+      <p>{{ $t('replay.withdrawAsk') }}</p>
+    </ActButton>
+  </StateBlock>
   <GuestRoom v-else-if="room" :id="id" :room="room" :trouble="trouble" @changed="follow" />
   <StateBlock v-else-if="trouble" :refusal="trouble" />
   <div v-else class="door"><Loading :rows="4" /></div>

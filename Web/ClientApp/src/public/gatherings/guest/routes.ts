@@ -5,6 +5,6 @@ export default [
     path: '/guest/:id',
     component: () => import('./Guest.vue'),
     props: true,
-    meta: { open: true, bare: true, full: true, words: ['agenda'] },
+    meta: { open: true, bare: true, full: true, words: ['agenda', 'replay'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -8,12 +8,16 @@ const PACKET_MICROSECONDS = PACKET_SECONDS * 1e6
 export interface Decoder {
   /** `done` is called in the order of the packets, and not at all for one that is damaged. */
   decode(opus: Uint8Array, done: (samples: Float32Array) => void): void
+  /** Resolves when every packet so far is done. */
+  flush(): Promise<unknown>
   close(): void
 }
 
 export interface Encoder {
   /** One packet's worth. */
   encode(samples: Float32Array<ArrayBuffer>): void
+  /** Resolves when the last packet has come out. */
+  flush(): Promise<void>
   close(): void
 }
 
@@ -34,6 +38,7 @@ export async function loadDecoders(): Promise<() => Decoder> {
           const { channelData, samplesDecoded } = decoder.decodeFrame(opus)
           if (samplesDecoded) done(channelData[0]!)
         }),
+      flush: () => decoder.ready,
       close: () => void decoder.ready.then(() => decoder.free()),
     }
   }
@@ -61,6 +66,7 @@ function nativeDecoder(): Decoder {
       timestamp += PACKET_MICROSECONDS
       decoder.decode(new globalThis.EncodedAudioChunk({ type: 'key', timestamp, data: opus }))
     },
+    flush: async () => decoder?.flush().catch(() => undefined),
     close: () => decoder?.state === 'configured' && decoder.close(),
   }
 }
@@ -81,7 +87,11 @@ export async function createEncoder(done: (opus: Uint8Array) => void, failed: ()
     // Browsers without WebCodecs are those of old phones.
     complexity: 5,
   })
-  return { encode: (samples) => done(encoder.encodeFloat(samples)), close: () => encoder.free() }
+  return {
+    encode: (samples) => done(encoder.encodeFloat(samples)),
+    flush: () => Promise.resolve(),
+    close: () => encoder.free(),
+  }
 }
 
 function nativeEncoder(
@@ -106,6 +116,7 @@ function nativeEncoder(
       encoder.encode(data)
       data.close()
     },
+    flush: () => encoder.flush(),
     close: () => encoder.state === 'configured' && encoder.close(),
   }
 }

@@ -28,7 +28,7 @@ export function readPackets(bytes: Uint8Array): Packet[] {
   return packets
 }
 
-export function joined(parts: Uint8Array[]): Uint8Array {
+export function joined(parts: Uint8Array[]): Uint8Array<ArrayBuffer> {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
   let at = 0
   for (const part of parts) {

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { readGathering } from '@/shared/api/gatherings'
+import { get } from '@/shared/api/http'
+import { useFormat } from '@/shared/format/useFormat'
+import Pending from '@/shared/pages/Pending.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import ReplayActions from './ReplayActions.vue'
+import ReplayPlayer from './ReplayPlayer.vue'
+
+const props = defineProps<{ id: string }>()
+const { t, dayClock } = useFormat()
+const { data: brief } = useLoaded(() => readGathering(props.id))
+const { data: replay, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/replay', { id: props.id }))
+</script>
+
+<template>
+  <div class="page stack">
+    <header class="spread">
+      <div>
+        <h1>{{ brief?.topic ?? t('replay.title') }}</h1>
+        <p v-if="brief?.openedAt" class="small quiet">
+          {{ t('replay.title') }} · {{ brief.nodeName }} · {{ dayClock(brief.openedAt) }}
+        </p>
+      </div>
+      <RouterLink v-if="brief" class="button soft slim" :to="`/minutes/${id}`">{{
+        t('replay.minutes')
+      }}</RouterLink>
+    </header>
+    <ReplayPlayer
+      v-if="replay && !refusal"
+      :id="id"
+      :key="replay.turns.length"
+      v-slot="{ position }"
+      :replay="replay"
+    >
+      <ReplayActions
+        :id="id"
+        :replay="replay"
+        :topic="brief?.topic ?? ''"
+        :position="position"
+        @withdrawn="load"
+      />
+    </ReplayPlayer>
+    <Pending v-else :refusal="refusal" @retry="load" />
+  </div>
+</template>
+
+<style scoped>
+.page {
+  max-width: 1200px;
+}
+header .button {
+  flex: none;
+}
+</style>

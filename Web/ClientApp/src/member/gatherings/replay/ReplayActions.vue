@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { lessonPath } from '@/member/study/lessons/lesson'
+import { del, link, post } from '@/shared/api/http'
+import type { ReplayView } from '@/shared/api/schema'
+import { randomId } from '@/shared/live/ids'
+import ActButton from '@/shared/pages/ActButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import { useSession } from '@/shared/stores/session'
+import { positionText } from './timeline'
+
+/** Officers download, the lecturer publishes, and each speaker can withdraw. */
+const props = defineProps<{ id: string; replay: ReplayView; topic: string; position: number }>()
+const emit = defineEmits<{ withdrawn: [] }>()
+const router = useRouter()
+const session = useSession()
+const lesson = ref({ id: '', title: '', from: 0 })
+
+function beginLesson() {
+  const from = props.position < props.replay.length ? props.position : 0
+  lesson.value = { id: `y-${randomId()}`, title: props.topic, from }
+}
+async function publish() {
+  await post('/api/gatherings/{id}/replay/lesson', lesson.value, { id: props.id })
+  await router.push(lessonPath(lesson.value.id))
+}
+const withdraw = () => del('/api/gatherings/{id}/replay/own', { id: props.id }).then(() => emit('withdrawn'))
+</script>
+
+<template>
+  <p class="small quiet">{{ $t('replay.about') }}</p>
+  <div class="row">
+    <a
+      v-if="replay.mayDownload"
+      class="button slim"
+      :href="link('/api/gatherings/{id}/replay.opus', { id })"
+      download
+      data-testid="replay-download"
+      >{{ $t('replay.download') }}</a
+    >
+    <ActButton
+      v-if="replay.mayPublish && session.has('study')"
+      :label="$t('replay.publish')"
+      testid="replay-publish"
+      :run="publish"
+      @open="beginLesson"
+    >
+      <p>{{ $t('replay.publishAsk', { from: positionText(lesson.from) }) }}</p>
+      <TextField v-model="lesson.title" :label="$t('replay.lessonTitle')" :most="60" />
+    </ActButton>
+    <ActButton
+      v-if="replay.turns.some((it) => it.own)"
+      :label="$t('replay.withdraw')"
+      testid="replay-withdraw"
+      :run="withdraw"
+    >
+      <p>{{ $t('replay.withdrawAsk') }}</p>
+    </ActButton>
+  </div>
+</template>

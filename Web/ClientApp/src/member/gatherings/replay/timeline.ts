@@ -1,0 +1,14 @@
+import type { ReplayTurn } from '@/shared/api/schema'
+
+/** When in the meeting the sound at this position was spoken. A replay leaves long silences out. */
+export function momentOf(turns: ReplayTurn[], position: number): number {
+  const turn = turns.filter((it) => it.position <= position).at(-1) ?? turns[0]!
+  return turn.at + position - turn.position
+}
+
+export const isSpoken = (turn: ReplayTurn, position: number): boolean =>
+  turn.position <= position && position < turn.position + turn.length
+
+/** Such as 3:07 or 75:00. */
+export const positionText = (ms: number): string =>
+  `${Math.floor(ms / 60_000)}:${`${Math.floor(ms / 1_000) % 60}`.padStart(2, '0')}`
