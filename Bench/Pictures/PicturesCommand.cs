@@ -154,7 +154,7 @@ internal static class PicturesCommand
           });
           const now = await (await fetch('/api/now')).json();
           const { chats } = await (await fetch('/api/chats')).json();
-          return { CHAT: chats[0]?.id, LIVE: now.live[0]?.id, OVER: now.recent[0]?.id, BRANCH: now.branch?.id };
+          return { CHAT: chats[0]?.id, LIVE: now.live.find(it => it.type === 'flash')?.id, OVER: now.recent[0]?.id, BRANCH: now.branch?.id };
         }
         """;
 }

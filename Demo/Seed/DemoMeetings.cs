@@ -15,7 +15,7 @@ namespace Demo.Seed;
 internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignIn> signIns)
 {
     /// <summary>Their devices and, as no web node has this name, the node that these are connected to.</summary>
-    private const string Device = "demo";
+    public const string Device = "demo";
     private const string Liked = "👍";
     private static readonly TimeSpan Length = TimeSpan.FromMinutes(60);
     private static readonly TimeSpan Arriving = TimeSpan.FromMinutes(2);
@@ -46,7 +46,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         )!;
         if (
             await database.First<string>(
-                $"select id from gathering where node = {secretary.Node} and state = 'Open' and closes_at > {now}"
+                $"select id from gathering where topic = {DemoTalk.Today.Topic} and state = 'Open' and closes_at > {now}"
             ) is
             { } running
         )
@@ -189,6 +189,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             Device,
             [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]
         );
+        var staged = StageAsync(id, people[1..], services, stopping);
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
         await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
@@ -202,7 +203,31 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         }
 
         await assessed;
+        await staged;
     }
+
+    /// <summary>A colleague of the secretary gives a lecture, and everybody answers what a newcomer does.</summary>
+    private async Task StageAsync(string id, Actor[] people, IServiceProvider services, CancellationToken stopping)
+    {
+        var newcomers = await NewcomersAsync();
+        var colleague = await database.First<string>(
+            $"select member from office where node = {_secretary.Node} and role = {Role.Organisation}",
+            stopping
+        );
+        var lecture = new DemoLecture(services, (await _organisation.Actor(colleague!, stopping))!, newcomers);
+        var crowd = new DemoCrowd(services, newcomers);
+        await lecture.OpenAsync();
+        await Task.WhenAll(
+            lecture.RunAsync(stopping),
+            crowd.FollowAsync(id, [.. people.ExceptBy(newcomers, static who => who.Member)], stopping),
+            crowd.AnswerSummonsesAsync(id, stopping)
+        );
+    }
+
+    private Task<IReadOnlyList<string>> NewcomersAsync() =>
+        database.Query<string>(
+            $"select id from member where number in {signIns.Select(static signIn => signIn.Number)}"
+        );
 
     private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>
         [
@@ -263,9 +288,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     /// </summary>
     private async Task<List<Actor>> ComersAsync(string[] called)
     {
-        var numbers = signIns.Select(static signIn => signIn.Number);
-        var own = await database.Query<string>($"select id from member where number in {numbers}");
-        var actors = await _organisation.Actors([.. called.Except(own)], default);
+        var actors = await _organisation.Actors([.. called.Except(await NewcomersAsync())], default);
         return
         [
             .. actors

@@ -1,0 +1,136 @@
+using Grains.Core;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Storage;
+using static Demo.Seed.DemoMeetings;
+
+namespace Demo.Seed;
+
+/// <summary>The demo's people come when they are summoned, and talk when they are sent into groups. They cast no ballots.</summary>
+/// <param name="newcomers">The members who can sign in. Their seats are left to them.</param>
+internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string> newcomers)
+{
+    private const int MaxPeople = 2_000;
+    private const int Waves = 8;
+    private const int OneStaysAwayOf = 9;
+    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BetweenLines = TimeSpan.FromSeconds(4);
+    private static readonly string[] Greetings = ["到了。", "刚下班，赶上了。", "我在值班室，用手机参加。"];
+    private static readonly string[] Lines =
+    [
+        "夜班人少，交接有五分钟就够。",
+        "光写在本子上不行，得当面说。",
+        "新来的同志怎么看？",
+    ];
+    private static readonly string[] Summaries =
+    [
+        "先补第三条。接班前由组长问一句，状态不好的不上关键岗位。",
+        "先补第二条。不正常的设备挂牌，两个班到现场当面交接。",
+        "先补第一条。没干完的活写在白板上，接班的人签名。",
+    ];
+
+    private readonly IGrainFactory _grains = services.GetRequiredService<IGrainFactory>();
+    private readonly HubDatabase _database = services.GetRequiredService<HubDatabase>();
+
+    /// <summary>Attends every gathering that a newcomer summons, until the hub stops.</summary>
+    /// <param name="told">The gathering whose people are there already.</param>
+    public async Task AnswerSummonsesAsync(string told, CancellationToken stopping)
+    {
+        var attended = new Dictionary<string, Task> { [told] = Task.CompletedTask };
+        while (true)
+        {
+            var open = await _database.Query<string>(
+                $"select id from gathering where state = 'Open' and summoner in {newcomers}",
+                stopping
+            );
+            foreach (var id in open.Where(id => attended.GetValueOrDefault(id) is null or { IsFaulted: true }))
+            {
+                attended[id] = AttendAsync(id, stopping);
+            }
+
+            await Task.Delay(LookEvery, stopping);
+        }
+    }
+
+    /// <summary>Ends with the gathering.</summary>
+    public async Task AttendAsync(string id, CancellationToken stopping)
+    {
+        var called = await _database.Query<string>(
+            $"select member from roster_line where gathering = {id} order by member limit {MaxPeople}",
+            stopping
+        );
+        // Free talk ends above fifty, and the newcomers' microphones with it.
+        var most = await LookAsync(id, stopping) is { Voice: VoiceMode.Free }
+            ? VoiceLimits.MaxFreeRoom - called.Intersect(newcomers).Count()
+            : MaxPeople;
+        var coming = called.Except(newcomers).Where(static (_, nth) => (nth + 1) % OneStaysAwayOf != 0).Take(most);
+        Actor[] people =
+        [
+            .. (await services.GetRequiredService<IOrganisationStore>().Actors([.. coming], stopping)).Values,
+        ];
+        var hall = _grains.GetGrain<IGatheringGrain>(id);
+        foreach (var (nth, wave) in people.Chunk((people.Length / Waves) + 1).Index())
+        {
+            await hall.Submit(
+                Device,
+                [
+                    .. wave.Select(static who => new Enter(who, Device)),
+                    .. Greetings.Skip(nth).Take(1).Select(text => new Post(wave[0], "greeting", text, null, null)),
+                ]
+            );
+            await Task.Delay(LookEvery, stopping);
+        }
+
+        await FollowAsync(id, people, stopping);
+    }
+
+    /// <summary>Those who have a seat go into their groups at each split. Ends with the gathering.</summary>
+    public async Task FollowAsync(string id, Actor[] people, CancellationToken stopping)
+    {
+        for (long? round = null; await LookAsync(id, stopping) is { } proceedings; round = proceedings.Split?.Round)
+        {
+            if (proceedings.Split is { } split && split.Round != round)
+            {
+                var found = await _grains
+                    .GetGrain<IGatheringGrain>(id)
+                    .Submit(Device, [.. people.Select(static who => new FindGroup(who))]);
+                var groups = people
+                    .Zip(found)
+                    .GroupBy(static it => it.Second.Group, static it => it.First)
+                    .Where(static group => group.Key is not null);
+                await Task.WhenAll(
+                    groups.Select(
+                        (group, nth) =>
+                            DiscussAsync(group.Key!, [.. group], Summaries[nth % Summaries.Length], stopping)
+                    )
+                );
+            }
+        }
+    }
+
+    /// <summary>How the gathering stands in a second from now; null once it is over.</summary>
+    public async Task<Proceedings?> LookAsync(string id, CancellationToken stopping)
+    {
+        await Task.Delay(LookEvery, stopping);
+        return
+            await services.GetRequiredService<GatheringQueries>().One(id, stopping)
+                is { Terms: { State: GatheringState.Open } terms }
+            ? terms.Proceedings
+            : null;
+    }
+
+    private async Task DiscussAsync(string id, Actor[] people, string summary, CancellationToken stopping)
+    {
+        var group = _grains.GetGrain<IBreakoutGrain>(id);
+        await group.Submit(Device, [.. people.Select(static who => new Enter(who, Device))]);
+        foreach (var (nth, line) in Lines.Index())
+        {
+            await group.Submit(Device, [new Post(people[nth % people.Length], $"said-{nth}", line, null, null)]);
+            await Task.Delay(BetweenLines, stopping);
+        }
+
+        await DemoVoice.SpeakAsync(group, group.Sound, people[0], "group", stopping);
+        // Refused if a newcomer has begun to write it.
+        await group.Submit(Device, [new WriteSummary(people[^1], SummaryStep.HandIn, summary)]);
+    }
+}

@@ -1,0 +1,136 @@
+using Grains.Core;
+using Grains.Gatherings;
+using Storage;
+using static Demo.Seed.DemoMeetings;
+
+namespace Demo.Seed;
+
+/// <summary>
+/// A 党课 that waits until a newcomer takes a seat. Then come three pages with their speech, a discussion in groups and a 小结 on
+/// stage. It begins again for the next one who comes in.
+/// </summary>
+/// <param name="newcomers">The members who can sign in.</param>
+internal sealed class DemoLecture(IServiceProvider services, Actor lecturer, IReadOnlyList<string> newcomers)
+{
+    private const string Topic = "党课：把安全责任落到班组";
+    private static readonly TimeSpan Length = TimeSpan.FromHours(2);
+    private static readonly SplitRequest Discussion = new(SplitBy.Random, 8, "我们班组的交接班，最该补哪一条？", 2);
+    private static readonly string[] Pages =
+    [
+        "事故常常出在两个班之间：\n上一班知道的事，下一班不知道。\n（演示用的是合成语音）",
+        "一问：上一班留下了什么？\n二问：哪一台设备不正常？\n三问：今天谁的状态不好？",
+        "党员早到五分钟，到现场看一遍。\n分组讨论：我们最该补哪一条？",
+    ];
+
+    private readonly Decks _decks = services.GetRequiredService<Decks>();
+    private readonly DemoCrowd _crowd = new(services, newcomers);
+    private string _id = "";
+
+    private IGatheringGrain Hall => services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(_id);
+
+    /// <summary>Answers its id. One that is open from an earlier start goes on.</summary>
+    public async Task<string> OpenAsync()
+    {
+        var (database, now) = (
+            services.GetRequiredService<HubDatabase>(),
+            services.GetRequiredService<TimeProvider>().Now()
+        );
+        var running = await database.First<string>(
+            $"select id from gathering where topic = {Topic} and summoner = {lecturer.Member} and state = 'Open' and closes_at > {now}"
+        );
+        _id = running ?? NewId("g");
+        if (running is null)
+        {
+            var branch = await database.First<string>($"select name from node where id = {lecturer.Node}");
+            var charter = new GatheringCharter(
+                _id,
+                lecturer.Node,
+                lecturer.Path,
+                branch!,
+                Subtree: false,
+                GatheringType.Lesson,
+                Topic,
+                Activists: false,
+                lecturer.Member,
+                lecturer.Name,
+                now,
+                now
+            );
+            var plan = Proceedings.None with { Voice = VoiceMode.Turns, Lecturer = NamedPerson.Of(lecturer) };
+            if ((await Hall.Summon(lecturer, charter, Length, plan)).Refusal is { } refusal)
+            {
+                throw new InvalidOperationException($"The demo's lecture was refused: {refusal.Rule}.");
+            }
+        }
+
+        await Hall.Submit(Device, [new Enter(lecturer, Device), new SetRecording(lecturer, On: true)]);
+        return _id;
+    }
+
+    /// <summary>Ends with the gathering.</summary>
+    public Task RunAsync(CancellationToken stopping) =>
+        Task.WhenAll(_crowd.AttendAsync(_id, stopping), WaitForNewcomersAsync(stopping));
+
+    private async Task WaitForNewcomersAsync(CancellationToken stopping)
+    {
+        var slides = await ShowAsync("交接班的三句话", Pages);
+        string[] before = [];
+        while (await _crowd.LookAsync(_id, stopping) is { } proceedings)
+        {
+            var roster = await Hall.Roster(0, RoomLimits.RosterPage, Presence.Present);
+            string[] seated =
+            [
+                .. roster.Lines.Where(static it => it.Inside).Select(static it => it.Line.Member).Intersect(newcomers),
+            ];
+            if (proceedings.Split is null && seated.Except(before).Any())
+            {
+                await GiveAsync(slides, stopping);
+            }
+
+            before = seated;
+        }
+    }
+
+    private async Task GiveAsync(StagePage slides, CancellationToken stopping)
+    {
+        for (var page = 1; page <= slides.Pages; page++)
+        {
+            await Hall.Submit(Device, [new ShowPage(lecturer, slides with { Page = page })]);
+            await DemoVoice.SpeakAsync(Hall, Hall.Sound, lecturer, $"page-{page}", stopping);
+        }
+
+        await Hall.Split(lecturer, Discussion, preview: false);
+        while (await _crowd.LookAsync(_id, stopping) is { Split: not null }) { }
+
+        if (
+            await services.GetRequiredService<Breakouts>().Rounds(_id) is [.., var round]
+            && Array.Find(round.Groups, static it => it.Summary is not null) is { } group
+        )
+        {
+            await ShowAsync($"{group.Name}的小结", [group.Summary!]);
+        }
+
+        await Hall.Submit(
+            Device,
+            [new Post(lecturer, NewId("said"), "今天就讲到这里。想再听一遍，离开后重新入座就行。", null, null)]
+        );
+    }
+
+    private async Task<StagePage> ShowAsync(string name, string[] pages)
+    {
+        var first = new StagePage(NewId("k"), 1, pages.Length, 0, lecturer.Member);
+        if (await _decks.Begin(first.Deck, _id, lecturer.Member, name) is null)
+        {
+            foreach (var (nth, text) in pages.Index())
+            {
+                await _decks.Add(first.Deck, new Slide(nth + 1, text, null, null), pages.Length);
+            }
+
+            await Hall.Submit(Device, [new ShowPage(lecturer, first)]);
+        }
+
+        return first;
+    }
+
+    private static string NewId(string kind) => $"{kind}-{Guid.NewGuid():N}"[..24];
+}
