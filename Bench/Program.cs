@@ -9,6 +9,7 @@ using Bench.Fanout.Nodes;
 using Bench.Faults;
 using Bench.Fuzz;
 using Bench.Journal;
+using Bench.Lecture;
 using Bench.Months;
 using Bench.Noon;
 using Bench.Opening;
@@ -43,6 +44,7 @@ return await new RootCommand("bench: load for the hub")
     PhoneCommand.Create(),
     FanoutCommand.Create(),
     VoiceCommand.Create(),
+    StageCommand.Create(),
     JanusRun.Create(),
     PostsCommand.Create(),
     ConnectionsCommand.Create(),

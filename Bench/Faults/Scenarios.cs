@@ -31,6 +31,8 @@ public static class Scenarios
         Suite("R26", "each provider of messages in turn hangs, refuses, swallows or loses its answer", "R26_"),
         new("R27", "idle sockets reset in the moment in which they are pinged", PingedAway.RunAsync),
         new("R28", "the clock jumps by an hour, back and ahead, under load", ClockSet.RunAsync),
+        new("R29", "kill -9 during a recording, and while groups are out", StageKilled.RunAsync),
+        new("R30", "kill -9 the web node of a speaker, then that of a listener", Cluster.VoiceNodeKilled.RunAsync),
         new("UPGRADE", "a cluster goes from an older build to this one under load", Cluster.RollingUpgrade.RunAsync),
     ];
 

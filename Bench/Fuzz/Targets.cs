@@ -1,11 +1,13 @@
 using System.Buffers;
 using System.Text;
 using Grains.Core;
+using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.Options;
 using Web.Core;
+using Web.Gatherings;
 using Web.Live;
 
 namespace Bench.Fuzz;
@@ -26,6 +28,8 @@ public static class Targets
         new("picture", Picture),
         new("camera", Camera),
         new("text", Typed),
+        new("slides", static bytes => SlideFormats.Of(new MemoryStream(bytes))),
+        new("sound", Sound),
     ];
 
     private static readonly JsonHubProtocol Protocol = new(Options.Create(new JsonHubProtocolOptions()));
@@ -108,6 +112,19 @@ public static class Targets
         _ = Recording.Probe(file);
         _ = Recording.ProbeHevc(file);
         Geotags.Remove(file);
+    }
+
+    private static void Sound(byte[] bytes)
+    {
+        if (SoundPackets.Count(bytes, out _) == 0)
+        {
+            return;
+        }
+
+        new Tape().Add("m-1", bytes, DateTimeOffset.UnixEpoch.AddDays(1));
+        using var mixer = new VoiceMixer();
+        var opus = bytes.AsMemory(SoundPackets.HeaderBytes, bytes[SoundPackets.HeaderBytes - 1]);
+        mixer.Mix([("m-1", opus), ("m-2", opus)]);
     }
 
     private static void Typed(byte[] bytes)

@@ -8,7 +8,7 @@ namespace Bench.Sizing;
 /// <summary>Which statements took PostgreSQL's time, by its own extension <c>pg_stat_statements</c>.</summary>
 internal sealed partial class StatementProfile(string database, int most)
 {
-    private const int TextMost = 150;
+    private const int TextMost = 260;
 
     /// <summary>Restarts the server with the extension, so call it before anybody else connects.</summary>
     public static async Task<StatementProfile> PrepareAsync(ClusterStage stage, int most)

@@ -34,7 +34,7 @@ internal static class Speech
         return file;
     }
 
-    private static async Task<byte[]> FfmpegAsync(string[] arguments)
+    public static async Task<byte[]> FfmpegAsync(string[] arguments)
     {
         using var ffmpeg = Process.Start(
             new ProcessStartInfo("ffmpeg", ["-nostdin", "-v", "error", .. arguments]) { RedirectStandardOutput = true }

@@ -73,7 +73,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
     }
 
     /// <summary>For each window of speech that the listener put out: when, and how long after it was spoken.</summary>
-    private static List<(double At, double Ms)> Delays(Recording spoken, Recording heard)
+    internal static List<(double At, double Ms)> Delays(Recording spoken, Recording heard)
     {
         var delays = new List<(double, double)>();
         foreach (var at in heard.Speech)
@@ -106,7 +106,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
         return (counts[0], counts[1], counts[2], counts[3]);
     }
 
-    private static double Now() => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+    internal static double Now() => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
 
     private static string[] TlsSettings()
     {
@@ -116,7 +116,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
         return [$"HUB__Tls__Certificate={certificate}", $"HUB__Tls__Key={key}"];
     }
 
-    private static async Task<IBrowserContext> VisitAsync(IBrowser browser, string url, string token, string probe)
+    internal static async Task<IBrowserContext> VisitAsync(IBrowser browser, string url, string token, string probe)
     {
         var context = await browser.NewContextAsync(
             new BrowserNewContextOptions(Chromium.Phone(url))
@@ -141,7 +141,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
         return context;
     }
 
-    private static async Task<string> SummonAsync(IBrowserContext secretary)
+    internal static async Task<string> SummonAsync(IBrowserContext secretary)
     {
         var id = $"g-{Guid.NewGuid():N}"[..24];
         var answer = await secretary.APIRequest.PostAsync(
@@ -164,7 +164,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
         return answer.Ok ? id : throw new InvalidOperationException(await answer.TextAsync());
     }
 
-    private static async Task<IPage> EnterAsync(IBrowserContext person, string room)
+    internal static async Task<IPage> EnterAsync(IBrowserContext person, string room)
     {
         var page = await person.NewPageAsync();
         await page.GotoAsync($"/room/{room}");

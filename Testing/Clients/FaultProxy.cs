@@ -33,20 +33,22 @@ public sealed class FaultProxy : IAsyncDisposable
     private readonly ConcurrentDictionary<Pair, Task> _pairs = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _accepting;
-    private readonly int _target;
     private volatile TaskCompletionSource _change = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Wire _wire;
 
     /// <param name="target">Loopback port to pass everything on to.</param>
     public FaultProxy(int target)
     {
-        _target = target;
+        Target = target;
         _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         _listener.Listen(4_096);
         _accepting = AcceptAsync();
     }
 
     public string Url => $"http://127.0.0.1:{((IPEndPoint)_listener.LocalEndPoint!).Port}";
+
+    /// <summary>The port that new connections are passed on to.</summary>
+    public int Target { get; set; }
 
     /// <summary>Pairs that are open now.</summary>
     public int Open => _pairs.Count;
@@ -107,7 +109,7 @@ public sealed class FaultProxy : IAsyncDisposable
     {
         try
         {
-            await pair.Far.ConnectAsync(IPAddress.Loopback, _target, _stop.Token);
+            await pair.Far.ConnectAsync(IPAddress.Loopback, Target, _stop.Token);
             await Task.WhenAny(PumpAsync(pair.Near, pair.Far), PumpAsync(pair.Far, pair.Near));
         }
         catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException or SocketException)

@@ -143,6 +143,10 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         return await answer.Task.WaitAsync(TimeSpan.FromSeconds(60));
     }
 
+    /// <summary>Like <see cref="CallAsync"/>, without asking for an answer.</summary>
+    public Task TellAsync(string target, string arguments) =>
+        SendAsync($$"""{"type":1,"target":"{{target}}","arguments":[{{arguments}}]}""");
+
     private async Task OpenAsync(ClientWebSocket socket, string url, string? token, CancellationToken cancellation)
     {
         socket.Options.SetRequestHeader("Origin", url);
@@ -243,7 +247,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         }
 
         (bytes, _unconfirmed, _confirmAt) = (_unconfirmed, 0, NextConfirmation());
-        return SendAsync($$"""{"type":1,"target":"Heard","arguments":[{{bytes}}]}""");
+        return TellAsync("Heard", $"{bytes}");
     }
 
     private void Take()

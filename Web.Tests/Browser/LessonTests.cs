@@ -12,7 +12,7 @@ namespace Web.Tests.Browser;
 public sealed class LessonTests(DemoHub hub)
 {
     [Fact]
-    public async Task A_lesson_is_recorded_as_AAC_and_an_upload_survives_flight_mode_and_a_closed_page()
+    public async Task A_lesson_is_recorded_as_Opus_and_an_upload_survives_flight_mode_and_a_closed_page()
     {
         await using var phone = await hub.VisitAsync("lesson", phone: true);
         await phone.ReturnAsync(hub.SignIns[1]);
@@ -29,7 +29,7 @@ public sealed class LessonTests(DemoHub hub)
         await phone.At("record-stop").ClickAsync();
         await Send(phone, "早班的三件事");
         await Row(phone, "早班的三件事").ClickAsync();
-        // The hub accepts no other codec. What comes back has to decode to the beep of Chromium's test microphone.
+        // What comes back has to decode to the beep of Chromium's test microphone.
         Assert.InRange(
             await phone
                 .At("lesson-player")

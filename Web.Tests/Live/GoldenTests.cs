@@ -323,6 +323,26 @@ public sealed class GoldenTests
             ),
         ["microphones"] = static () =>
             FakeOutlet.Text(Events.Microphones("g-1", [new(7, "张三", OnSite: false), new(8, "李四", OnSite: true)])),
+        ["frame-stage"] = () =>
+            Frame(
+                [
+                    new(2, EntryKind.Proceedings, At)
+                    {
+                        Proceedings = Proceedings.None with
+                        {
+                            Voice = VoiceMode.Turns,
+                            Lecturer = new("m-2", "李二"),
+                            Stage = new("k-1", 2, 9, 3, "m-2"),
+                            Split = new(2, "先补哪一条？", SplitBy.PartyGroup, 1_767_226_200_000, "m-1", 5),
+                            Group = new([new("m-3", "张三")], "第二条", new("m-3", "张三"), true, true),
+                            Recording = RecordingState.On,
+                        },
+                    },
+                ],
+                counts: false
+            ),
+        ["answer-group"] = static () =>
+            Answer(new GroupFound(null, "grp-g-1-2-1")) + Answer(new GroupFound(null, null)),
         ["sound"] = static () => FakeOutlet.Text(Events.Sound([0, 7, 0, 1, 2, 0x78, 0x01])),
         ["bye"] = static () =>
             string.Concat(ByeCode.All.Select(static code => FakeOutlet.Text(Events.Bye(code, 1_234)))),

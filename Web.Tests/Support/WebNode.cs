@@ -62,6 +62,8 @@ public sealed class WebNode : IAsyncDisposable
         builder.Services.AddHubStorage(hub.Services.GetRequiredService<HubDatabase>());
         builder.Services.AddHubGrains();
         builder.Services.AddHubWeb(hub.Settings);
+        // Two nodes of one name would take a room's frames from each other.
+        builder.Services.Configure<LiveOptions>(static live => live.Node = $"w-{Guid.NewGuid():N}");
         var app = builder.Build();
         app.Use(
             (context, next) =>

@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using SkiaSharp;
 using Web.Tests.Support;
 
 namespace Web.Tests.Gatherings;
@@ -26,6 +27,20 @@ public sealed record StageScene(
     }
 
     public static string NewDeckId() => $"k-{Guid.NewGuid().ToString("N")[..22]}";
+
+    public static byte[] Pdf(int pages)
+    {
+        using var file = new MemoryStream();
+        using var pdf = SKDocument.CreatePdf(file);
+        for (var page = 0; page < pages; page++)
+        {
+            pdf.BeginPage(960, 540).DrawColor(page % 2 == 0 ? SKColors.Teal : SKColors.Navy, SKBlendMode.SrcOver);
+            pdf.EndPage();
+        }
+
+        pdf.Close();
+        return file.ToArray();
+    }
 
     /// <summary>The secretary puts a deck of one page on stage.</summary>
     public static async Task<string> ShowAsync(HubServer hub, string gathering, string owner)
