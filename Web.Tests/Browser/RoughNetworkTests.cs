@@ -105,6 +105,43 @@ public sealed class RoughNetworkTests(SmallHub hub) : IClassFixture<SmallHub>, I
     }
 
     [Fact]
+    public async Task A_suggestion_that_was_begun_outlasts_a_reload()
+    {
+        await _phone.GoAsync("/services/suggest");
+        await _phone.TapAsync("suggestion-new");
+        await _phone.At("suggestion-text").FillAsync("写到一半");
+
+        await _phone.Page.ReloadAsync();
+
+        await _phone.TapAsync("suggestion-new");
+        await Expect(_phone.At("suggestion-text")).ToHaveValueAsync("写到一半");
+    }
+
+    [Fact]
+    public async Task A_file_that_a_proxy_finds_too_large_is_called_too_large()
+    {
+        await EnterAsync();
+        await _phone.Context.RouteAsync(
+            static url => url.Contains("/api/media?", StringComparison.Ordinal),
+            static route => route.FulfillAsync(new() { Status = 413, Body = "<html>413</html>" })
+        );
+
+        await _phone
+            .At("composer")
+            .EvaluateAsync(
+                """
+                it => {
+                  const dataTransfer = new DataTransfer()
+                  dataTransfer.items.add(new File(['%PDF-1.7'], '讲义.pdf'))
+                  it.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+                }
+                """
+            );
+
+        await Expect(_phone.At("refusal")).ToContainTextAsync("文件太大");
+    }
+
+    [Fact]
     public async Task Without_WebSocket_the_page_takes_part_and_a_hub_that_is_away_is_not_called_no_network()
     {
         await _phone.Page.RouteWebSocketAsync("**/hub", static socket => _ = socket.CloseAsync());

@@ -20,6 +20,8 @@ export default ts.config(
     rules: {
       // All user content is text; a raw HTML sink would undo that.
       'vue/no-v-html': 'error',
+      // A component that is not imported would show nothing, without an error.
+      'vue/no-undef-components': ['error', { ignorePatterns: ['RouterLink', 'RouterView'] }],
       'vue/multi-word-component-names': 'off',
       'vue/block-lang': ['error', { script: { lang: 'ts' } }],
       'vue/component-api-style': ['error', ['script-setup']],

@@ -29,6 +29,25 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task DisposeAsync() => Assert.Empty(await LedgerCheck.FaultsAsync(hub.Database));
 
     [Fact]
+    public async Task A_declared_base_asks_the_secretary_for_a_finance_officer_only_where_there_is_none()
+    {
+        var member = await _scene.MemberAsync(null);
+        await AskAsync(member, new(NewId(), DuesRequestKind.Base, June, Income: IncomeKind.Monthly, Fen: 5_000_00));
+        Assert.Empty(await VariantsAsync());
+
+        await hub.Database.Execute(
+            $"update office set ended_at = since where role = 'Finance' and node in ({Committee.Id}, {_scene.Root.Id})"
+        );
+
+        Assert.Equal(["noFinance"], await VariantsAsync());
+
+        async Task<IEnumerable<string>> VariantsAsync() =>
+            (await ((IDesk)_scene.Get<DuesDesk>()).Waits(Committee.Secretary, hub.Clock.GetUtcNow(), default))
+                .Select(static it => it.Variant)
+                .OfType<string>();
+    }
+
+    [Fact]
     public async Task Each_example_base_that_the_finance_officer_enters_is_billed_at_its_amount()
     {
         var (member, bases) = (await _scene.MemberAsync(null), _scene.Get<BaseService>());

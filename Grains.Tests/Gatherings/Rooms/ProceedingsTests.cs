@@ -214,6 +214,18 @@ public sealed class ProceedingsTests
     }
 
     [Fact]
+    public void A_guest_keeps_the_seat_for_the_grace_period_too()
+    {
+        Open(Flash, inside: 3);
+        _room.Attendance.Grace = TimeSpan.FromMinutes(3);
+        Do(new AdmitGuest(Guests.New("token", "客人")!));
+        Pass(179);
+        Assert.Equal(4, _room.Counts.Inside);
+        Pass(1);
+        Assert.Equal(3, _room.Counts.Inside);
+    }
+
+    [Fact]
     public void The_point_for_an_anonymous_poll_comes_at_its_close()
     {
         Open(Flash, inside: 4);

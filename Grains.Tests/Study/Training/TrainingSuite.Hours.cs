@@ -184,7 +184,7 @@ public abstract partial class TrainingSuite
         Assert.Equal((3, before + 1), ((await HoursAsync()).Hours, await InboxAsync(_member)));
         Assert.Equal(
             "已补签",
-            Assert.Single(await corrections.AnsweredDisputes(_member.Member, Now.AddDays(-1), default)).Answer
+            Assert.Single(await corrections.Answered(_member.Member, Now.AddDays(-1), default)).Answer
         );
     }
 

@@ -196,12 +196,12 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
     }
 
     /// <summary>Who brought it, if this officer may know, and what it is about.</summary>
-    private static MatterName? NameOf(CaseFile file) =>
+    private static MatterName NameOf(CaseFile file) =>
         CaseView.PartiesOf(file).FirstOrDefault(static party => party.Role == PartyRole.Owner) is { Name: not "" } owner
             ? new MatterName(
                 owner.Name,
                 file.Parties.First(party => party.Side == owner.Side && party.Role == owner.Role).Member,
                 CaseSummary.Of(file).Subject
             )
-            : null;
+            : new MatterName("", null, CaseSummary.Of(file).Subject);
 }

@@ -106,4 +106,7 @@ public enum NoticeKind
 
     /// <summary>「1 件待办」 for a 纪检委员. The title is the number.</summary>
     Sealed,
+
+    /// <summary>A request to correct the member's details is decided. The variant is <c>Field.State</c>.</summary>
+    CorrectionAnswered,
 }

@@ -52,6 +52,9 @@ public static class Pinyin
         return false;
     }
 
+    /// <summary>Puts names in the order of their syllables, when compared ordinally.</summary>
+    public static string SortKey(string text) => string.Join(' ', Of(text).First());
+
     /// <summary>The characters with a reading that begins with this letter.</summary>
     public static string[] BeginningWith(char letter) =>
         [.. Readings.Where(it => it.Any(reading => reading[0] == letter)).Select(static it => it.Key.ToString())];

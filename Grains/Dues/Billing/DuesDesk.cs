@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Dapper;
 using Grains.Organisation;
 using Storage;
@@ -184,16 +185,42 @@ public sealed class DuesDesk(
                 ),
             ];
             matters.AddRange(list.Requests.Select(it => MatterOf(node.Id, it)));
+            matters.AddRange(await Unserved(rights, node));
             matters.AddRange(since.Select(at => new Matter(MatterKind.Dues, node.Id, null, at, null)));
         }
 
         return matters;
     }
 
+    /// <summary>Only a finance officer confirms a base. Where there is none, it waits for an appointment.</summary>
+    private async Task<IEnumerable<Matter>> Unserved(FundRights rights, BooksNode node)
+    {
+        if (node.FirstMonth is null || !rights.Leads(node.Id) || rights.HasFinance(node.Id))
+        {
+            return [];
+        }
+
+        string[] desks =
+        [
+            .. rights
+                .Map.Downwards(node)
+                .Select(static it => it.Id)
+                .Where(it => rights.Map.Books(it) == node && !rights.HasFinance(it)),
+        ];
+        var oldest = await database.Query<DuesRequest>(
+            $"select * from dues_request where decided_at is null and desk in {desks} and kind = 'Base' order by at limit 1"
+        );
+        return oldest.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)
+        {
+            Variant = "noFinance",
+            To = $"/org/offices?node={node.Id}",
+        });
+    }
+
     private static Matter MatterOf(string node, DuesRequest request) =>
         new(MatterKind.Dues, node, null, request.At, null)
         {
-            Variant = request.Kind == DuesRequestKind.Identity ? "identity" : null,
+            Variant = JsonNamingPolicy.CamelCase.ConvertName($"{request.Kind}"),
             Name = new MatterName(request.Name ?? "", request.Member),
         };
 

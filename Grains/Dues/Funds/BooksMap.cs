@@ -150,6 +150,9 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
     /// <summary>Whether the receiver has a finance officer who is not also the sender's.</summary>
     public bool HasOtherFinance(string? receiver, string sender) => FinanceOf(receiver).Except(FinanceOf(sender)).Any();
 
+    /// <summary>Known only to finance officers, and to the officers of an organisation that keeps books.</summary>
+    public bool HasFinance(string node) => FinanceOf(node).Any();
+
     public string[] ServedBelow(BooksNode node) => [.. map.Downwards(node).Select(static it => it.Id).Where(Serves)];
 
     private IEnumerable<string> FinanceOf(string? node) =>

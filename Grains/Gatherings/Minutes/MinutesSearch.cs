@@ -4,15 +4,19 @@ using Storage.Queries;
 namespace Grains.Gatherings;
 
 /// <summary>Finds signed minutes by their topic, votes, decisions, gists and remarks. The names of people in them are not searched.</summary>
-public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, VoteQueries votes) : IFeature
+public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, VoteQueries votes, HubCalendar calendar)
+    : IFeature
 {
     private const int Most = 20;
+
+    /// <summary>So many of the latest meetings are also found by their month, and by the pinyin of their topic.</summary>
+    private const int Recent = 200;
 
     /// <summary>
     /// The latest gatherings of the member's rosters and offices that may hold all the words. The caller checks who may
     /// read them, and <see cref="Passage"/> whether they do.
     /// </summary>
-    public Task<IReadOnlyList<string>> Candidates(Actor by, string[] words, CancellationToken cancellation)
+    public async Task<IReadOnlyList<string>> Candidates(Actor by, string[] words, CancellationToken cancellation)
     {
         var own = Sql.AnyOf([
             OnRoster(by.Member),
@@ -20,10 +24,16 @@ public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, 
                 (Sql)$"(g.node_path >= {it.Path} and g.node_path < {Paths.End(it.Path)})"
             ),
         ]);
-        var holds = words
-            .Select(Like.Holding)
-            .Aggregate((Sql)$"1 = 1", static (all, word) => $"{all} and ({Holds(word)})");
-        return database.Query<string>(
+        var recent = await database.Query<(string Id, string Topic, DateTimeOffset At)>(
+            $"select g.id, g.topic, g.opens_at from gathering g where g.state = 'Signed' and ({own}) order by g.opens_at desc limit {Recent}",
+            cancellation
+        );
+        string[] NamedBy(string word) =>
+            [.. recent.Where(it => Names(word, it.Topic, it.At)).Select(static it => it.Id)];
+        var holds = words.Aggregate((Sql)$"1 = 1", (all, word) =>
+            $"{all} and (g.id in {NamedBy(word)} or {Holds(Like.Holding(word))})"
+        );
+        return await database.Query<string>(
             $"select g.id from gathering g where g.state = 'Signed' and ({own}) and {holds} order by g.opens_at desc limit {Most}",
             cancellation
         );
@@ -43,7 +53,10 @@ public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, 
         );
         var motions = (await votes.Of(meeting.Charter.Id)).Select(static vote => vote.HallTitle);
         string[] lines = [.. motions, .. signed.Body.Decisions, .. gists, signed.Body.Remarks];
-        return words.All(word => lines.Append(meeting.Charter.Topic).Any(line => Has(line, word)))
+        return words.All(word =>
+            Names(word, meeting.Charter.Topic, meeting.Charter.OpensAt)
+            || lines.Append(meeting.Charter.Topic).Any(line => Has(line, word))
+        )
             ? Array.Find(lines, line => words.Any(word => Has(line, word))) ?? ""
             : null;
     }
@@ -59,6 +72,20 @@ public sealed class MinutesSearch(HubDatabase database, MinutesService minutes, 
                 or exists (select 1 from vote v where v.gathering = g.id and lower(v.body) like {pattern} escape '!')
                 or exists (select 1 from agenda_gist a where a.gathering = g.id and lower(a.text) like {pattern} escape '!')
             """;
+
+    private bool Names(string word, string topic, DateTimeOffset at) =>
+        word == $"{calendar.DateOf(at).Month}月"
+        || (
+            word.Length > 2
+            && word.All(char.IsAsciiLetterLower)
+            && Pinyin
+                .Of(topic)
+                .Any(syllables =>
+                    Enumerable
+                        .Range(0, syllables.Length)
+                        .Any(from => string.Concat(syllables[from..]).StartsWith(word, StringComparison.Ordinal))
+                )
+        );
 
     private static bool Has(string line, string word) => line.Contains(word, StringComparison.OrdinalIgnoreCase);
 }

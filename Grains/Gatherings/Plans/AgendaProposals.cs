@@ -127,7 +127,12 @@ public sealed class AgendaProposals(
                 && PlanRules.MayArrange(charter, officer)
             )
             {
-                matters.Add(new Matter(MatterKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt));
+                matters.Add(
+                    new Matter(MatterKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt)
+                    {
+                        Name = new MatterName(proposal.Name, proposal.Member, proposal.Title),
+                    }
+                );
             }
         }
 

@@ -19,7 +19,7 @@ internal sealed partial class GatheringGrain
         if (Array.Exists(commands, static it => it is SetRecording { On: true }) && room.IsOpen)
         {
             room.CannotStoreSound = IsDiskFull();
-            room.HasPersonalBusiness = await HasPersonalBusiness(room);
+            room.IsEvaluating = await IsEvaluating(room);
         }
     }
 
@@ -37,7 +37,7 @@ internal sealed partial class GatheringGrain
         try
         {
             room.CannotStoreSound |= isOn && IsDiskFull();
-            room.HasPersonalBusiness = isOn && journal.IsUp && await HasPersonalBusiness(room);
+            room.IsEvaluating = isOn && journal.IsUp && await IsEvaluating(room);
         }
         catch (DbException)
         {
@@ -71,13 +71,10 @@ internal sealed partial class GatheringGrain
 
     private bool IsDiskFull() => ServiceProvider.GetService<IDiskReserve>()?.IsReached == true;
 
-    // A 党课 can be recorded also in the weeks in which its branch elects or evaluates.
-    private async Task<bool> HasPersonalBusiness(Room room) =>
-        (room.TakesVotes && await Clerk.HasPersonalBusiness(room, Now))
-        || (
-            (room.TakesVotes || room.Charter.Type == GatheringType.GroupMeeting)
-            && await ServiceProvider.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Charter.NodePath)
-        );
+    // A 党课 can be recorded also in the weeks in which its branch evaluates.
+    private async Task<bool> IsEvaluating(Room room) =>
+        (room.TakesVotes || room.Charter.Type == GatheringType.GroupMeeting)
+        && await ServiceProvider.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Charter.NodePath);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The recording of {Id} ends: {Fault}")]
     private partial void LogSoundLost(string id, string fault);

@@ -10,8 +10,8 @@ public static class RecordingRefusals
 
     public static readonly Refusal Personal = new(
         "recording.personal",
-        "这次会议有评议、发展党员或选举的事项，不能录音。",
-        "This meeting has an evaluation, an admission or an election before it, and cannot be recorded."
+        "正在评议，或者会议主题、当前议题是发展党员或选举，不能录音。",
+        "Nothing is recorded while the topic or the current item is an evaluation, an admission or an election."
     );
 
     public static readonly Refusal NoVoice = new(

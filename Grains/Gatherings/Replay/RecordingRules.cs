@@ -29,17 +29,33 @@ public interface IRunningEvaluations
 /// <summary>When sound is kept.</summary>
 internal sealed partial class Room
 {
-    /// <summary>What only the database knows: an evaluation, admission or election lies before this meeting.</summary>
-    public bool HasPersonalBusiness { get; set; }
+    /// <summary>People are discussed before any vote on them opens, and only the agenda tells of that.</summary>
+    private static readonly string[] PersonalWords =
+    [
+        "发展党员",
+        "发展对象",
+        "预备党员",
+        "转正",
+        "选举",
+        "换届",
+        "评议",
+    ];
+
+    /// <summary>What only the database knows: the branch that meets is evaluating its members.</summary>
+    public bool IsEvaluating { get; set; }
 
     public bool CannotStoreSound { get; set; }
 
     /// <summary>It rests while the groups are out.</summary>
     public bool IsRecording => Proceedings is { Recording: RecordingState.On, Split: null };
 
+    private string CurrentBusiness =>
+        $"{Charter.Topic} {Proceedings.Agenda.ElementAtOrDefault(Proceedings.Current - 1)?.Title}";
+
     private bool IsAboutPeople =>
-        HasPersonalBusiness
+        IsEvaluating
         || RunningElection is not null
+        || (TakesVotes && Array.Exists(PersonalWords, CurrentBusiness.Contains))
         || (
             TakesVotes
             && Votes.Open is { Vote: var vote }

@@ -251,11 +251,11 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
             return;
         }
 
-        var grace = who.Line?.Category == Category.Guest ? null : Grace;
-        var until = lostAt + (grace ?? RoomLimits.Linger);
+        var until = lostAt + (Grace ?? RoomLimits.Linger);
         who.Lost = (lostAt, until > atLeastUntil ? until : atLeastUntil);
         // After an outage that has used up the grace, only those who are back make a quorum.
-        who.IsInGrace = grace is not null && until >= atLeastUntil;
+        // A guest is lost between any two polls, and so never shown as dropped.
+        who.IsInGrace = Grace is not null && who.Line?.Category != Category.Guest && until >= atLeastUntil;
         _lingering.Add(who);
         if (who.IsInGrace)
         {

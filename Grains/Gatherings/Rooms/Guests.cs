@@ -105,7 +105,7 @@ internal sealed partial class Room
         return KeepSeated(guest, draft);
     }
 
-    // A guest's page holds no connection. It counts as a device that was just lost, so the seat is kept for the usual linger.
+    // A guest's page holds no connection. It counts as a device that was just lost, so the seat is kept for the grace period.
     internal RoomAnswer KeepSeated(Actor guest, Draft draft)
     {
         var answer = DecideEnter(new Enter(guest, GuestPage), draft);

@@ -65,7 +65,7 @@ public static class RoomLimits
     /// <summary>How long a dead connection can go unnoticed.</summary>
     public static readonly TimeSpan DeadUnnoticed = TimeSpan.FromSeconds(35);
 
-    /// <summary>In place of <see cref="Grace"/> for guests and in chats.</summary>
+    /// <summary>In place of <see cref="Grace"/> in chats and discussion groups.</summary>
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(15);
 
     /// <summary>

@@ -48,10 +48,6 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             room.Votes.HandsLeft()
         );
 
-    /// <summary>Whether an admission or an election is ready to be put to this meeting.</summary>
-    public async Task<bool> HasPersonalBusiness(Room room, DateTimeOffset now) =>
-        (await Offers(MeetingOf(room, now))).Any(static offer => VoteTopics.IsPersonal(offer.Topic));
-
     private async Task<VoteMethod[]> Methods(Room room, DateTimeOffset now) =>
         room.Votes.Late ? [VoteMethod.Paper]
         : await phones.Allows(room.Charter.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()

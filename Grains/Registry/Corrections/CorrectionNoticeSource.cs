@@ -1,13 +1,15 @@
 namespace Grains.Registry;
 
-/// <summary>Answers to the member's disputes.</summary>
+/// <summary>Answers to the member's disputes and requests for correction.</summary>
 public sealed class CorrectionNoticeSource(CorrectionService corrections) : IFeature, INoticeSource
 {
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var answered = await corrections.AnsweredDisputes(request.Member, request.Since, cancellation);
+        var answered = await corrections.Answered(request.Member, request.Since, cancellation);
         return answered.Select(static dispute => new NoticeView(
-            dispute.Meeting is null ? NoticeKind.DisputeAnswered : NoticeKind.MarkAnswered,
+            string.IsNullOrEmpty(dispute.About) ? NoticeKind.CorrectionAnswered
+                : dispute.Meeting is null ? NoticeKind.DisputeAnswered
+                : NoticeKind.MarkAnswered,
             dispute.Meeting is null ? dispute.Id : $"{dispute.About}/{dispute.Id}",
             "",
             "",
@@ -17,6 +19,7 @@ public sealed class CorrectionNoticeSource(CorrectionService corrections) : IFea
             Name = dispute.DecidedBy,
             Why = dispute.Answer,
             Title = dispute.Meeting,
+            Variant = $"{dispute.Field}.{dispute.State}",
         });
     }
 }

@@ -398,15 +398,15 @@ public sealed class CorrectionService(
             ).Select(static one => one with { Member = null, Organisation = null }),
         ];
 
-    /// <summary>The member's disputes that an officer has answered, newest first.</summary>
-    public Task<IReadOnlyList<Correction>> AnsweredDisputes(
+    /// <summary>The member's disputes and corrections that were answered, newest first.</summary>
+    public Task<IReadOnlyList<Correction>> Answered(
         string member,
         DateTimeOffset since,
         CancellationToken cancellation
     ) =>
         Query(
             $"""
-            where c.member = {member} and c.about <> '' and c.state <> 'Withdrawn' and c.decided_at > {since}
+            where c.member = {member} and c.state <> 'Withdrawn' and c.decided_at > {since}
                 order by c.decided_at desc, c.id limit {Paging.Default}
             """,
             cancellation

@@ -341,24 +341,26 @@ public sealed class DevelopmentService(
                 """,
                 cancellation
             )
-        ).Select(row => new Matter(
-            MatterKind.Development,
-            row.Member,
-            null,
-            null,
-            new DateTimeOffset(row.Due, TimeOnly.MaxValue, calendar.Offset)
         )
-        {
-            At = row.Node,
-            Variant = row.Category switch
+            .Concat(await ImportedProbations(officer, now, cancellation))
+            .Select(row => new Matter(
+                MatterKind.Development,
+                row.Member,
+                null,
+                null,
+                new DateTimeOffset(row.Due, TimeOnly.MaxValue, calendar.Offset)
+            )
             {
-                Category.Probationary => row.Due <= calendar.DateOf(now) ? "probationOver" : "probation",
-                Category.Applicant => "applicant",
-                Category.Activist => "activist",
-                _ => "candidate",
-            },
-            Name = new MatterName(row.Name, row.Member),
-        });
+                At = row.Node,
+                Variant = row.Category switch
+                {
+                    Category.Probationary => row.Due <= calendar.DateOf(now) ? "probationOver" : "probation",
+                    Category.Applicant => "applicant",
+                    Category.Activist => "activist",
+                    _ => "candidate",
+                },
+                Name = new MatterName(row.Name, row.Member),
+            });
 
     /// <summary>
     /// People in development in the subtree, the earliest date first. What is on record counts only for the stage that
@@ -377,6 +379,27 @@ public sealed class DevelopmentService(
                 )
                 .OrderBy(static it => it.Due ?? DateOnly.MaxValue),
         ];
+
+    /// <summary>A probationer who came with a roster has no steps on record, only the day of joining.</summary>
+    private async Task<IEnumerable<DueRow>> ImportedProbations(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
+        (
+            await database.Query<DueRow>(
+                $"""
+                select m.id as member, m.joined_on as due, m.node, m.name, m.category from member m
+                where m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) and m.category = 'Probationary'
+                    and m.joined_on <= {calendar.DateOf(now).AddDays(DaysAhead).AddYears(
+                    -1
+                )} and m.id <> {officer.Member}
+                    and not exists (select 1 from development d where d.member = m.id and d.stage = m.category)
+                order by m.joined_on, m.id limit {BoardMost}
+                """,
+                cancellation
+            )
+        ).Select(static row => row with { Due = DevelopmentRules.DueOf(row.Category, row.Due)!.Value });
 
     private Task<IReadOnlyList<DevelopmentLine>> Lines(string path, CancellationToken cancellation) =>
         database.Query<DevelopmentLine>(

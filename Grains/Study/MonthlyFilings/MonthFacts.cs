@@ -42,10 +42,17 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
     internal async Task<ILookup<string, MonthStay>> Stays(string[] members, Month month, CancellationToken cancellation)
     {
         var (from, to) = Span(month.First, month.Last);
+        // The first stay begins with the import, but a meeting before that can have been entered later.
+        Sql firstMeeting = $"""
+            case when s.since > {from} and not exists (select 1 from membership e where e.member = m.id and e.since < s.since)
+                then (select min(g.opened_at) from roster_line r join gathering g on g.id = r.gathering
+                    where r.member = m.id and g.opened_at >= {from} and g.opened_at < s.since) end
+            """;
         return (
             await database.Query<MonthStay>(
                 $"""
-                select s.member, s.node, s.kind, s.since, s.until from member m join membership s on s.member = m.id
+                select s.member, s.node, s.kind, coalesce({firstMeeting}, s.since) as since, s.until
+                from member m join membership s on s.member = m.id
                 where m.id in {members} and s.kind in ('Home', 'Card') and s.since < {to}
                     and (s.until is null or s.until > {from})
                     and coalesce((select c.from_category from organisation_change c

@@ -497,7 +497,10 @@ public sealed class StudyService(
             item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
             item.UrgentAt ?? item.EditedAt,
             item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
-        ));
+        )
+        {
+            Name = item.MemberName is { Length: > 0 } author ? new MatterName(author, item.Member) : null,
+        });
     }
 
     /// <summary>An item that was released as it stands, as a demo tenant has it.</summary>

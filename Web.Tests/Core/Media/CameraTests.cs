@@ -167,6 +167,23 @@ public sealed class CameraTests(HubServer hub) : IClassFixture<HubServer>
         );
 
     [Fact]
+    public async Task An_HEVC_video_that_goes_into_a_consultation_as_a_file_is_converted_too()
+    {
+        using var member = await hub.CallAsync(Tenant.Member);
+        using var form = new MultipartFormDataContent
+        {
+            { new ByteArrayContent(SampleRecordings.Read("hevc.mp4")), "file", "clip.mp4" },
+        };
+
+        var sent = await member.SendAsync(
+            new(HttpMethod.Post, $"/api/media?consultation={await hub.AskAsync()}") { Content = form }
+        );
+
+        var stored = await member.GetAsync($"/api/media/{sent.Json.GetProperty("media")}");
+        Assert.Equal("video/mp4", Recording.Probe(new MemoryStream(stored.Bytes))?.ContentType);
+    }
+
+    [Fact]
     public async Task A_conversion_whose_time_is_up_leaves_no_file_and_frees_its_turn()
     {
         using var converter = new MediaConverter(

@@ -147,6 +147,9 @@ public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
         );
         Assert.Equal([older], await FindAsync(member, "夜班 三号门"));
         Assert.Empty(await FindAsync(member, Tenant.Officer.Name));
+        var month = Grains.Core.HubCalendar.Usual.DateOf(hub.Clock.GetUtcNow()).Month;
+        Assert.Equal([older], await FindAsync(member, $"{month}月 yeban 三号门"));
+        Assert.Empty(await FindAsync(member, $"{(month % 12) + 1}月 三号门"));
         Assert.Empty(await FindAsync(member, "%"));
         Assert.Empty(await FindAsync(stranger, "三号门"));
 

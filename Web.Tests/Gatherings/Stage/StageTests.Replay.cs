@@ -32,12 +32,25 @@ public sealed partial class StageTests
         Assert.Equal("replay.none", (await Get(Chair, $"{id}/replay")).Rule);
     }
 
-    // The tenant's probationer is due for the branch's vote.
-    [Theory]
-    [InlineData("organisationalLife", "recording.life")]
-    [InlineData("branchMeeting", "recording.personal")]
-    public async Task A_meeting_about_people_cannot_be_recorded(string type, string rule) =>
-        await Do(Chair, $"{await Open(type)}/recording", new { on = true }, rule);
+    [Fact]
+    public async Task A_meeting_about_people_cannot_be_recorded()
+    {
+        await Do(Chair, $"{await Open("organisationalLife")}/recording", new { on = true }, "recording.life");
+        var (id, chair) = (await Open("branchMeeting"), await hub.ActorAsync(Chair));
+        AgendaItem[] agenda =
+        [
+            .. (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Terms.Proceedings.Agenda,
+            new("讨论转正"),
+        ];
+        await hub.SubmitAsync(id, new SetAgenda(chair, agenda));
+        await Do(Chair, $"{id}/recording", new { on = true });
+
+        await hub.SubmitAsync(id, new GoToItem(chair, agenda.Length));
+        await Hall(id).Tick();
+
+        Assert.Equal("barred", $"{(await Read(Chair, id, "proceedings")).GetProperty("recording")}");
+        await Do(Chair, $"{id}/recording", new { on = true }, "recording.personal");
+    }
 
     [Fact]
     public async Task The_download_has_both_voices_until_a_speaker_withdraws_and_then_expires()

@@ -48,7 +48,9 @@ public sealed class PeopleSearchTests(HubServer hub) : IClassFixture<HubServer>
         Assert.True(line.GetProperty("named").GetBoolean());
         Assert.Equal(before, await LooksAsync());
 
-        var name = (await officer.GetAsync("/api/desk/names")).Json[0];
+        var name = (await officer.GetAsync("/api/desk/names"))
+            .Json.EnumerateArray()
+            .Single(static it => it.GetProperty("kind").ValueEquals("correction"));
 
         Assert.Equal(
             (person.Name, "13900000077"),
@@ -56,6 +58,11 @@ public sealed class PeopleSearchTests(HubServer hub) : IClassFixture<HubServer>
         );
         var after = await LooksAsync();
         Assert.Equal(["members.look", .. before], after);
+        await officer.PostAsync(
+            $"/api/corrections/{name.GetProperty("id")}/decide",
+            $$"""{"requestId":"{{Moves.Request()}}","apply":true}"""
+        );
+        Assert.Contains("correctionAnswered", (await member.GetAsync("/api/me/notices")).Json.Texts("notices", "kind"));
 
         async Task<string[]> LooksAsync() =>
             [.. (await member.GetAsync("/api/me/looks")).Json.Texts("looks", "action")];

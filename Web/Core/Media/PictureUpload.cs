@@ -115,6 +115,17 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         return (await SpooledPicture.TakeAsync(spools, null, small, ThumbMost, cancellation)).Picture;
     }
 
+    /// <summary>Where a video can only go as a file, it is converted as one. If that fails, it goes as it is.</summary>
+    private async Task<Refusal?> MakeViewableAsync(FileStream file, CancellationToken cancellation)
+    {
+        if (!clips)
+        {
+            await converter.HevcToH264Async(file, member, MediaRefusals.ClipSize, cancellation);
+        }
+
+        return file.Length > UploadLimits.FileMost ? MediaRefusals.FileSize : null;
+    }
+
     private async Task<Refusal?> TakeAsync(MultipartSection section, CancellationToken cancellation)
     {
         var name = section.GetContentDispositionHeader()?.Name.Value?.Trim('"');
@@ -155,7 +166,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                     FileName.Length is 0 or > UploadLimits.FileNameLength
                     || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
                     ? MediaRefusals.FileSize
-                    : null;
+                    : await MakeViewableAsync(File, cancellation);
             case "seconds":
                 var digits = new byte[8];
                 var length = await section.Body.ReadAtLeastAsync(

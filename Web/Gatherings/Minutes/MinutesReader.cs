@@ -32,6 +32,9 @@ public sealed record MinutesContent(
 {
     /// <summary>分组讨论: each question with the groups that wrote a 小结. Absent if the hall was never split.</summary>
     public GroupRound[]? Groups { get; init; }
+
+    /// <summary>主讲人</summary>
+    public string? Lecturer { get; init; }
 }
 
 /// <summary>One version of the minutes; a draft while <paramref name="SignedBy"/> is absent.</summary>
@@ -221,6 +224,7 @@ public sealed class MinutesReader(
             [.. (await published.Of(charter.Id)).Select(static it => it.Decision)]
         )
         {
+            Lecturer = proceedings.Lecturer?.Name,
             Groups = await breakouts.Rounds(charter.Id) is { Length: > 0 } rounds
                 ? Array.ConvertAll(rounds, static round =>
                     round with

@@ -145,7 +145,12 @@ public sealed class AttendanceSheets(
                 year.First.Year,
                 await attendance.Meetings(node, year, cancellation),
                 // A place in the order of names would say who it is.
-                [.. people.OrderBy(it => withheld.Contains(it.Member)).Select(RowOf)],
+                [
+                    .. people
+                        .OrderBy(it => withheld.Contains(it.Member))
+                        .ThenBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
+                        .Select(RowOf),
+                ],
                 people.Count == Paging.Most ? people[^1].Member : null
             )
         );

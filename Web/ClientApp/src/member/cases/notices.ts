@@ -14,11 +14,11 @@ export const kinds: NoticeKinds = {
 
 export const zh = {
   case: {
-    Filed: '你的{kind}有新进展',
-    Accepted: '你的{kind}正在办理，有新进展',
+    Filed: '你的{kind}等待受理，请看办理记录',
+    Accepted: '你的{kind}已受理，正在办理',
     Answered: '你的{kind}已答复',
     Closed: '你的{kind}已办结',
-    Other: '与你有关的{kind}有新进展',
+    Other: '有一件{kind}请你查看',
   },
   caseKinds: {
     Appeal: '申诉',

@@ -13,10 +13,11 @@ import { useMoney } from './money'
 import MonthSheet from './MonthSheet.vue'
 import NoticeList from './NoticeList.vue'
 import PaySheet from './PaySheet.vue'
+import RequestList from './RequestList.vue'
 import { useDues } from './useDues'
 import Year from './Year.vue'
 
-const { t, month, span, monthsOf, amount, date } = useMoney()
+const { t, month, monthsOf, amount, date } = useMoney()
 const { dues, current, bill, state } = useDues()
 const [route, router] = [useRoute(), useRouter()]
 const sheet = ref<'pay' | 'ahead' | 'link'>()
@@ -144,20 +145,7 @@ function correct() {
 
       <section v-if="data.requests.length" class="card stack">
         <h2>{{ t('dues.myRequests') }}</h2>
-        <ul class="list">
-          <li v-for="it in data.requests" :key="it.id" class="spread">
-            <div>
-              {{ t(`dues.requests.${it.kind}`) }}
-              <p class="small quiet">{{ span(it.since, it.until) }} {{ it.answer }}</p>
-              <AppealLink
-                v-if="it.state === 'refused' && ['relief', 'quarterly', 'late', 'abroad'].includes(it.kind)"
-              />
-            </div>
-            <span class="tag" :class="{ pine: it.state === 'granted' }">{{
-              t(`dues.decisions.${it.state}`)
-            }}</span>
-          </li>
-        </ul>
+        <RequestList :requests="data.requests" />
       </section>
       <section v-if="data.notices.length" class="card stack">
         <h2>{{ t('dues.history') }}</h2>

@@ -54,7 +54,7 @@ export default {
   send: 'Send',
   year: 'Year',
   paidMonths: '{n} month paid | {n} months paid',
-  myRequests: 'My requests',
+  myRequests: 'Requests about dues',
   history: 'Notices',
   receipt: 'Receipt',
   receipts: '{n} receipt | {n} receipts',

@@ -53,7 +53,7 @@ export default {
   send: '提交',
   year: '年度',
   paidMonths: '交了 {n} 个月',
-  myRequests: '我的申请',
+  myRequests: '党费申请',
   history: '通知',
   receipt: '收据',
   receipts: '{n} 张收据',

@@ -9,6 +9,8 @@ import CorrectionCard from '@/member/registry/data/CorrectionCard.vue'
 import CardRow from '@/member/registry/transfer/CardRow.vue'
 import TransferRow from '@/member/registry/transfer/TransferRow.vue'
 import { computed } from 'vue'
+import RequestList from '@/member/dues/RequestList.vue'
+import ArticleRows from '@/member/study/ArticleRows.vue'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -16,18 +18,22 @@ import { useNotice } from '@/shared/live/useNotice'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Stale from '@/shared/pages/Stale.vue'
 import { useConsultations } from '@/shared/stores/consultations'
+import { useSession } from '@/shared/stores/session'
 
 /** 我的申请: all that the member has asked for, whichever door it went through. */
 const questions = useConsultations()
+const session = useSession()
 const list = useKeptList(async () => {
-  const [{ items: cases }, { corrections }, { transfers, cards }] = await Promise.all([
+  const [{ items: cases }, { corrections }, { transfers, cards }, dues, articles] = await Promise.all([
     withKinds(get('/api/me/cases')),
     readCorrections(),
     get('/api/transfers'),
+    session.has('dues') ? get('/api/me/dues').then((it) => it.requests) : [],
+    session.has('study') ? get('/api/study/articles') : [],
   ])
-  return { items: [{ cases, corrections, transfers, cards }] }
+  return { items: [{ cases, corrections, transfers, cards, dues, articles }] }
 })
-useNotice(['case', 'correction', 'transfer', 'card'], list.load)
+useNotice(['case', 'correction', 'transfer', 'card', 'dues'], list.load)
 const own = computed(() => list.items.value?.[0])
 const asked = computed(() => questions.own?.consultations ?? [])
 const isEmpty = computed(() => [asked.value, ...Object.values(own.value ?? {})].every((it) => !it.length))
@@ -59,8 +65,18 @@ const isEmpty = computed(() => [asked.value, ...Object.values(own.value ?? {})].
       <section v-if="own.transfers.length || own.cards.length" class="card stack">
         <h2>{{ $t('me.requests.transfers') }}</h2>
         <ul class="list">
-          <li v-for="it in own.transfers" :key="it.id"><TransferRow :item="it" /></li>
+          <li v-for="it in own.transfers" :key="it.id"><TransferRow :item="it" own /></li>
           <li v-for="it in own.cards" :key="it.id"><CardRow :item="it" /></li>
+        </ul>
+      </section>
+      <section v-if="own.dues.length" class="card stack">
+        <h2>{{ $t('dues.myRequests') }}</h2>
+        <RequestList :requests="own.dues" />
+      </section>
+      <section v-if="own.articles.length" class="card stack">
+        <h2>{{ $t('me.requests.articles') }}</h2>
+        <ul class="list">
+          <ArticleRows :items="own.articles" />
         </ul>
       </section>
       <section v-if="own.corrections.length" class="card stack">

@@ -6,7 +6,7 @@ export default [
   {
     path: '/me/requests',
     component: () => import('./Requests.vue'),
-    meta: { words: ['cases', 'ask', 'data', 'transfer', 'month', 'training'] },
+    meta: { words: ['cases', 'ask', 'data', 'transfer', 'month', 'training', 'dues', 'study'] },
   },
   { path: '/me/settings', component: () => import('./Settings.vue') },
 ] satisfies RouteRecordRaw[]

@@ -23,6 +23,7 @@ const words: typeof zh = {
     begin: 'Ask for help',
     questions: 'Questions',
     cases: 'Suggestions, appeals and other cases',
+    articles: 'Articles',
     corrections: 'Corrections',
     transfers: 'Membership',
   },

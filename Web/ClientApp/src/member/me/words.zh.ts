@@ -21,6 +21,7 @@ export default {
     begin: '找支部',
     questions: '提问',
     cases: '建议、申诉和其他事项',
+    articles: '投稿',
     corrections: '更正',
     transfers: '组织关系',
   },

@@ -9,10 +9,12 @@ import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
 import { useSession } from '@/shared/stores/session'
+import { keepFields } from '@/shared/pages/useKeptText'
 import { COLUMNS } from './columns'
+import ArticleRows from './ArticleRows.vue'
 
 /** What the member has sent in, and what became of it. */
-const { t, day } = useFormat()
+const { t } = useFormat()
 const session = useSession()
 const list = useList<OwnArticle>(async () => ({ items: await get('/api/study/articles') }))
 useNotice(['study'], () => void list.load())
@@ -22,6 +24,7 @@ const node = ref('')
 const column = ref<StudyColumn>('society')
 const title = ref('')
 const body = ref('')
+keepFields('article', { title, body })
 /** The nearest first. */
 const nodes = computed(() => [...(session.me?.nodePath ?? [])].reverse())
 const columns = COLUMNS.filter((it) => it !== 'links')
@@ -44,23 +47,13 @@ async function send(requestId: string) {
   title.value = body.value = ''
   await list.load()
 }
-const stateOf = (it: OwnArticle) =>
-  it.version
-    ? t('study.article.released')
-    : it.stage === 'refused'
-      ? t('study.article.refused', { why: it.answer })
-      : t('study.article.waits', { day: day(it.dueAt - 1) })
 </script>
 
 <template>
   <ListPage :lead="t('study.articlesLine')" :list="list" :empty="t('study.noArticles')">
     <template #default="{ items }">
       <ul class="card list" data-testid="articles">
-        <li v-for="it in items" :key="it.id">
-          <RouterLink v-if="it.version" class="link" :to="`/study/${it.id}`">{{ it.title }}</RouterLink>
-          <b v-else>{{ it.title }}</b>
-          <p class="small quiet">{{ it.nodeName }} · {{ stateOf(it) }}</p>
-        </li>
+        <ArticleRows :items="items" />
       </ul>
     </template>
     <template #below>

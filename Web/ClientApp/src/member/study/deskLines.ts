@@ -13,6 +13,7 @@ export const zh = {
     line: '更正或撤回没能同步过去',
   },
   study: {
+    named: '{name}投稿《{title}》，请审核',
     one: '《{title}》等你处理',
     many: '《{title}》等 {n} 篇学习内容等你处理',
     act: '去看',
@@ -28,6 +29,7 @@ export const en: typeof zh = {
     line: 'A correction or withdrawal did not go through there',
   },
   study: {
+    named: 'Review “{title}” by {name}',
     one: '“{title}” waits for you',
     many: '{n} study items wait for you, “{title}” first',
     act: 'Look',

@@ -111,6 +111,9 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
         @repay="draft = { node: it.books!, kind: 'repay', subject: it.id, fen: it.fen }"
       />
     </ul>
+    <div v-if="!isEmpty(data) && desk.id === session.keeps && session.me?.operator" class="row">
+      <NoFinanceOfficer :id="desk.id" />
+    </div>
   </Loaded>
   <PayerSheet
     v-if="request?.kind === 'base'"

@@ -53,7 +53,7 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
       data-testid="matter-confirm"
       @click="submit"
     >
-      {{ word(matter, 'confirm') }}
+      {{ word(matter, 'confirm', who) }}
     </button>
     <RouterLink class="button slim" :class="{ primary: first && !isNewPhone }" :to="pathOf(matter)">{{
       word(matter, 'act')

@@ -7,7 +7,12 @@ export function useLineWords() {
   const { t, te } = useI18n()
   function word({ kind, variant, title, count }: MatterView, key: string, who?: DeskName) {
     const special = `org.${kind}.${variant}.${key}`
-    return t(te(special) ? special : `org.${kind}.${key}`, { ...who, title, n: atLeast(count) })
+    return t(te(special) ? special : `org.${kind}.${key}`, {
+      ...who,
+      name: who?.name || t('org.somebody'),
+      title,
+      n: atLeast(count),
+    })
   }
   /** With a name, the line is about the most urgent matter and counts the rest. */
   function what(line: MatterView, who?: DeskName) {

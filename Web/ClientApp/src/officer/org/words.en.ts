@@ -2,6 +2,7 @@ import { joinWords, type Words } from '@/shared/i18n/translate'
 import type { own as zh } from './words.zh'
 
 const own: typeof zh = {
+  somebody: 'Somebody',
   andMore: '{first}, and {n} more',
   filter: 'Show one kind',
   all: 'All',

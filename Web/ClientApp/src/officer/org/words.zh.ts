@@ -1,6 +1,7 @@
 import { joinWords, type Words } from '@/shared/i18n/translate'
 
 export const own = {
+  somebody: '有人',
   andMore: '{first}，另有 {n} 件',
   filter: '只看一类',
   all: '全部',
@@ -12,7 +13,7 @@ export const own = {
   console: '进主持台',
   now: '正在进行',
   old: '下面是上次读到的，可能已有变化',
-  more: '更多（{n}）',
+  more: '更多（{n} 类）',
   nonePlanned: '还没有安排下一次活动。',
   off: {
     one: '暂缓一件事',

@@ -163,7 +163,12 @@ async function keep(requestId: string) {
             day(Date.parse(it))
           }}</span>
         </div>
-        <div v-for="column in ROWS" :key="column" role="row">
+        <div
+          v-for="column in ROWS"
+          :key="column"
+          role="row"
+          :class="{ bare: days.every((on) => !itemsOf(column, on).length) }"
+        >
           <span role="rowheader" class="small">{{ t(`study.columns.${column}`) }}</span>
           <span v-for="on in days" :key="on" role="cell" :class="{ none: !itemsOf(column, on).length }">
             <span class="on tiny quiet">{{ day(Date.parse(on)) }}</span>
@@ -304,6 +309,11 @@ header .input {
   .week b {
     order: -1;
     width: 100%;
+  }
+}
+@media (max-width: 1099px) {
+  .grid [role='row'].bare {
+    display: none;
   }
 }
 @media (min-width: 1100px) {

@@ -1,4 +1,11 @@
-import { INTERCEPTED, RefusedError, UNEXPECTED, isRefusal, unreachableError } from './refusal'
+import {
+  INTERCEPTED,
+  RefusedError,
+  TOO_LARGE_FOR_PROXY,
+  UNEXPECTED,
+  isRefusal,
+  unreachableError,
+} from './refusal'
 import type { paths } from './schema'
 
 /**
@@ -35,7 +42,7 @@ export function listenForRefusals(listener: Listener): () => void {
 export function refuse(status: number, body: unknown, retryAfter?: string | null): RefusedError {
   const seconds = Number(retryAfter)
   const error = new RefusedError(
-    isRefusal(body) ? body : status < 500 ? INTERCEPTED : UNEXPECTED,
+    isRefusal(body) ? body : status === 413 ? TOO_LARGE_FOR_PROXY : status < 500 ? INTERCEPTED : UNEXPECTED,
     status,
     seconds > 0 ? seconds : undefined,
   )

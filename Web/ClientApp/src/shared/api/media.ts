@@ -1,6 +1,6 @@
 import { isConsultation, isTransfer } from '@/shared/live/ids'
 import { link, parse, refuse } from './http'
-import { RefusedError, UNREACHABLE } from './refusal'
+import { unreachableError } from './refusal'
 import type { MediaView } from './schema'
 import type { Clip, SentFile } from '@/shared/api/wire'
 
@@ -62,10 +62,10 @@ export function sendWithProgress<T>(
     request.open('POST', path)
     request.setRequestHeader('X-Hub-Client', '1')
     request.upload.onprogress = (event) => event.lengthComputable && progress(event.loaded / event.total)
-    request.onerror = request.onabort = () => reject(new RefusedError(UNREACHABLE, 0))
+    request.onerror = request.onabort = () => reject(unreachableError())
     request.onload = () => {
       const answer = parse(request.responseText)
-      if (request.status >= 200 && request.status < 300) resolve(answer as T)
+      if (request.status >= 200 && request.status < 300 && answer) resolve(answer as T)
       else reject(refuse(request.status, answer))
     }
     request.send(body)

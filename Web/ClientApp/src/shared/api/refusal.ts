@@ -32,6 +32,12 @@ export const INTERCEPTED: Refusal = {
   en: 'A proxy stopped the request. Sign in to the network, or ask your IT.',
 }
 
+export const TOO_LARGE_FOR_PROXY: Refusal = {
+  rule: 'client.proxy-limit',
+  zh: '文件太大，被网络代理拦下了。请换小一些的，或请管理员放宽限制。',
+  en: 'The file is too large for a proxy. Send a smaller one, or ask your IT.',
+}
+
 export const PAGE_FAULT: Refusal = {
   rule: 'client.fault',
   zh: '页面出错了，请刷新后重试。',

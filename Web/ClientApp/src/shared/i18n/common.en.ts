@@ -47,7 +47,7 @@ const words: typeof zh = {
     unreachable: 'Server not reachable',
     queued: '{cause}, {n} to send',
     unsent: '1 message is not sent yet | {n} messages are not sent yet',
-    goBack: 'Go back to send',
+    goBack: 'Go there',
     stopped: 'This device is disconnected',
     asOf: 'Figures as of {t}',
   },

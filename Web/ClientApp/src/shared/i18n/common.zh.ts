@@ -46,7 +46,7 @@ export default {
     unreachable: '连不上服务器',
     queued: '{cause}，{n} 条待发',
     unsent: '{n} 条消息还没发出',
-    goBack: '回去发送',
+    goBack: '去查看',
     stopped: '此设备已断开',
     asOf: '人数和票数截至 {t}',
   },

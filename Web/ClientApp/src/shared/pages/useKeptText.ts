@@ -11,3 +11,14 @@ export function useKeptText(place: string, initial = ''): { text: Ref<string>; f
   watch(text, (now) => (now === initial ? forget() : deviceStorage.setItem(key, now)), { flush: 'sync' })
   return { text, forget }
 }
+
+/** The same for fields that a form already has. Returns what forgets them all. */
+export function keepFields(place: string, fields: Record<string, Ref<string>>): () => void {
+  const forgets = Object.entries(fields).map(([name, field]) => {
+    const { text, forget } = useKeptText(`${place}.${name}`, field.value)
+    field.value = text.value
+    watch(field, (now) => (text.value = now), { flush: 'sync' })
+    return forget
+  })
+  return () => forgets.forEach((forget) => forget())
+}

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import type { AppealableDecision } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { useKeptText } from '@/shared/pages/useKeptText'
 import DecisionText from './DecisionText.vue'
 import { titleOf } from './titleOf'
 import { useAppeal } from './useAppeal'
@@ -13,7 +13,7 @@ import { useAppeal } from './useAppeal'
 /** A decision of the hub, who would review it, and the one tap. Grounds can be added now or later. */
 const props = defineProps<{ item: AppealableDecision }>()
 const { decision } = props.item
-const text = ref('')
+const { text, forget } = useKeptText(`appeal.${decision.key}`)
 const { readership, fault, preview, file } = useAppeal(
   () => ({
     decision: decision.key,
@@ -22,7 +22,7 @@ const { readership, fault, preview, file } = useAppeal(
   }),
   props.item.readership,
 )
-const { busy, refusal, submit } = useSubmit(file)
+const { busy, refusal, submit } = useSubmit((requestId) => file(requestId).then(forget))
 // For the sentence that names the outside body.
 if (!props.item.case && !props.item.readership) void preview()
 </script>

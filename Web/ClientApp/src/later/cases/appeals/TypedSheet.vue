@@ -4,6 +4,7 @@ import Readership from '@/member/cases/Readership.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import type { DecidingBody, DecisionKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
+import { keepFields } from '@/shared/pages/useKeptText'
 import { useAppeal } from './useAppeal'
 
 /** An appeal against a decision that was made outside the hub. */
@@ -13,6 +14,7 @@ const KINDS: DecisionKind[] = ['sanction', 'appraisal', 'other']
 const typed = reactive({ kind: KINDS[0]!, body: props.bodies[0]?.id ?? '', day: '', names: '' })
 const subject = ref('')
 const text = ref('')
+const forget = keepFields('appeal', { subject, text })
 const { readership, fault, file } = useAppeal(() => ({
   typed: typed.day ? { ...typed } : undefined,
   subject: subject.value,
@@ -26,7 +28,7 @@ const { readership, fault, file } = useAppeal(() => ({
     :confirm="$t('appeals.file')"
     testid="appeal-send"
     :fault="typed.day ? fault : undefined"
-    :run="file"
+    :run="(requestId) => file(requestId).then(forget)"
     @close="emit('close')"
   >
     <div class="choices" role="radiogroup" :aria-label="$t('appeals.kind')">

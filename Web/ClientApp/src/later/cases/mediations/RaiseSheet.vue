@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, watch } from 'vue'
+import { computed, reactive, toRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
@@ -8,6 +8,7 @@ import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Either from '@/shared/pages/Either.vue'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { keepFields } from '@/shared/pages/useKeptText'
 
 /** Asks for a mediation, as one of its sides or for others. */
 const emit = defineEmits<{ close: [] }>()
@@ -37,6 +38,8 @@ watch([data, sort], () => {
   if (!roles.value.includes(form.own)) form.own = 'first'
 })
 
+const forget = keepFields('mediation', { subject: toRef(form, 'subject'), text: toRef(form, 'text') })
+
 async function send(requestId: string) {
   const { labour, own, aroseOn, ...rest } = form
   const { id } = await post('/api/mediations', {
@@ -45,6 +48,7 @@ async function send(requestId: string) {
     own: own === 'neither' ? undefined : own,
     aroseOn: labour ? aroseOn : undefined,
   })
+  forget()
   await router.push(casePath(id))
 }
 </script>

@@ -11,6 +11,7 @@ import { post } from '@/shared/api/http'
 import type { AgencyView, OfferedService } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { keepFields } from '@/shared/pages/useKeptText'
 import Papers from './Papers.vue'
 
 export interface Question {
@@ -33,6 +34,11 @@ const { lastDay } = useCaseWords()
 const router = useRouter()
 const subject = ref(props.question?.subject ?? '')
 const text = ref(props.question?.text ?? '')
+// What is typed for one visitor must not meet the next.
+const forget = keepFields(
+  `request.${props.service?.name}`,
+  props.atCounter || props.question ? {} : { subject, text },
+)
 const named = ref(false)
 const unit = ref(props.agency?.units[0]?.id)
 const visitor = reactive({ name: '', phone: '', code: newReceipt() })
@@ -58,6 +64,7 @@ onMounted(preview)
 
 async function send(requestId: string) {
   const { id } = await post('/api/service-requests', { ...written(), requestId })
+  forget()
   if (props.atCounter) emit('filed', visitor.code)
   else await router.push(casePath(id))
 }

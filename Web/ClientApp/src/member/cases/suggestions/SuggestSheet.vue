@@ -12,6 +12,7 @@ import Sheet from '@/shared/components/Sheet.vue'
 import { useWords } from '@/shared/i18n'
 import { requestId } from '@/shared/live/ids'
 import { useList } from '@/shared/pages/useList'
+import { keepFields } from '@/shared/pages/useKeptText'
 import Similar from './Similar.vue'
 
 /** Makes a suggestion: typed in, or from one of the member's chat messages. Similar ones are shown before it is sent. */
@@ -28,6 +29,7 @@ const {
   const [draft] = await Promise.all([post('/api/suggestions/draft', asked(typed)), useWords(['cases'])])
   return { items: [{ ...draft, typed }] }
 })
+const forget = keepFields('suggestion', props.chat ? {} : { text })
 const draft = computed(() => items.value?.[0])
 const said = computed(() => (draft.value?.typed ? '' : draft.value?.text))
 const owner = ref<string>()
@@ -41,6 +43,7 @@ async function send(requestId: string) {
     if (draft.value?.similar.length) return
   }
   const { id } = await post('/api/suggestions', { ...asked(text.value), requestId, owner: owner.value })
+  forget()
   await router.push(casePath(id))
 }
 const follow = (id: string) =>

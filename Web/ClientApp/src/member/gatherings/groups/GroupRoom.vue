@@ -29,8 +29,9 @@ const WARN_MS = 60_000
 const REJOIN_MS = 3_000
 const room = useRoom(props.id)
 const { me, phase, brief, proceedings, isOpen } = room
-const { meMuted, seat } = props.hall
-const voice = useVoice(useLiveLine(room.session), props.hall.id, !!seat.value?.onSite)
+const { meMuted } = props.hall
+// The hall's screen plays no group, so those on site need their phone's sound too.
+const voice = useVoice(useLiveLine(room.session), props.hall.id, false)
 const { microphone, listening, others } = voice
 const wide = useWide(768)
 const now = useNow()

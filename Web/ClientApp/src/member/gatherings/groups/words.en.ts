@@ -17,7 +17,7 @@ const words: typeof zh = {
   toAll: '{name} to all groups: ',
   tell: 'Write to all groups',
   told: 'Sent to all groups: {text}',
-  overview: 'Summaries in: {done} of {n}. A group sees you when you visit.',
+  overview: '{people} here, Summaries in: {done} of {n}. A group sees you when you visit.',
   talking: 'Talking',
   toOwn: 'Go to my group',
   toHall: 'Roster and agenda',
@@ -50,6 +50,7 @@ const words: typeof zh = {
   split: {
     start: 'Start',
     question: 'Question',
+    noPartyGroup: 'Members of no Party group stay with their branch.',
     how: 'How to split',
     by: {
       branch: 'By branch',

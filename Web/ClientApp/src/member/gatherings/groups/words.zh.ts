@@ -15,7 +15,7 @@ export default {
   toAll: '{name}对所有组说：',
   tell: '对所有组说一句',
   told: '已发给所有组：{text}',
-  overview: '{n} 个组，{done} 个已交小结。进入一个组时，组里的人都会看到你。',
+  overview: '{people} 人在座，{n} 个组，{done} 个已交小结。进入一个组时，组里的人都会看到你。',
   talking: '讨论中',
   toOwn: '进入我的小组',
   toHall: '名单与议程',
@@ -48,6 +48,7 @@ export default {
   split: {
     start: '开始讨论',
     question: '讨论的问题',
+    noPartyGroup: '没有编入党小组的，按支部分在一起。',
     how: '怎么分组',
     by: {
       branch: '按支部',

@@ -7,6 +7,7 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ brief: Brief }>()
 const { t, term, day, count } = useFormat()
 const wasHeld = computed(() => ['closed', 'signed'].includes(props.brief.state))
+const wasRecorded = computed(() => props.brief.proceedings?.recording)
 const toSign = computed(() => props.brief.mine?.officer && props.brief.state === 'closed')
 const line = computed(() => {
   const { openedAt, opensAt, type, state, counts } = props.brief
@@ -30,8 +31,9 @@ const mark = computed(() =>
       </p>
     </div>
     <template v-if="wasHeld">
-      <RouterLink class="button bare slim" :to="`/room/${brief.id}`"
-        >{{ t('meetings.replay') }}<span class="sr-only">{{ brief.topic }}</span></RouterLink
+      <RouterLink class="button bare slim" :to="`/${wasRecorded ? 'replay' : 'room'}/${brief.id}`"
+        >{{ t(wasRecorded ? 'meetings.replay' : 'meetings.messages')
+        }}<span class="sr-only">{{ brief.topic }}</span></RouterLink
       >
       <RouterLink
         class="button soft slim"

@@ -8,6 +8,7 @@ const words: typeof zh = {
   nonePast: 'No meeting has been held yet. Afterwards its minutes and replay are here.',
   earlier: 'Earlier meetings',
   draft: 'Minutes to sign',
+  messages: 'Messages',
   replay: 'Replay',
   came: '{n} came',
   marks: {

@@ -6,6 +6,7 @@ export default {
   nonePast: '还没有开过会。散会以后，纪要和回放都在这里。',
   earlier: '更早的会议',
   draft: '纪要待签署',
+  messages: '发言',
   replay: '回放',
   came: '实到\u00a0{n}\u00a0人',
   marks: {

@@ -9,17 +9,18 @@ import type { Brief } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useKeptText } from '@/shared/pages/useKeptText'
 
 /** 补学: open what the meeting had, then write a few lines. */
 const props = defineProps<{ brief: Brief; task: CatchUpTask; reload: () => Promise<void> }>()
 const { t, date } = useFormat()
-const text = ref('')
+const { text, forget } = useKeptText(`catch-up.${props.brief.id}`)
 const opened = ref(new Set<string>())
 const different = computed(() => new Set(text.value.toLowerCase().match(/[\p{L}\p{Nd}]/gu)).size)
 const { busy, refusal, submit } = useSubmit((requestId) =>
-  post('/api/gatherings/{id}/catch-up', { requestId, text: text.value }, { id: props.brief.id }).finally(
-    props.reload,
-  ),
+  post('/api/gatherings/{id}/catch-up', { requestId, text: text.value }, { id: props.brief.id })
+    .then(forget)
+    .finally(props.reload),
 )
 </script>
 

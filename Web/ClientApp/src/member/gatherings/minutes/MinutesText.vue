@@ -18,6 +18,7 @@ const facts = computed(() => {
     time: `${date(openedAt)} ${t('minutes.from', { from: clock(openedAt), to: clock(closedAt) })}`,
     place: props.content.place || '—',
     chair: props.content.chairs.join(t('minutes.comma')),
+    ...(props.content.lecturer && { lecturer: props.content.lecturer }),
     recorder: props.content.recorder ?? '—',
     attendance: t('minutes.invariant', {
       expected: count(counts.expected),

@@ -12,6 +12,7 @@ const words: typeof zh = {
   from: '{from} to {to}',
   place: 'Place',
   chair: 'Chair',
+  lecturer: 'Lecturer',
   recorder: 'Recorder',
   attendance: 'Attendance',
   invariant: 'Expected {expected} = present {present} + excused {excused} + absent {absent}',

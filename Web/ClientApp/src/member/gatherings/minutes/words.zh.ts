@@ -10,6 +10,7 @@ export default {
   from: '{from} 至 {to}',
   place: '地点',
   chair: '主持人',
+  lecturer: '主讲人',
   recorder: '记录人',
   attendance: '人数',
   invariant: '应到 {expected} = 实到 {present} + 请假 {excused} + 缺席 {absent}',

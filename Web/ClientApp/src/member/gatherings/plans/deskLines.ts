@@ -6,6 +6,7 @@ export const kinds: DeskKinds = {
 
 export const zh = {
   proposal: {
+    named: '{name}为“{title}”建议议题：{detail}',
     one: '有人为“{title}”建议了议题',
     many: '“{title}”等 {n} 次会议有议题建议',
     act: '答复',
@@ -15,6 +16,7 @@ export const zh = {
 
 export const en: typeof zh = {
   proposal: {
+    named: '{name} proposes for “{title}”: {detail}',
     one: 'Items proposed for “{title}”',
     many: 'Items proposed for {n} meetings, “{title}” first',
     act: 'Answer',

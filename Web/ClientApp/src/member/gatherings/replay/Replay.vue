@@ -10,6 +10,7 @@ import ReplayPlayer from './ReplayPlayer.vue'
 const props = defineProps<{ id: string }>()
 const { t, dayClock } = useFormat()
 const { data: brief } = useLoaded(() => readGathering(props.id))
+const { data: mark } = useLoaded(() => get('/api/gatherings/{id}/mark', { id: props.id }))
 const { data: replay, refusal, load } = useLoaded(() => get('/api/gatherings/{id}/replay', { id: props.id }))
 </script>
 
@@ -26,6 +27,9 @@ const { data: replay, refusal, load } = useLoaded(() => get('/api/gatherings/{id
         t('replay.minutes')
       }}</RouterLink>
     </header>
+    <p v-if="mark?.catchUp" class="small">
+      <RouterLink class="link" :to="`/minutes/${id}`">{{ t('replay.catchUp') }}</RouterLink>
+    </p>
     <ReplayPlayer
       v-if="replay && !refusal"
       :id="id"

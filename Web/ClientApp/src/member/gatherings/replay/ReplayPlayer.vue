@@ -28,6 +28,7 @@ const { slide, hasSlides, messages, refusal: logRefusal } = useReplayedLog(props
 const speakers = computed(() => turns.filter((it) => isSpoken(it, shown.value)).map((it) => it.name))
 const read = keepPages(stageApi(props.id).page)
 const isEnlarged = ref(false)
+const toggle = () => (state.value === 'paused' ? play() : pause())
 const sliderOf = (event: Event) => (event.target as HTMLInputElement).valueAsNumber * 1_000
 
 function letGo(event: Event) {
@@ -67,12 +68,7 @@ function letGo(event: Event) {
         <button type="button" class="button slim" @click="seek(position - SKIP_MS)">
           {{ $t('replay.back') }}
         </button>
-        <button
-          type="button"
-          class="button primary"
-          data-testid="replay-play"
-          @click="state === 'paused' ? play() : pause()"
-        >
+        <button type="button" class="button primary" data-testid="replay-play" @click="toggle">
           {{ $t(state === 'paused' ? 'replay.play' : 'replay.pause') }}
         </button>
         <select v-model="speed" class="input" :aria-label="$t('replay.speed')" data-testid="replay-speed">
@@ -105,7 +101,10 @@ function letGo(event: Event) {
       :deck="slide.deck"
       :page="slide.page"
       @close="isEnlarged = false"
-    />
+      ><button type="button" class="button slim" @click="toggle">
+        {{ $t(state === 'paused' ? 'replay.play' : 'replay.pause') }}
+      </button></Enlarged
+    >
   </div>
 </template>
 

@@ -1,6 +1,7 @@
 import { onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
+import { tabStorage } from '@/shared/storage'
 import { readStretch, type Stretch } from './stretch'
 
 /**
@@ -8,7 +9,9 @@ import { readStretch, type Stretch } from './stretch'
  * before the first tap, because fetching counts toward 补学.
  */
 export function usePlayback(id: string, length: number, element: Ref<HTMLAudioElement | undefined>) {
-  const position = ref(0)
+  const kept = `hub.replay.${id}.${length}`
+  const position = ref(Number(tabStorage.getItem(kept)) % length)
+  watch(position, (now) => tabStorage.setItem(kept, `${now}`))
   const speed = ref(1)
   const state = ref<'paused' | 'loading' | 'playing'>('paused')
   const refusal = ref<Refusal>()

@@ -4,6 +4,7 @@ const words: typeof zh = {
   title: 'Replay',
   open: 'Replay {length}',
   minutes: 'Minutes',
+  catchUp: 'To catch up, listen and then write a few lines below the minutes',
   play: 'Play',
   pause: 'Pause',
   back: 'Back 15 s',

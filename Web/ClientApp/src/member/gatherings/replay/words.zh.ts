@@ -2,6 +2,7 @@ export default {
   title: '回放',
   open: '回放 {length}',
   minutes: '纪要',
+  catchUp: '听完后到纪要里写几句体会，就算补学',
   play: '播放',
   pause: '暂停',
   back: '退 15 秒',

@@ -15,6 +15,7 @@ import type { RoomView } from './useRoom'
 /** The hall: who is here by number, who speaks and who waits to speak by name. */
 const props = defineProps<{ room: RoomView }>()
 const SHOWN = 8
+const mayLock = !('wakeLock' in navigator)
 const { t, count } = useFormat()
 const { counts, seat, isOpen, queue, place, speaking, meMuted, me } = props.room
 const now = useNow()
@@ -86,6 +87,7 @@ async function run(method: string, argument: unknown) {
     <p v-if="isOpen && seat?.expected">
       <RouterLink class="link small" :to="`/check-in/${room.id}`">{{ t('room.checkIn') }}</RouterLink>
     </p>
+    <p v-if="isOpen && mayLock" class="small quiet">{{ t('room.mayLock') }}</p>
     <Papers :gathering="room.id" />
   </div>
 </template>

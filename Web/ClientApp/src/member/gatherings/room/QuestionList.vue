@@ -10,11 +10,12 @@ import { randomId } from '@/shared/live/ids'
 import { mergedInto, standing, UP_VOTE } from '@/shared/live/questions'
 import type { RoomView } from './useRoom'
 import TooLong from '@/shared/components/TooLong.vue'
+import { useKeptText } from '@/shared/pages/useKeptText'
 
 /** The questions of the room, those that most want answered first. */
 const props = defineProps<{ room: RoomView; mayAsk: boolean }>()
 const { t, count } = useFormat()
-const text = ref('')
+const { text } = useKeptText(`question.${props.room.id}`)
 const busy = ref(false)
 const refusal = ref<Refusal>()
 const questions = computed(() => standing(props.room.questions.value))

@@ -62,6 +62,15 @@ const session = useSession()
 const { group, mayHaveUnsent } = useOwnGroup(room)
 const { isOnStage } = useRoles(room)
 const hasStage = computed(() => proceedings.value.stage || proceedings.value.conferenceAt || isOnStage.value)
+/** On a phone the slide takes the agenda's place, except for the 记录人. */
+const isAgendaAside = computed(
+  () =>
+    !wide.value && isOpen.value && proceedings.value.stage && proceedings.value.recorder?.member !== room.me,
+)
+/** The voice bar says 轮到你了 already, and there is no clock to show. */
+const isTurnShown = computed(
+  () => proceedings.value.voice && room.speaking.value && !room.floor.value.seconds,
+)
 </script>
 
 <template>
@@ -97,7 +106,7 @@ const hasStage = computed(() => proceedings.value.stage || proceedings.value.con
       </aside>
       <section class="middle" :aria-label="$t('room.log')">
         <CurrentItem
-          v-if="proceedings.agenda.length || proceedings.observers.length"
+          v-if="(proceedings.agenda.length && !isAgendaAside) || proceedings.observers.length"
           class="top"
           :room="room"
         />
@@ -114,7 +123,7 @@ const hasStage = computed(() => proceedings.value.stage || proceedings.value.con
         <GroupsOut v-if="proceedings.split" class="top" :groups="proceedings.split" />
         <RoomStage v-else-if="isOpen && seat && hasStage" :room="room" />
         <RoomVoice v-if="isOpen && seat && proceedings.voice" :room="room" />
-        <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
+        <SpeakerRow v-if="!panes && isOpen && !isTurnShown" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"
           :room="room"
@@ -171,6 +180,7 @@ const hasStage = computed(() => proceedings.value.stage || proceedings.value.con
     </div>
     <Sheet v-if="more && !panes" :title="$t('room.hall')" @close="more = false">
       <HallPane :room="room" />
+      <AgendaPane v-if="isAgendaAside && proceedings.agenda.length" :room="room" />
       <DecidePane v-if="!wide" :room="room" :may-ask="mayAsk" :pinned="isOpen" />
       <button type="button" class="button wide" data-testid="room-more-close" @click="more = false">
         {{ $t('act.close') }}
@@ -193,6 +203,10 @@ const hasStage = computed(() => proceedings.value.stage || proceedings.value.con
   flex: none;
   padding: 8px 12px;
   border-bottom: 1px solid var(--line);
+}
+/* The stage gives way before the conversation is gone. */
+.stage ~ :deep(.holder) {
+  min-height: 6rem;
 }
 /* The poll stays in sight where the thumb is, and leaves the conversation its place. */
 .poll {

@@ -44,6 +44,7 @@ const words: typeof zh = {
   recordHintVideo: 'Up to {n} seconds of voice, or 5 minutes of video.',
   recordHint: 'At most {n} seconds. You can listen to it before you send it.',
   camera: 'Use the camera',
+  mayLock: 'The screen cannot be kept on here. A few minutes locked count as leaving, so turn off auto-lock.',
   recordFailed: 'The recording failed. Check the microphone and try again.',
   recordStop: 'Stop',
   recordAgain: 'Record again',

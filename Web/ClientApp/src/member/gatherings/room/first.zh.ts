@@ -42,6 +42,7 @@ export default {
   recordHintVideo: '语音最长 {n} 秒，视频最长 5 分钟。',
   recordHint: '最长 {n} 秒。录好后可以先听一遍再发。',
   camera: '用相机拍',
+  mayLock: '这里不能保持屏幕常亮。锁屏几分钟就算离开，请调长锁屏时间。',
   recordFailed: '没有录上。请检查麦克风，再录一次。',
   recordStop: '停止',
   recordAgain: '重录',

@@ -10,7 +10,9 @@ export function useHandedFiles(take: (files: File[]) => void) {
     // Office programs put a picture of the copied cells beside their text.
     if (event.type === 'paste' && data.types.includes('text/html') && data.getData('text/plain').trim())
       return
-    event.preventDefault()
+    // Words beside a picture are pasted too, unless they are a file manager's name for it.
+    const words = event.type === 'paste' && data.types.includes('text/plain') && data.getData('text/plain')
+    if (!words || [...data.files].some((it) => words.includes(it.name))) event.preventDefault()
     if (event.type !== 'dragover' && data.files.length) take([...data.files])
   }
 

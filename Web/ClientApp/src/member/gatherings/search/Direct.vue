@@ -36,9 +36,14 @@ const { words } = useHere()
       </li>
     </ul>
   </section>
-  <section v-if="records.people.length" class="card stack">
+  <section v-if="records.people.length || records.officers?.length" class="card stack">
     <h2 class="small quiet">{{ t('search.people') }}</h2>
     <ul class="list">
+      <li v-for="it in records.officers" :key="it.name + it.role">
+        <RouterLink class="spread" to="/branch"
+          ><b>{{ it.name }}</b><span class="small quiet">{{ term('role', it.role) }}</span></RouterLink
+        >
+      </li>
       <li v-for="it in records.people" :key="it.member">
         <RouterLink
           class="spread"

@@ -57,6 +57,7 @@ export const SYNONYMS: Record<string, string> = {
   '/org/offices': '任命 任期 支委 委员',
   '/org/dues': '收党费 党费 基数 欠交 现金 dues',
   '/org/funds': '报销 收支 对账',
+  '/org/ledger': '报表 报告 report',
   '/org/year': '三会一课 任务 duties',
   '/org/settings': '开关 开启 关闭 模块 switch',
   '/org/tree': '组织树 党小组 合并 改名',

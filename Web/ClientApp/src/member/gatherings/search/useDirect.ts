@@ -1,6 +1,8 @@
+import Pinyin from 'pinyin-match'
 import { computed, shallowRef, type Ref } from 'vue'
+import { readNode } from '@/shared/api/gatherings'
 import { post } from '@/shared/api/http'
-import type { FoundMinutes, MemberLine } from '@/shared/api/schema'
+import type { FoundMinutes, MemberLine, NodeView } from '@/shared/api/schema'
 import { sitemap } from '@/shared/shell/sitemap'
 import { useSession } from '@/shared/stores/session'
 import { useNowStore } from '@/shared/stores/now'
@@ -9,6 +11,8 @@ import { findPages } from './findPages'
 export interface Records {
   people: MemberLine[]
   minutes: FoundMinutes[]
+  /** Of the own branch, for somebody who keeps no files: the names that its page shows. */
+  officers?: NodeView['officers']
 }
 
 /** 卢博的电话 asks for 卢博. */
@@ -28,17 +32,26 @@ export function useDirect(words: Ref<string>, kept?: Records) {
   )
   const records = shallowRef<Records>(kept ?? { people: [], minutes: [] })
 
+  let branch: NodeView | undefined
+  async function findOfficers(name: string) {
+    const id = now.view?.branch?.id
+    if (!name || !id || session.keeps) return []
+    branch ??= await readNode(id).catch(() => undefined)
+    return branch?.officers.filter((it) => Pinyin.match(it.name, name))
+  }
+
   /** Throws what the hub refuses. */
   async function read(withMinutes: boolean): Promise<void> {
     const asked = { words: words.value }
-    const [people, minutes] = await Promise.all([
+    const [people, minutes, officers] = await Promise.all([
       asked.words && session.keeps ? post('/api/search/people', { words: personIn(asked.words) }) : [],
       withMinutes ? post('/api/search/minutes', asked) : [],
+      findOfficers(personIn(asked.words)),
     ])
-    if (asked.words === words.value) records.value = { people, minutes }
+    if (asked.words === words.value) records.value = { people, minutes, officers }
   }
   const hasAny = computed(() =>
-    [pages.value, meetings.value, records.value.people, records.value.minutes].some((it) => it.length),
+    [pages.value, meetings.value, ...Object.values(records.value)].some((it) => it?.length),
   )
   return { pages, meetings, records, hasAny, read }
 }

@@ -26,7 +26,7 @@ watch(reconnects, () => refusal.value && load())
         @click="follow.submit"
         >{{ $t('stage.conference.join') }}</a
       >
-      <span class="quiet">{{ $t('stage.conference.stays', { host }) }}</span>
+      <span class="tiny quiet">{{ $t('stage.conference.stays', { host }) }}</span>
     </p>
     <RefusalNote :refusal="refusal ?? follow.refusal.value" />
   </div>

@@ -59,7 +59,7 @@ useFetchAhead(
 </script>
 
 <template>
-  <div>
+  <div class="slides">
     <SlidePage
       class="page-box"
       :read="read"
@@ -83,7 +83,13 @@ useFetchAhead(
 </template>
 
 <style scoped>
+.slides {
+  display: flex;
+  flex-direction: column;
+  min-height: 5rem;
+}
 .page-box {
+  min-height: 0;
   height: min(56.25vw, 32vh);
   border-bottom: 1px solid var(--line);
   font-size: 0.9375rem;

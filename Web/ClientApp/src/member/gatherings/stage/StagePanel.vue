@@ -64,7 +64,10 @@ const isChoosing = ref(false)
 
 <style scoped>
 .stage {
-  flex: none;
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+  overflow-y: auto;
   border-bottom: 1px solid var(--line);
   background: var(--surface);
 }

@@ -9,6 +9,11 @@ function usesArrows(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('input, select, audio, video')
 }
 
+/** A choice that was clicked would keep the focus, and the next arrow would change it instead of the page. */
+function letGoOfChoice(): void {
+  setTimeout(() => document.querySelector<HTMLElement>('[type=radio]:focus, [type=checkbox]:focus')?.blur())
+}
+
 /** Turns pages by key, wherever the focus is, unless a field or a sheet needs that key. */
 export function usePageKeys(step: (by: number) => void, presents: () => boolean): void {
   function pressed(event: KeyboardEvent) {
@@ -20,5 +25,7 @@ export function usePageKeys(step: (by: number) => void, presents: () => boolean)
     step(by)
   }
   document.addEventListener('keydown', pressed)
+  document.addEventListener('pointerup', letGoOfChoice)
+  onUnmounted(() => document.removeEventListener('pointerup', letGoOfChoice))
   onUnmounted(() => document.removeEventListener('keydown', pressed))
 }

@@ -33,7 +33,7 @@ export default {
   conference: {
     title: '视频会议',
     join: '加入视频会议',
-    stays: '{host}，打开后仍算在座',
+    stays: '{host}，仍算在座',
     field: '会议链接或整段邀请',
     hint: '只有入座的人看得到。清空后保存即可撤下。',
   },

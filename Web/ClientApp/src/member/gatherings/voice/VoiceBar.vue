@@ -67,16 +67,23 @@ async function closeOther(other: number) {
       <p v-else class="small quiet">
         {{ t(`voice.modes.${mode}`) }}<template v-if="!open.length"> · {{ t('voice.nobody') }}</template>
       </p>
+      <span
+        v-if="recording === 'on' && !maySpeak"
+        class="running small"
+        role="status"
+        data-testid="recording"
+        >{{ t('voice.recording.on') }}</span
+      >
       <SoundSwitch :listening="listening" />
     </div>
     <p
-      v-if="recording && recording !== 'off'"
+      v-if="recording === 'on' ? maySpeak : recording && recording !== 'off'"
       class="small"
       :class="recording === 'on' ? 'running' : 'fault'"
       role="status"
       data-testid="recording"
     >
-      {{ t(`voice.recording.${recording === 'on' && maySpeak ? 'speaker' : recording}`) }}
+      {{ t(`voice.recording.${recording === 'on' ? 'speaker' : recording}`) }}
     </p>
     <div v-if="state !== 'closed'" class="line own" data-testid="microphone-own" :data-state="state">
       <p role="status"><Icon name="mic" />{{ t(`voice.states.${state}`) }}</p>

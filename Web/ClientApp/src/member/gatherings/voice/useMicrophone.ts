@@ -10,6 +10,8 @@ import { MAX_OPUS_BYTES, writePacket } from '@/member/gatherings/sound/packets'
 
 /** A microphone that has not reached the hub for so long is released. */
 const MAX_OFFLINE_MS = 10_000
+/** That a microphone was closed needs no answer, and is shown for so long. */
+const ENDED_MS = 10_000
 const RETRY_MS = 1_000
 /** A page that has captured nothing for so long was put to sleep. */
 const ASLEEP_MS = 2_000
@@ -119,6 +121,11 @@ export function useMicrophone(line: VoiceLine) {
   line.on('lost', wait)
   line.on('back', () => resume())
   watch(state, (now) => (isOnAir.value = now === 'open'))
+  watch(fault, (now, _, onCleanup) => {
+    if (now !== 'ended') return
+    const timer = setTimeout(() => (fault.value = undefined), ENDED_MS)
+    onCleanup(() => clearTimeout(timer))
+  })
   onUnmounted(() => {
     close()
     isOnAir.value = false

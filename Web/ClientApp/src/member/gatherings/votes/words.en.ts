@@ -164,7 +164,7 @@ const words: typeof zh = {
     version: 'Version {n}, from {day}',
     source: 'Source',
     since: 'Start date',
-    graceMinutes: 'Minutes that a disconnected member keeps their seat',
+    graceMinutes: 'Minutes that a disconnected member keeps their seat, from the next meeting',
     logYears: 'Years a meeting’s log is kept',
     notApproving: 'Committees that may not approve admissions',
     halfIsEnough: {

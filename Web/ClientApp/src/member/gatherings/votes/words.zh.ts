@@ -159,7 +159,7 @@ export default {
     version: '第 {n} 版，{day}起',
     source: '依据',
     since: '生效日期',
-    graceMinutes: '掉线后保留座位（分钟）',
+    graceMinutes: '掉线后保留座位（分钟，下次开会起）',
     logYears: '会议记录保存年数',
     notApproving: '无发展党员审批权的党委',
     halfIsEnough: {

@@ -63,12 +63,12 @@ useEvent('news', (news) => {
           </div>
           <Stars v-if="session.has('assessment')" :id="node.id" />
         </header>
+        <ChatList v-if="session.me?.node === node.id" />
         <Schedule :node="node" @changed="load" />
         <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />
       </template>
     </div>
     <div v-if="node" class="stack">
-      <ChatList v-if="session.me?.node === node.id" />
       <ClubCard :id="node.id" :name="node.name" />
       <Facts :node="node" />
     </div>

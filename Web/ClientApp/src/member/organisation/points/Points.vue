@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onMounted, ref, shallowRef, watch } from 'vue'
+import MyTraining from '@/member/study/training/MyTraining.vue'
 import { readPoints } from '@/shared/api/points'
 import { refusalOf } from '@/shared/api/refusal'
 import type { PointsPage, Refusal } from '@/shared/api/wire'
@@ -8,10 +9,12 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { usePoints } from '@/shared/stores/points'
 import PageTitle from '@/shared/pages/PageTitle.vue'
+import { useSession } from '@/shared/stores/session'
 import EntryRow from './EntryRow.vue'
 import RuleBar from './RuleBar.vue'
 
 const { t, count } = useFormat()
+const session = useSession()
 const points = usePoints()
 const page = shallowRef<PointsPage>()
 const refusal = ref<Refusal>()
@@ -54,25 +57,26 @@ watch(
           </p>
         </section>
         <section class="card stack">
-          <h2>{{ t('points.rules') }}</h2>
-          <ul class="stack">
-            <RuleBar v-for="rule in page.rules" :key="rule.rule" :rule="rule" />
+          <h2>{{ t('points.entries') }}</h2>
+          <p v-if="!page.entries.length" class="quiet">{{ t('points.empty') }}</p>
+          <ul class="list">
+            <EntryRow v-for="entry in page.entries" :key="entry.seq" :entry="entry" />
           </ul>
-          <p class="small quiet">{{ t('points.company') }}</p>
-          <p class="small quiet">{{ t('points.note') }}</p>
+          <button v-if="page.next" type="button" class="button slim" :disabled="busy" @click="load(true)">
+            {{ t('act.more') }}
+          </button>
         </section>
       </template>
     </div>
     <div v-if="page" class="stack">
+      <MyTraining v-if="session.has('study')" />
       <section class="card stack">
-        <h2>{{ t('points.entries') }}</h2>
-        <p v-if="!page.entries.length" class="quiet">{{ t('points.empty') }}</p>
-        <ul class="list">
-          <EntryRow v-for="entry in page.entries" :key="entry.seq" :entry="entry" />
+        <h2>{{ t('points.rules') }}</h2>
+        <ul class="stack">
+          <RuleBar v-for="rule in page.rules" :key="rule.rule" :rule="rule" />
         </ul>
-        <button v-if="page.next" type="button" class="button slim" :disabled="busy" @click="load(true)">
-          {{ t('act.more') }}
-        </button>
+        <p class="small quiet">{{ t('points.company') }}</p>
+        <p class="small quiet">{{ t('points.note') }}</p>
       </section>
     </div>
   </div>

@@ -5,5 +5,6 @@ export default [
     path: '/points',
     name: 'points',
     component: () => import('./Points.vue'),
+    meta: { words: ['training', 'month'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -95,7 +95,7 @@ export default {
   online: '在线',
   onlineNames: '谁在线',
   onlineLead: '查看名单会留下记录。',
-  register: '虚拟党支部登记',
+  register: '查找虚拟党支部',
   registerLead: '公开信息：名称、主题、所在县（市、区）、成立时间和人数区间。不显示成员。',
   registerSearch: '按名称或主题查找',
   registerNone: '没有符合的虚拟党支部。',

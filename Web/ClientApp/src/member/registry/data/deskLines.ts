@@ -9,7 +9,7 @@ export const zh = {
     named: '{name}申请更正资料',
     phone: {
       named: '{name}要把手机号改为 {detail}',
-      confirm: '确认是本人',
+      confirm: '确认是{name}本人',
     },
     dispute: {
       named: '{name}对自己的记录有异议',
@@ -26,7 +26,7 @@ export const en: typeof zh = {
     named: '{name} asks for a correction',
     phone: {
       named: '{name}’s new phone number is {detail}',
-      confirm: 'Confirm',
+      confirm: 'It is {name}',
     },
     dispute: {
       named: '{name} disputes a record',

@@ -9,6 +9,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
+import { useSession } from '@/shared/stores/session'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
@@ -18,6 +19,7 @@ import { isClosed } from './stages'
 import TransferRow from './TransferRow.vue'
 
 /** Where my relation is, what is on its way, and my activity cards. */
+const session = useSession()
 const { t, day } = useFormat()
 const own = shallowRef<OwnTransfers>()
 const refusal = ref<Refusal>()
@@ -117,9 +119,13 @@ useNotice(['transfer', 'card'], load)
         <ul class="list">
           <li v-for="it in own.cards" :key="it.id"><CardRow :item="it" /></li>
         </ul>
-        <RouterLink v-if="own.registered" class="button" to="/card/new" data-testid="card-start">{{
-          t('transfer.cardAsk')
-        }}</RouterLink>
+        <RouterLink
+          v-if="own.registered && !session.isAlone"
+          class="button"
+          to="/card/new"
+          data-testid="card-start"
+          >{{ t('transfer.cardAsk') }}</RouterLink
+        >
       </section>
     </template>
     <ConfirmSheet

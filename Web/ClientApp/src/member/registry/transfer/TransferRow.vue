@@ -4,7 +4,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import StateTag from './StateTag.vue'
 
 /** A case on a list: who, from where to where, who has it and until when. */
-defineProps<{ item: Transfer }>()
+defineProps<{ item: Transfer; own?: boolean }>()
 const { t, day } = useFormat()
 </script>
 
@@ -12,7 +12,11 @@ const { t, day } = useFormat()
   <RouterLink class="row-link" :to="`/transfer/${item.id}`" data-testid="transfer-row" :data-id="item.id">
     <span class="spread">
       <strong>{{
-        item.kind === 'unit' ? t('transfer.unitTitle', { n: item.count }) : item.memberName
+        item.kind === 'unit'
+          ? t('transfer.unitTitle', { n: item.count })
+          : own
+            ? item.targetName
+            : item.memberName
       }}</strong>
       <StateTag :item="item" />
     </span>

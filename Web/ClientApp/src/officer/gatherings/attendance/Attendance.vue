@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { ref, shallowRef, watch } from 'vue'
 import YearSelect from '@/member/gatherings/meetings/YearSelect.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
+import { inRosterOrder } from '@/officer/organisation/members/order'
 import { get, link } from '@/shared/api/http'
 import type { AttendanceSheet, YearMark } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -26,6 +27,9 @@ const { items, next, refusal, load, more } = useList(
   },
   [desk.node, year],
 )
+// The latest meetings are at the right.
+const table = ref<HTMLElement>()
+watch([table, sheet], ([it]) => it?.scrollTo(it.scrollWidth, 0), { flush: 'post' })
 </script>
 
 <template>
@@ -67,7 +71,7 @@ const { items, next, refusal, load, more } = useList(
           >
           <span><b>?</b> {{ t('common.disputed') }}</span>
         </p>
-        <div class="wide" role="region" tabindex="0" :aria-label="sheet.name">
+        <div ref="table" class="wide" role="region" tabindex="0" :aria-label="sheet.name">
           <table data-testid="attendance-table">
             <thead>
               <tr>
@@ -80,7 +84,7 @@ const { items, next, refusal, load, more } = useList(
               </tr>
             </thead>
             <tbody>
-              <tr v-for="row in items" :key="row.member">
+              <tr v-for="row in inRosterOrder(items, !!next)" :key="row.member">
                 <th scope="row">{{ row.name || t('common.withheld') }}</th>
                 <td v-for="{ id } in sheet.meetings" :key="id">
                   <b v-if="row.marks[id]" :class="row.marks[id]" aria-hidden="true"

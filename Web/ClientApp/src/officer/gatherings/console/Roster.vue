@@ -62,7 +62,8 @@ function about(it: RosterLine): string {
     it.category !== 'guest' && it.relation !== 'registered' && t('terms.unregistered'),
     it.granted && t('console.granted'),
     it.expected && !it.eligible && props.room.brief.value?.type !== 'secretaries' && t('console.notEligible'),
-    it.presence === 'present' && t('console.minutesIn', { n: wholeMinutes(it.seconds) }),
+    // The minutes of somebody who is still inside stand at their last coming.
+    it.presence === 'present' && !it.inside && t('console.minutesIn', { n: wholeMinutes(it.seconds) }),
     it.presence === 'present' && props.live && !it.inside && t('console.leftRoom'),
     props.live && it.droppedAt && t('console.hasDropped'),
     it.reason,

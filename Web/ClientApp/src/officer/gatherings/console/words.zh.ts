@@ -127,7 +127,7 @@ export default {
     messages: '消息',
     inside: '在场',
     speakers: '发言人次分布',
-    none: '未发言',
+    none: '没有文字发言',
     one: '1 次',
     many: '2 次以上',
     categories: '各类别应到与实到',

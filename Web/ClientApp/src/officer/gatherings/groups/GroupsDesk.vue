@@ -40,7 +40,15 @@ const tell = useSubmit(async (clientId) => {
       <h2>{{ split.question }}</h2>
       <Pending v-if="!groups" :refusal="refusal" @retry="load" />
       <template v-else>
-        <p class="quiet">{{ t('groups.overview', { n: count(groups.length), done: count(handedIn) }) }}</p>
+        <p class="quiet">
+          {{
+            t('groups.overview', {
+              people: count(view.counts.value?.inside ?? 0),
+              n: count(groups.length),
+              done: count(handedIn),
+            })
+          }}
+        </p>
         <button v-if="own" type="button" class="link" @click="emit('visit', own)">
           {{ t('groups.toOwn') }}
         </button>

@@ -85,6 +85,7 @@ async function split() {
         />
       </label>
     </div>
+    <p v-if="by === 'partyGroup'" class="small quiet">{{ t('groups.split.noPartyGroup') }}</p>
     <div v-if="preview" class="preview small" tabindex="0" data-testid="split-preview">
       <b role="status">{{
         t('groups.split.preview', { people: count(people), n: count(preview.groups.length) })

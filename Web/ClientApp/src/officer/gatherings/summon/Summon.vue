@@ -218,10 +218,13 @@ function submit() {
 <template>
   <div class="page with-side">
     <div class="stack">
+      <p v-if="toVote || 'planned' in filled">
+        <RouterLink class="link" to="/meetings">{{ t('nav.back') }}</RouterLink>
+      </p>
       <header class="spread">
         <h1>{{ t(toVote ? 'summon.vote' : 'planned' in filled ? 'summon.later' : 'summon.title') }}</h1>
         <button
-          v-if="node"
+          v-if="node && !toVote"
           type="button"
           class="button"
           :class="{ unseen: !mayFlash }"
@@ -261,7 +264,11 @@ function submit() {
           ><input v-model="tried" type="checkbox" data-testid="summon-trial" />{{ t('summon.trial') }}</label
         >
         <p v-if="trial" class="small quiet">{{ t('summon.trialNote') }}</p>
-        <KindChoice v-else-if="offer" v-model="type" :kinds="offer.kinds" />
+        <KindChoice
+          v-else-if="offer"
+          v-model="type"
+          :kinds="offer.kinds.filter((it) => !toVote || it.votes)"
+        />
         <StateBlock
           v-if="offered.refusal.value"
           :refusal="offered.refusal.value"

@@ -8,6 +8,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Pending from '@/shared/pages/Pending.vue'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import ChangeFile from './ChangeFile.vue'
 import MemberAccount from './MemberAccount.vue'
 import NewCode from './NewCode.vue'
 
@@ -41,6 +42,7 @@ const grouped = (phone: string) => phone.replace(/^(1\d\d)(\d{4})(\d{4})$/, '$1 
             }}
           </p>
         </div>
+        <ChangeFile :person="file.person" />
       </header>
       <dl class="facts">
         <div>
@@ -93,6 +95,9 @@ header {
   display: flex;
   align-items: center;
   gap: 14px;
+}
+header > div {
+  flex: 1;
 }
 h2 {
   font-size: 1.375rem;

@@ -13,6 +13,7 @@ import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
 import { useList } from '@/shared/pages/useList'
 import MemberFile from './MemberFile.vue'
+import { inRosterOrder } from './order'
 import { noteOn } from './note'
 
 /** The roster, and beside it the file that is open. Each look is on record, so no file opens by itself. */
@@ -85,7 +86,7 @@ const show = (member?: string) =>
           }}</RouterLink>
         </StateBlock>
         <ul v-else class="card people">
-          <li v-for="it in items" :key="it.member">
+          <li v-for="it in word ? items : inRosterOrder(items, !!next)" :key="it.member">
             <button
               type="button"
               :aria-pressed="it.member === open"

@@ -14,6 +14,15 @@ const words: typeof zh = {
   unknown: 'Not on the roll',
   life: 'This year’s meetings',
   account: 'Account',
+  change: {
+    open: 'Change',
+    title: 'Change {name}’s file',
+    own: 'Members ask for a new name, phone or joining date under Me › My details, and you confirm it in your inbox. Give somebody who has not joined a sign-in code first.',
+    corrections: 'Corrections',
+    offices: 'Offices',
+    development: 'Development',
+    transfers: 'Transfers',
+  },
   ways: {
     weCom: 'WeCom',
     dingTalk: 'DingTalk',

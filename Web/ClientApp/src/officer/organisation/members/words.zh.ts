@@ -12,6 +12,15 @@ export default {
   unknown: '没有登记',
   life: '今年的组织生活',
   account: '账号',
+  change: {
+    open: '修改',
+    title: '修改{name}的资料',
+    own: '姓名、手机号和入党日期由本人在“我 › 个人信息”里提出，你在待办里确认。还没加入的，请先签发登录码。',
+    corrections: '更正申请',
+    offices: '职务',
+    development: '发展党员',
+    transfers: '关系转接',
+  },
   ways: {
     weCom: '企业微信',
     dingTalk: '钉钉',

@@ -1,8 +1,12 @@
 import { onMounted, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { readTree } from '@/officer/organisation/tree/api'
 import { refusalOf } from '@/shared/api/refusal'
 import { readDeskNodes, type DeskNode } from '@/member/organisation/rights/api'
 import type { Refusal } from '@/shared/api/wire'
+
+/** So many organisations show those below them from the start. */
+const UNFOLDED = 10
 
 /**
  * The node whose files are open: one of those that the officer keeps, kept in the address so that a reload stays there.
@@ -15,9 +19,20 @@ export function useDeskNode(firstKind?: DeskNode['kind']) {
   const node = ref('')
   const refusal = ref<Refusal>()
 
+  /** The hub lists one level below the officer's posts. The next is added when somebody goes there. */
+  async function addChildren(id: string) {
+    const parent = nodes.value?.find((it) => it.id === id)
+    if (!firstKind || !parent || [firstKind, 'jointBranch', 'group'].includes(parent.kind)) return
+    const children = (await readTree(id)).nodes
+    const known = nodes.value!
+    const added = children.filter((child) => !known.some((it) => it.id === child.id))
+    nodes.value = known.flatMap((it) => (it.id === id ? [it, ...added] : it))
+  }
+
   async function load() {
     try {
       nodes.value = await readDeskNodes()
+      await Promise.all(nodes.value.slice(1, UNFOLDED).map((it) => addChildren(it.id)))
       refusal.value = undefined
       const asked = String(route.query.node ?? '')
       const first = nodes.value.find((it) => it.kind === firstKind) ?? nodes.value[0]
@@ -28,6 +43,7 @@ export function useDeskNode(firstKind?: DeskNode['kind']) {
   }
   // Not for the first value: changing the address would cancel a link that was followed meanwhile.
   watch(node, (id, before) => {
+    addChildren(id).catch(() => undefined)
     if (before && route.query.node !== id) void router.replace({ query: { ...route.query, node: id } })
   })
   onMounted(load)

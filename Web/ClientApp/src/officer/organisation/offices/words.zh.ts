@@ -9,7 +9,7 @@ export default {
   elected: '选举',
   appointed: '任命',
   whyAppoint: '这个职务应由选举产生，请写明任命理由',
-  elect: '换届选举和岗位竞选',
+  elect: '组织选举与评议',
   since: '{day}起',
   resign: '辞职',
   dismiss: '免职',

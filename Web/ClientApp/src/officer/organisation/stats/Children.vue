@@ -14,8 +14,7 @@ const shown = computed(() => props.rows.slice(0, most.value))
 <template>
   <section class="card stack">
     <h2>{{ t('stats.children') }}</h2>
-    <p v-if="!rows.length" class="quiet">{{ t('stats.noChildren') }}</p>
-    <table v-else>
+    <table>
       <caption class="sr-only">
         {{ t('stats.children') }}
       </caption>

@@ -125,7 +125,7 @@ const tiles = computed(() => {
       />
       <div class="columns">
         <div class="stack">
-          <Children :rows="counts.children" :line="line" />
+          <Children v-if="counts.children.length" :rows="counts.children" :line="line" />
           <Cells :cells="counts.cells" :may-name="counts.mayName" @names="named = $event" />
         </div>
         <div class="stack">

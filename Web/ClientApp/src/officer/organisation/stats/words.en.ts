@@ -24,7 +24,6 @@ const words: typeof zh = {
   lookNoted: 'Viewing the names is recorded.',
   nobody: 'Nobody at the moment.',
   children: 'Organisations below',
-  noChildren: 'None below.',
   byChild: 'Members by organisation below',
   byKind: 'Organisations by kind',
   growth: "Rosters over 12 months, in today's tree",

@@ -22,7 +22,6 @@ export default {
   lookNoted: '查看名单会记入审计。',
   nobody: '现在没有人。',
   children: '下级组织',
-  noChildren: '没有下级组织。',
   byChild: '下级组织的党员',
   byKind: '党组织构成',
   growth: '近 12 个月名册人数（按现有组织）',

@@ -4,6 +4,7 @@ import { useRoute } from 'vue-router'
 import { del, post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { GuestRoom as Room } from '@/shared/api/schema'
+import { unreachable } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -33,7 +34,7 @@ async function follow() {
     head = view.head
     room.value = view.room ?? room.value
     if (view.room?.recording) deviceStorage.setItem(RECORDED, props.id)
-    trouble.value = undefined
+    trouble.value = unreachable.value = undefined
   } catch (error) {
     const refusal = refusalOf(error)
     if (refusal.rule === 'request.not-found') phase.value = 'outside'

@@ -1,12 +1,15 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
+import { UNREACHABLE } from '@/shared/api/refusal'
 import type { GuestRoom } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { withWords } from '@/shared/i18n'
+import { useKeptText } from '@/shared/pages/useKeptText'
+import { useScreenOn } from '@/member/gatherings/room/useScreenOn'
 import { GroupsOut } from '@/member/gatherings/stage/lazy'
 import Observers from '@/member/gatherings/agenda/Observers.vue'
 import { GuestVoice } from '@/member/gatherings/voice/lazy'
@@ -19,7 +22,8 @@ const GuestStage = defineAsyncComponent(() =>
 )
 const NEAR_END_PX = 80
 const { t, term, clock } = useFormat()
-const text = ref('')
+const { text } = useKeptText(`guest.${props.id}`)
+useScreenOn(() => true)
 const question = ref(false)
 const log = ref<HTMLElement>()
 const lines = computed(() => [...props.room.messages, ...props.room.questions].sort((a, b) => a.seq - b.seq))
@@ -35,12 +39,19 @@ watch(
   { immediate: true },
 )
 
+let lastSent = ''
 const say = useSubmit(async (clientId) => {
+  lastSent = text.value
   const words = { clientId, text: text.value, question: question.value, rules: props.room.rules?.version }
   await post('/api/guest/{id}/say', words, { id: props.id })
   if (text.value === words.text) text.value = ''
   emit('changed')
 })
+// What did not reach the hub goes when it is back, unless it was changed meanwhile.
+watch(
+  () => props.trouble,
+  (now) => !now && say.refusal.value?.rule === UNREACHABLE.rule && text.value === lastSent && say.submit(),
+)
 const hand = useSubmit(async () => {
   await post('/api/guest/{id}/hand', { up: !props.room.handUp }, { id: props.id })
   emit('changed')
@@ -117,7 +128,7 @@ const hand = useSubmit(async () => {
 <style scoped>
 .room {
   display: grid;
-  grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  grid-template: minmax(0, max-content) minmax(6rem, 1fr) auto / minmax(0, 1fr);
   max-width: 44rem;
   height: 100%;
   margin: 0 auto;
@@ -126,6 +137,11 @@ const hand = useSubmit(async () => {
 }
 .room > * {
   padding: 12px 16px;
+}
+header {
+  display: flex;
+  flex-direction: column;
+  overflow-y: auto;
 }
 h1 {
   font-size: 1.1875rem;
