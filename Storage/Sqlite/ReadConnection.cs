@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
@@ -11,7 +10,7 @@ namespace Storage.Sqlite;
 /// A connection that keeps its queries prepared, with their parameters and Dapper's row parsers. Setting those up takes longer
 /// than running a short query. Npgsql has such a cache built in; Microsoft.Data.Sqlite does not.
 /// </summary>
-internal sealed partial class ReadConnection(string settings, Func<string, string> dialect) : SqliteConnection(settings)
+internal sealed class ReadConnection(string settings, Func<string, string> dialect) : SqliteConnection(settings)
 {
     /// <summary>
     /// Enough for all pages that members open. A full cache is emptied, and the frequent queries come back first.
@@ -71,7 +70,7 @@ internal sealed partial class ReadConnection(string settings, Func<string, strin
             _prepared.Clear();
         }
 
-        var command = new SqliteCommand(Limit().Replace(dialect(sql.Shape.Named), "$0 + 0"), this);
+        var command = new SqliteCommand(dialect(sql.Shape.Named), this);
         command.Parameters.AddRange(
             Enumerable
                 .Range(1, sql.Values.Count)
@@ -89,10 +88,6 @@ internal sealed partial class ReadConnection(string settings, Func<string, strin
                 types[i] = (char)raw.sqlite3_column_type(statement, i);
             }
         });
-
-    // SQLite plans a statement again on every run if its limit is a bare parameter, but not if it is an expression.
-    [GeneratedRegex(@"\blimit @\w+")]
-    private static partial Regex Limit();
 
     private sealed record Prepared(SqliteCommand Command, Dictionary<string, Func<DbDataReader, object?>> Parsers);
 }

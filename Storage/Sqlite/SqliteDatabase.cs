@@ -201,6 +201,7 @@ internal sealed class SqliteDatabase : HubDatabase
         {
             connection.Open();
             connection.Execute(pragmas);
+            KeepPlans(connection);
             connection.CreateFunction<string, string, string, string, string>(
                 "audit_digest",
                 AuditHash.Digest,
@@ -218,6 +219,19 @@ internal sealed class SqliteDatabase : HubDatabase
             connection.Dispose();
             throw;
         }
+    }
+
+    /// <summary>
+    /// Turns on the query planner stability guarantee. Without it, SQLite plans most prepared statements again whenever a value
+    /// is bound. With it, a query that needs a partial index must spell the index's condition as a literal.
+    /// </summary>
+    private static void KeepPlans(SqliteConnection connection)
+    {
+        const int EnableQpsg = 1007;
+        SqliteException.ThrowExceptionForRC(
+            SQLitePCL.raw.sqlite3_db_config(connection.Handle, EnableQpsg, 1, out _),
+            connection.Handle
+        );
     }
 
     // No memory map: SQLite takes it down after every commit, and each reader then pays a page fault for each page.

@@ -45,6 +45,25 @@ public sealed class ReadConnectionTests(SqliteFixture fixture) : IClassFixture<S
             fixture.Database.First<Row>($"select {number} as number, {word} as word");
     }
 
+    [Fact]
+    public async Task A_prepared_query_is_not_planned_again_for_other_values()
+    {
+        const int Reprepared = 5;
+        using var lease = await fixture.Database.ReadAsync(default);
+        using var command = new SqliteCommand(
+            "select node from membership where member = @word and kind = @word and until is null limit @most",
+            (SqliteConnection)lease.Connection
+        );
+        for (var n = 1; n < 4; n++)
+        {
+            command.Parameters.Clear();
+            command.Parameters.AddWithValue("@word", $"word {n}");
+            command.Parameters.AddWithValue("@most", n);
+            using var reader = await command.ExecuteReaderAsync();
+            Assert.Equal(0, SQLitePCL.raw.sqlite3_stmt_status(reader.Handle, Reprepared, 0));
+        }
+    }
+
     [method: Dapper.ExplicitConstructor]
     private sealed record Row(int? Number, string? Word);
 }
