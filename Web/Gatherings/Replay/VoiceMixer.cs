@@ -65,11 +65,14 @@ internal sealed class VoiceMixer : IDisposable
             OpusPacketInfo.ParseOpusPacket(opus);
             return OpusPacketInfo.GetNumSamples(opus, Rate) == Samples;
         }
-        catch (OpusException)
+        catch (Exception fault) when (IsDamage(fault))
         {
             return false;
         }
     }
+
+    private static bool IsDamage(Exception fault) =>
+        fault is OpusException or ArgumentException or IndexOutOfRangeException or ArithmeticException;
 
     private void Add(string speaker, ReadOnlySpan<byte> opus, short[] sum)
     {
@@ -83,7 +86,7 @@ internal sealed class VoiceMixer : IDisposable
         {
             decoder.Decode(opus, voice, Samples);
         }
-        catch (Exception damaged) when (damaged is OpusException or ArgumentException or IndexOutOfRangeException)
+        catch (Exception fault) when (IsDamage(fault))
         {
             decoder.ResetState();
             return;
