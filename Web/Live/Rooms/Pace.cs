@@ -7,7 +7,8 @@ namespace Web.Live;
 /// </summary>
 /// <remarks>
 /// It goes by what sending at once <em>would</em> cost, not by what sending costs now. A slower pace therefore doesn't make
-/// the node look idle, and the pace can't swing back and forth. Thread-safe.
+/// the node look idle, and the pace can't swing back and forth. What the node really spends decides only between a brisk
+/// interval and the longest. Thread-safe.
 /// </remarks>
 public sealed class Pace(TimeProvider time, int cores = 1)
 {
@@ -29,7 +30,13 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const double SendingEasy = 0.25,
         SendingFull = 0.75;
 
-    /// <summary>The same for sending and all other work together.</summary>
+    /// <summary>The share of a core that one busy room's frames take on a node with time to spare.</summary>
+    private const double BriskShare = 0.2;
+
+    /// <summary>Where the frames of all rooms really take this share, none is sent briskly.</summary>
+    private const double SentFull = 0.4;
+
+    /// <summary>Shares of a core for sending and all other work together.</summary>
     private const double NodeEasy = 0.6,
         NodeFull = 0.9;
 
@@ -43,8 +50,10 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private readonly Trend _wanted = new(time.Milliseconds());
     private readonly Trend _other = new(time.Milliseconds());
     private readonly Trend _sound = new(time.Milliseconds());
+    private readonly Trend _sent = new(time.Milliseconds());
     private TimeSpan? _processor;
     private double _fill;
+    private double _strain;
     private double _soundFill;
 
     /// <summary>
@@ -54,7 +63,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     {
         // One room is sent by one thread, however many cores the node has.
         var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * SendSeconds, SendingEasy, SendingFull));
-        return (long)Math.Round(fill * Longest(members));
+        var longest = Longest(members);
+        var brisk = Math.Min(longest, Math.Max(MiddleLeastMilliseconds, members * SendSeconds / BriskShare * 1_000));
+        return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
     /// <summary>
@@ -106,6 +117,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         {
             _wanted.Add(entries * members * SendSeconds);
             _other.Add(-sends * SendSeconds);
+            _sent.Add(sends * SendSeconds);
         }
     }
 
@@ -121,6 +133,11 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             var full = Between(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
             Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), full));
             Volatile.Write(ref _soundFill, full);
+            var sent = _sent.Update(now) / cores;
+            Volatile.Write(
+                ref _strain,
+                Math.Max(Between(sent, SendingEasy, SentFull), Between(sent + other, NodeEasy, NodeFull))
+            );
         }
     }
 
