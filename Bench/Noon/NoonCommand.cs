@@ -14,6 +14,9 @@ namespace Bench.Noon;
 /// What the readers' heartbeats and their reports add to an idle hub, as a share of its core.
 /// </param>
 /// <param name="MemoryMb">The hub's peak resident memory.</param>
+/// <param name="CpuMsPerMember">Of the hub and the database together, during the break.</param>
+/// <param name="DatabaseCpuMsPerMember">PostgreSQL's part of that; null unless it runs on this machine.</param>
+/// <param name="StatementsPerMember">Null on SQLite.</param>
 internal sealed record NoonFigures(
     int Members,
     int Minutes,
@@ -25,6 +28,10 @@ internal sealed record NoonFigures(
     double BeatsCpuShare,
     long MemoryMb,
     int RoomP99Ms,
+    double CpuMsPerMember,
+    double? DatabaseCpuMsPerMember,
+    double? StatementsPerMember,
+    long MegabytesToPhones,
     IReadOnlyDictionary<string, PageFigures> Pages
 );
 
@@ -46,8 +53,9 @@ internal static class NoonCommand
             10,
             "length of the break; warming up and measuring the heartbeats take 5 minutes more"
         );
+        var database = Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite");
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("noon", "play a lunch break") { members, minutes, json, hub };
+        var command = new Command("noon", "play a lunch break") { members, minutes, database, json, hub };
         command.SetAction(
             (parsed, cancellation) =>
                 Pinning.RunAsync(
@@ -65,7 +73,7 @@ internal static class NoonCommand
                         try
                         {
                             var figures = await RunAsync(
-                                folder,
+                                new StorageOptions { Data = folder, Postgres = parsed.GetValue(database) },
                                 parsed.GetValue(members),
                                 parsed.GetValue(minutes),
                                 parsed.GetValue(hub) ?? Repository.Hub,
@@ -95,18 +103,34 @@ internal static class NoonCommand
     }
 
     private static async Task<NoonFigures> RunAsync(
-        string folder,
+        StorageOptions storage,
         int members,
         int minutes,
         string dll,
         CancellationToken cancellation
     )
     {
-        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = folder }, cancellation);
+        await using var database = await HubDatabase.OpenAsync(storage, cancellation);
         var canteen = await Canteen.SetAsync(database, members, cancellation);
+        using var postgres = storage.Postgres is null
+            ? null
+            : await DatabaseCosts.WatchAsync(database, storage.Postgres);
+        if (postgres is not null)
+        {
+            // As on any database that has run for a day.
+            await database.Execute($"analyze member, node, session, credential, office, membership", cancellation);
+        }
+
         await using var hub = await ServerProcess.StartAsync(
             dll,
-            ["run", "--port", "0", "--data", folder],
+            [
+                "run",
+                "--port",
+                "0",
+                "--data",
+                storage.Data,
+                .. postgres is null ? [] : new[] { "--database", postgres.ConnectionString },
+            ],
             new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" }
         );
         using var uplink = new Uplink();
@@ -115,7 +139,9 @@ internal static class NoonCommand
         using var lunch = new Lunch(hub.Url, uplink, TimeSpan.FromMinutes(minutes), cancellation);
         var phones = canteen.Phones(lunch);
         AnsiConsole.WriteLine($"{phones.Length} members at lunch for {minutes} min");
+        var before = await CostsAsync();
         var busy = await CpuAsync(hub, () => lunch.PlayAsync(phones, () => canteen.SummonAsync(hub.Url)));
+        var after = await CostsAsync();
 
         AnsiConsole.WriteLine("measuring the heartbeats alone");
         await lunch.ReadingStoredAsync();
@@ -138,8 +164,17 @@ internal static class NoonCommand
             Math.Round(beats, 3),
             hub.PeakResident() / 1024,
             lunch.Room.Delivery.Percentile(0.99),
+            PerMember((busy.Share * busy.Took.TotalMilliseconds) + (after.CpuMs - before.CpuMs ?? 0))!.Value,
+            PerMember(after.CpuMs - before.CpuMs),
+            PerMember(after.Statements - before.Statements),
+            (after.Bytes - before.Bytes) / 1_000_000,
             pages
         );
+
+        double? PerMember(double? total) => total is { } sum ? Math.Round(sum / phones.Length, 1) : null;
+
+        async Task<(double? CpuMs, long? Statements, long Bytes)> CostsAsync() =>
+            (postgres?.Cpu() * 1_000, postgres is null ? null : await postgres.StatementsAsync(), uplink.Received);
     }
 
     private static async Task<(double Share, TimeSpan Took)> CpuAsync(ServerProcess hub, Func<Task> phase)

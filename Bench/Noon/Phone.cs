@@ -25,6 +25,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     internal static readonly string[] Again = ["now", "study"];
 
     private const int ReflectsEvery = 10;
+    private const int Attempts = 4;
     private static readonly Tally Unmeasured = new();
 
     private readonly LeanClient _live = new(Unmeasured) { Via = lunch.Uplink.WebSockets };
@@ -212,7 +213,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
         }
     }
 
-    private async Task<JsonElement> CallAsync(string path, object? body = null)
+    private async Task<JsonElement> CallAsync(string path, object? body = null, int attempt = 1)
     {
         using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, $"/api/{path}")
         {
@@ -226,6 +227,12 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
             },
         };
         using var response = await lunch.Http.SendAsync(request, lunch.Cancellation);
+        if (response.Headers.RetryAfter?.Delta is { } wait && (int)response.StatusCode == 503 && attempt < Attempts)
+        {
+            await Task.Delay(wait + TimeSpan.FromSeconds(attempt * Random.Shared.NextDouble()), lunch.Cancellation);
+            return await CallAsync(path, body, attempt + 1);
+        }
+
         var sent = await response.Content.ReadAsStreamAsync(lunch.Cancellation);
         Interlocked.Add(ref _bytes, sent.Length);
         await using var json =

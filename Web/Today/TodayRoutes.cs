@@ -71,7 +71,7 @@ public sealed record TodayParts(PartSwitches Switches, HubCalendar Calendar, Tim
 {
     internal DateOnly Today => Calendar.DateOf(Clock.Now());
 
-    internal async Task<bool> IsOn(OptionalPart part) => (await Switches.Read()).IsOn(part);
+    internal async Task<bool> IsOn(OptionalPart part) => (await Switches.Recent()).IsOn(part);
 }
 
 /// <summary>What 今天 shows first.</summary>

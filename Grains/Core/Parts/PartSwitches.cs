@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Storage;
 
 namespace Grains.Core;
@@ -17,11 +18,16 @@ public interface IPartGuard
 
 /// <summary>
 /// Switches optional parts on and off. Nothing is deleted: migrations, retention and the export of personal data go on,
-/// so a part comes back with all its data. Every reader asks the database, so all nodes follow a switch at once.
+/// so a part comes back with all its data. Every node follows a switch by the time that it is acknowledged.
 /// </summary>
 public sealed class PartSwitches(CommandRunner commands, HubDatabase database, IEnumerable<IPartGuard> guards)
     : IFeature
 {
+    /// <summary>For so long a reading serves pages, and for so long a switch waits before it answers.</summary>
+    private static readonly TimeSpan Trust = TimeSpan.FromMilliseconds(250);
+
+    private volatile Reading? _last;
+
     /// <summary>A condition, for a part that is built on no other.</summary>
     public static Sql IsOff(OptionalPart part) => $"exists (select 1 from part_off where part = {part})";
 
@@ -33,7 +39,26 @@ public sealed class PartSwitches(CommandRunner commands, HubDatabase database, I
                 .Select(Enum.Parse<OptionalPart>),
         ]);
 
-    public Task<Refusal?> Switch(Actor by, SwitchPart asked) =>
+    /// <summary>For what every page asks. Work that a switch itself sets off needs <see cref="Read"/>.</summary>
+    public async ValueTask<PartStates> Recent(CancellationToken cancellation = default) =>
+        _last is { } last && Stopwatch.GetElapsedTime(last.AskedAt) < Trust
+            ? last.States
+            : (_last = new Reading(Stopwatch.GetTimestamp(), await Read(cancellation))).States;
+
+    public async Task<Refusal?> Switch(Actor by, SwitchPart asked)
+    {
+        var refusal = await Store(by, asked);
+        var stored = Stopwatch.GetTimestamp();
+        // A timer can fire a little early.
+        while (refusal is null && Stopwatch.GetElapsedTime(stored) < Trust)
+        {
+            await Task.Delay(Trust / 10);
+        }
+
+        return refusal;
+    }
+
+    private Task<Refusal?> Store(Actor by, SwitchPart asked) =>
         commands.Run(by.Member, asked.RequestId, $"switch {asked.Part} {asked.On}", async _ =>
         {
             if (Rights.AskPolicy(by) is { } refusal)
@@ -72,6 +97,8 @@ public sealed class PartSwitches(CommandRunner commands, HubDatabase database, I
     }
 
     internal static Sql Off(OptionalPart part) => $"insert into part_off (part) values ({part}) on conflict do nothing";
+
+    private sealed record Reading(long AskedAt, PartStates States);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

@@ -19,7 +19,7 @@ public sealed class OwnNotices(
     {
         var request = new NoticeRequest(by, clock.Now() - Shown, clock.Now())
         {
-            Parts = await parts.Read(cancellation),
+            Parts = await parts.Recent(cancellation),
         };
         var (marked, unmarked) = (new List<NoticeView>(), new List<NoticeView>());
         foreach (var source in sources.Where(request.Parts.Runs))

@@ -104,17 +104,17 @@ public sealed class Quiz(
             }
 
             var answered = row with { Choice = asked.Choice, Correct = asked.Choice == question.Right };
-            var refusal = await commands.Run(
-                await Answered(by.Member, asked, row.Question, answered.Correct),
-                by.Member
-            );
+            var refusal = await commands.Run(Answered(by.Member, asked, answered), by.Member);
             if (refusal is not null && refusal != Rulebook.Overtaken)
             {
                 return (refusal, null);
             }
 
-            // Another device may have been first, or may have finished the round meanwhile.
-            rows = await Settle(by.Member, asked.Day)
+            // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
+            var mayBeOver =
+                refusal is not null
+                || !rows.Any(it => it != row && it is { Nth: <= QuizRules.Round, Choice: null, Body: not null });
+            rows = (mayBeOver ? await Settle(by.Member, asked.Day) : null)
                 ?? (refusal is null ? [.. rows.Select(it => it.Nth == asked.Nth ? answered : it)] : null);
         }
 
@@ -207,22 +207,25 @@ public sealed class Quiz(
             .Take(QuizRules.Round);
         var first =
             before.Count == 0 ? 1 : ((before[^1].Nth - 1) / QuizRules.Round * QuizRules.Round) + QuizRules.Round + 1;
-        var changes = new Changes();
-        foreach (var (nth, question) in next.Index())
+        Sql[] cards = [.. next.Select(Sql (question, nth) => $"({by.Member}, {today}, {first + nth}, {question})")];
+        if (cards is [])
         {
-            // Dealt on two devices at once, the first hand stands.
-            changes.May(
-                $"insert into quiz_answer (member, day, nth, question) values ({by.Member}, {today}, {first + nth}, {question}) on conflict do nothing"
-            );
+            return (null, false);
         }
 
-        return changes.Writes.Count == 0 ? (null, false) : (await commands.Run(changes, by.Member), true);
+        // Dealt on two devices at once, the first hand stands.
+        var hand = cards.Aggregate(static (all, card) => $"{all}, {card}");
+        var changes = new Changes().May(
+            $"insert into quiz_answer (member, day, nth, question) values {hand} on conflict do nothing"
+        );
+        return (await commands.Run(changes, by.Member), true);
 
         IEnumerable<string> Ids(bool seen) => others.Where(it => it.Seen == seen).Select(static it => it.Id);
     }
 
-    private async Task<Changes> Answered(string member, AnswerQuiz asked, string question, bool isRight)
+    private Changes Answered(string member, AnswerQuiz asked, Row row)
     {
+        var (question, isRight) = (row.Question, row.Correct);
         var (now, today) = (clock.Now(), calendar.DateOf(clock.GetUtcNow()));
         var changes = new Changes().Must(
             $"""
@@ -240,12 +243,7 @@ public sealed class Quiz(
                 """
             );
         }
-        else if (
-            await database.First<long?>(
-                $"select step from quiz_mistake where member = {member} and question = {question} and due <= {today}"
-            ) is
-            { } right
-        )
+        else if (row.Step is { } right)
         {
             if (QuizRules.Returns(today, (int)right + 1) is { } due)
             {
@@ -376,8 +374,10 @@ public sealed class Quiz(
     private Task<IReadOnlyList<Row>> Asked(string member, DateOnly day, CancellationToken cancellation) =>
         database.Query<Row>(
             $"""
-            select a.nth, a.question, a.choice, a.correct, a.at, q.item, q.body from quiz_answer a
+            select a.nth, a.question, a.choice, a.correct, a.at, q.item, q.body, m.step from quiz_answer a
                 left join quiz_question q on q.id = a.question
+                left join quiz_mistake m on m.member = a.member and m.question = a.question
+                    and m.due <= {calendar.DateOf(clock.GetUtcNow())}
             where a.member = {member} and a.day = {day} order by a.nth
             """,
             cancellation
@@ -399,6 +399,7 @@ public sealed class Quiz(
     }
 
     /// <param name="Body">Null: the question was withdrawn with its item.</param>
+    /// <param name="Step">Of the mistake that it repeats, if that is due.</param>
     [method: ExplicitConstructor]
     private sealed record Row(
         int Nth,
@@ -407,6 +408,7 @@ public sealed class Quiz(
         bool Correct,
         DateTimeOffset? At,
         string? Item,
-        string? Body
+        string? Body,
+        long? Step
     );
 }

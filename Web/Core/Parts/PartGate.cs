@@ -20,7 +20,7 @@ public static class PartGate
         var context = call.HttpContext;
         if (context.GetEndpoint()?.Metadata.GetMetadata<PartOfAttribute>() is { Parts.Count: > 0 } mark)
         {
-            var parts = await context.RequestServices.GetRequiredService<PartSwitches>().Read(context.RequestAborted);
+            var parts = await context.RequestServices.GetRequiredService<PartSwitches>().Recent(context.RequestAborted);
             if (!parts.Allows(mark))
             {
                 return Answers.Refused(PartRefusals.Off);
