@@ -32,21 +32,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>A server of one's own, for tests that stop it.</summary>
     public static async Task<PostgresServer> StartAsync()
     {
-        var binaries = Directory
-            .GetDirectories("/usr/lib/postgresql")
-            .Select(version => Path.Combine(version, "bin"))
-            .Last(bin => File.Exists(Path.Combine(bin, "initdb")));
-        var folder = Directory.CreateTempSubdirectory("hub-pg-").FullName;
-        if (Environment.IsPrivilegedProcess)
-        {
-            await RunAsync("chown", "postgres", folder);
-        }
-
-        var server = new PostgresServer(
-            $"Host={folder};Port={Port};Username=postgres;Database=postgres",
-            folder,
-            binaries
-        );
+        var server = await WithoutDataAsync();
         await server.ToolAsync(
             "initdb",
             "--pgdata",
@@ -84,6 +70,28 @@ public sealed class PostgresServer : IAsyncDisposable
         await ExecuteAsync($"drop database if exists {name} with (force)");
     }
 
+    /// <summary>A copy of a server of one's own. From now on no commit returns before the copy has it.</summary>
+    public async Task<PostgresServer> StartStandbyAsync()
+    {
+        var standby = await WithoutDataAsync();
+        await ToolAsync(
+            "pg_basebackup",
+            $"--host={_folder}",
+            $"--port={Port}",
+            "--username=postgres",
+            $"--pgdata={standby.Data}",
+            "--write-recovery-conf",
+            "--checkpoint=fast",
+            "--no-sync"
+        );
+        await standby.StartServerAsync();
+        await ExecuteAsync("alter system set synchronous_standby_names = '*'");
+        await ExecuteAsync("select pg_reload_conf()");
+        return standby;
+    }
+
+    public Task PromoteAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "-w", "promote");
+
     /// <summary>Kills the server as a power cut would: no checkpoint, connections cut.</summary>
     public Task StopImmediatelyAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "--mode", "immediate", "-w", "stop");
 
@@ -115,16 +123,19 @@ public sealed class PostgresServer : IAsyncDisposable
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Processor time that all processes of a server of one's own have used so far, in seconds.</summary>
-    public double Cpu()
+    public double Cpu() => Cpu(Parent);
+
+    /// <summary>The same for any server on this machine, by the id of its first process.</summary>
+    public static double Cpu(string parent)
     {
         while (true)
         {
             try
             {
-                return Children.Sum(static child => ServerProcess.Cpu(child))
-                    + ServerProcess.Cpu(Parent, children: true);
+                return ChildrenOf(parent).Sum(static child => ServerProcess.Cpu(child))
+                    + ServerProcess.Cpu(parent, children: true);
             }
-            catch (IOException) when (Directory.Exists($"/proc/{Parent}"))
+            catch (IOException) when (Directory.Exists($"/proc/{parent}"))
             {
                 // A child ended meanwhile, and its time is the parent's now.
             }
@@ -133,14 +144,14 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private string Parent => File.ReadLines(Path.Combine(Data, "postmaster.pid")).First();
 
-    private string[] Children =>
-        File.ReadAllText($"/proc/{Parent}/task/{Parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] ChildrenOf(string parent) =>
+        File.ReadAllText($"/proc/{parent}/task/{parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     private async Task SignalAsync(string signal)
     {
         // The parent first: it starts no more children then.
         await RunAsync("kill", $"-{signal}", Parent);
-        foreach (var child in Children)
+        foreach (var child in ChildrenOf(Parent))
         {
             try
             {
@@ -166,6 +177,21 @@ public sealed class PostgresServer : IAsyncDisposable
     }
 
     private string Data => Path.Combine(_folder!, "data");
+
+    private static async Task<PostgresServer> WithoutDataAsync()
+    {
+        var binaries = Directory
+            .GetDirectories("/usr/lib/postgresql")
+            .Select(version => Path.Combine(version, "bin"))
+            .Last(bin => File.Exists(Path.Combine(bin, "initdb")));
+        var folder = Directory.CreateTempSubdirectory("hub-pg-").FullName;
+        if (Environment.IsPrivilegedProcess)
+        {
+            await RunAsync("chown", "postgres", folder);
+        }
+
+        return new PostgresServer($"Host={folder};Port={Port};Username=postgres;Database=postgres", folder, binaries);
+    }
 
     private static async Task<PostgresServer> StartSharedAsync()
     {

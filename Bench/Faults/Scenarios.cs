@@ -33,6 +33,8 @@ public static class Scenarios
         new("R28", "the clock jumps by an hour, back and ahead, under load", ClockSet.RunAsync),
         new("R29", "kill -9 during a recording, and while groups are out", StageKilled.RunAsync),
         new("R30", "kill -9 the web node of a speaker, then that of a listener", Cluster.VoiceNodeKilled.RunAsync),
+        new("R31", "three times the pages that a node can serve, beside a gathering", Overloaded.RunAsync),
+        new("R32", "PostgreSQL fails over to a synchronous standby", DatabaseFailsOver.RunAsync),
         new("UPGRADE", "a cluster goes from an older build to this one under load", Cluster.RollingUpgrade.RunAsync),
     ];
 

@@ -36,7 +36,7 @@ internal sealed class Stage : IStage, IAsyncDisposable
     public string Gathering { get; private set; } = "";
     public ServerProcess Server { get; private set; } = null!;
     public PostgresServer? Postgres { get; private set; }
-    public StorageOptions Storage { get; private set; } = null!;
+    public StorageOptions Storage { get; set; } = null!;
     public string Url => Server.Url;
 
     public string UrlOf(int member) => Url;

@@ -120,6 +120,15 @@ internal sealed class PostgresDatabase : HubDatabase
                 settings.MaxAutoPrepare = PreparedMost;
             }
 
+            if (settings.Host?.Contains(',', StringComparison.Ordinal) == true)
+            {
+                // Of several servers only the primary will do, and a standby that has become it must be noticed soon.
+                settings.TargetSessionAttributes ??= "primary";
+                settings.HostRecheckSeconds = settings.ShouldSerialize("Host Recheck Seconds")
+                    ? settings.HostRecheckSeconds
+                    : 1;
+            }
+
             return settings;
         });
 

@@ -51,6 +51,8 @@ internal sealed class PostgresJournalSession(PostgresDatabase database, NpgsqlCo
             {
                 SqlState: ['0', '8', ..] or ['5', '3', ..] or ['5', '7', ..] or ['5', '8', ..] or ['F', '0', ..]
             } => Fault.Away,
+            // A standby, behind an address that has moved to it before its promotion.
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => Fault.Away,
             PostgresException => Fault.Poison,
             NpgsqlException or TimeoutException or IOException => Fault.Away,
             _ when connection.State != System.Data.ConnectionState.Open => Fault.Away,

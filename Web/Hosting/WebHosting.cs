@@ -51,6 +51,11 @@ public static class WebHosting
         services.AddHubLive(live => live.Node = settings.Node);
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
+        services.AddSingleton(static provider => new OverloadGate(
+            TimeProvider.System,
+            provider.GetRequiredService<LiveMeter>(),
+            Environment.ProcessorCount
+        ));
         services.AddSingleton<IResponseCompressionProvider, Compression>();
         services.AddResponseCompression(static options =>
             (options.EnableForHttps, options.MimeTypes) = (true, Compressed)
@@ -145,6 +150,7 @@ public static class WebHosting
         app.UseAuthentication();
         app.UseMiddleware<Throttle>();
         app.UseAuthorization();
+        app.UseMiddleware<OverloadGate>();
     }
 
     /// <summary>Maps the API, the live hub, health and the client's pages.</summary>

@@ -65,7 +65,7 @@ public sealed class LiveMeter : IDisposable
         _refusals = _meter.CreateCounter<long>(Refusals, description: "Refused calls of the hub, by rule");
         _turnedAway = _meter.CreateCounter<long>(
             "hub.live.turned-away",
-            description: "Handshakes refused to keep the node standing, by reason"
+            description: "Handshakes and requests refused to keep the node standing, by reason"
         );
         _frames = _meter.CreateCounter<long>(Frames, description: "Frames handed to connections");
         _bytes = _meter.CreateCounter<long>(FrameBytes, "By", "Bytes of frames handed to connections");

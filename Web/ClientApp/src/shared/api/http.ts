@@ -97,12 +97,15 @@ function read(path: string): Promise<unknown> {
   }).finally(() => waitingReads.delete(send))
 }
 
+const ATTEMPTS_WHEN_BUSY = 4
+
 /** Without the types, for the few routes that take headers of their own. */
 export async function call(
   method: string,
   path: string,
   body?: unknown,
   own?: Record<string, string>,
+  attempt = 1,
 ): Promise<unknown> {
   const headers: Record<string, string> = { Accept: 'application/json', ...own }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
@@ -123,6 +126,12 @@ export async function call(
     throw unreachableError()
   }
   const answer = parse(text)
+  // A busy hub has changed nothing, so any request can be sent again.
+  if (isRefusal(answer) && answer.rule === 'hub.busy' && attempt < ATTEMPTS_WHEN_BUSY) {
+    const seconds = Number(response.headers.get('Retry-After')) + attempt * Math.random()
+    await new Promise((resolve) => setTimeout(resolve, seconds * 1_000))
+    return call(method, path, body, own, attempt + 1)
+  }
   if (!response.ok || /^\s*</.test(text))
     throw refuse(response.status, answer, response.headers.get('Retry-After'))
   return answer

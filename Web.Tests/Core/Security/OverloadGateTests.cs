@@ -1,0 +1,53 @@
+using System.Security.Claims;
+using System.Threading.Channels;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Core;
+
+namespace Web.Tests.Core;
+
+public sealed class OverloadGateTests
+{
+    [Fact]
+    public async Task A_rush_waits_and_an_overload_is_refused_until_it_is_over_while_gatherings_pass()
+    {
+        var (clock, slow, begun) = (new FakeClock(), new TaskCompletionSource(), Channel.CreateUnbounded<bool>());
+        using var meter = new LiveMeter();
+        using var gate = new OverloadGate(clock, meter, cores: 1);
+        await using var services = new ServiceCollection().AddOptions().BuildServiceProvider();
+        var rush = Enumerable
+            .Range(0, 2 * OverloadGate.LongQueue)
+            .Select(_ => AskAsync("/api/today", slow.Task))
+            .ToList();
+        await clock.Armed(OverloadGate.RunningPerCore);
+        Assert.Equal(OverloadGate.RunningPerCore, begun.Reader.Count);
+
+        // The first ones give their places up, and the next have waited too long.
+        clock.Advance(OverloadGate.LongWait);
+        await clock.Armed(OverloadGate.RunningPerCore);
+        clock.Advance(OverloadGate.Turn);
+        await begun.Reader.ReadAllAsync().Take(3 * OverloadGate.RunningPerCore).CountAsync();
+
+        Assert.Equal(503, await AskAsync("/api/today", Task.CompletedTask));
+        Assert.Equal(200, await AskAsync("/api/gatherings/g-1/log", Task.CompletedTask));
+        slow.SetResult();
+        Assert.All(await Task.WhenAll(rush), static status => Assert.Equal(200, status));
+        Assert.Equal(200, await AskAsync("/api/today", Task.CompletedTask));
+
+        async Task<int> AskAsync(string path, Task work)
+        {
+            var context = new DefaultHttpContext
+            {
+                RequestServices = services,
+                Request = { Path = path },
+                User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(Caller.MemberClaim, "m-1")])),
+            };
+            await gate.InvokeAsync(context, _ =>
+            {
+                begun.Writer.TryWrite(true);
+                return work;
+            });
+            return context.Response.StatusCode;
+        }
+    }
+}

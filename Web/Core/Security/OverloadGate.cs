@@ -1,0 +1,85 @@
+using Microsoft.AspNetCore.Http;
+
+namespace Web.Core;
+
+/// <summary>
+/// Lets members' requests run a few at a time, so that gatherings, which pass it, never stand behind hundreds of pages. When
+/// the queue is long and has stopped moving fast, the next request is refused at once with <c>hub.busy</c>.
+/// </summary>
+/// <remarks>It stands behind the sign-in, so that strangers cannot fill the queue.</remarks>
+public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) : IMiddleware, IDisposable
+{
+    public const int RunningPerCore = 8;
+
+    /// <summary>A queue that is shorter is a slow moment, and no overload.</summary>
+    public const int LongQueue = 256;
+
+    /// <summary>A rush that is served within this is no overload either.</summary>
+    public static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
+
+    /// <summary>An upload, an export or a provider's answer gives its place up after this, and runs on.</summary>
+    public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
+
+    private readonly SemaphoreSlim _places = new(RunningPerCore * cores);
+    private int _waiting;
+    private volatile bool _isBehind;
+
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        if (Passes(context))
+        {
+            await next(context);
+            return;
+        }
+
+        if (_isBehind && Volatile.Read(ref _waiting) >= LongQueue)
+        {
+            meter.TurnedAway("overload");
+            await Answers.Write(context, Rulebook.Busy, retryAfter: LongWait);
+            return;
+        }
+
+        await WaitForPlaceAsync();
+        Task running;
+        try
+        {
+            // SQLite answers on the caller's thread. Without this, the queue would form unseen in the thread pool.
+            if (ThreadPool.PendingWorkItemCount > 0)
+            {
+                await Task.Yield();
+            }
+
+            running = next(context);
+            await running.WaitAsync(Turn, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        finally
+        {
+            _places.Release();
+        }
+
+        await running;
+    }
+
+    public void Dispose() => _places.Dispose();
+
+    /// <summary>A summons leads to its room through <c>/api/me</c> and the live connection alone.</summary>
+    private static bool Passes(HttpContext context) =>
+        context.Request.Path is var path
+        && (
+            context.User.FindFirst(Caller.MemberClaim) is null
+            || !path.StartsWithSegments("/api")
+            || path == "/api/me"
+            || path.StartsWithSegments("/api/gatherings")
+            || path.StartsWithSegments("/api/breakouts")
+            || path.StartsWithSegments("/api/hall")
+        );
+
+    private async Task WaitForPlaceAsync()
+    {
+        var arrived = time.GetTimestamp();
+        Interlocked.Increment(ref _waiting);
+        await _places.WaitAsync();
+        // Once it is behind, it stays so until the queue is gone.
+        _isBehind = Interlocked.Decrement(ref _waiting) > 0 && (_isBehind || time.GetElapsedTime(arrived) >= LongWait);
+    }
+}
