@@ -207,7 +207,7 @@ public sealed class DeskService(
             same.Count(it => !it.Theirs && it.Due < now),
             same[0].Id,
             same[0].Title,
-            same.Min(static it => it.Since),
+            same[0].Name is null ? same.Min(static it => it.Since) : same[0].Since,
             // What is late shows its deadline, even where something without one has waited longer.
             same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due
                 ?? same[0].Due,

@@ -207,13 +207,14 @@ public sealed class DuesDesk(
                 .Select(static it => it.Id)
                 .Where(it => rights.Map.Books(it) == node && !rights.HasFinance(it)),
         ];
-        var oldest = await database.Query<DuesRequest>(
-            $"select * from dues_request where decided_at is null and desk in {desks} and kind = 'Base' order by at limit 1"
+        var waiting = await database.Query<string>(
+            $"select id from dues_request where decided_at is null and desk in {desks} and kind = 'Base' limit 1"
         );
-        return oldest.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)
+        // Without a time it comes last, and hides no request that the secretary can decide.
+        return waiting.Select(_ => new Matter(MatterKind.Dues, node.Id, null, null, null)
         {
             Variant = "noFinance",
-            To = $"/org/offices?node={node.Id}",
+            To = $"/org/offices?node={node.Id}&appoint=finance",
         });
     }
 

@@ -79,6 +79,26 @@ public sealed partial class StageTests
     }
 
     [Fact]
+    public async Task Past_meetings_show_a_replay_while_any_of_it_is_left()
+    {
+        var id = await Record();
+        Assert.True(await IsListed());
+
+        foreach (var speaker in new[] { Chair, Member })
+        {
+            (await Send(speaker, HttpMethod.Delete, $"{id}/replay/own")).Expect(HttpStatusCode.NoContent);
+        }
+
+        Assert.False(await IsListed());
+
+        async Task<bool> IsListed() =>
+            (await Read(Other, "/api/meetings", "items"))
+                .EnumerateArray()
+                .Single(it => it.GetProperty("id").GetString() == id)
+                .TryGetProperty("recorded", out _);
+    }
+
+    [Fact]
     public async Task Catching_up_takes_the_replay_and_only_the_lecturer_publishes_it()
     {
         var id = await Record();

@@ -20,6 +20,7 @@ public sealed class MeetingRoutes : IRoutes
         string? before,
         Acting by,
         GatheringDoor door,
+        Recordings recordings,
         CancellationToken cancellation
     )
     {
@@ -29,7 +30,11 @@ public sealed class MeetingRoutes : IRoutes
         }
 
         var (items, next) = await door.Past(by, before, cancellation);
-        return new PastMeetings(items, next);
+        var recorded = await recordings.Among(Array.ConvertAll(items, static it => it.Id));
+        return new PastMeetings(
+            Array.ConvertAll(items, it => recorded.Contains(it.Id) ? it with { Recorded = true } : it),
+            next
+        );
     }
 
     private static async Task<Answer<FoundMinutes[]>> Search(

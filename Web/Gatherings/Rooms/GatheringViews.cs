@@ -59,6 +59,9 @@ public sealed record BriefView(
     /// <summary>请假 so far, while it is planned. The counts begin with the opening.</summary>
     public int? ExcusedAhead { get; init; }
 
+    /// <summary>It has a replay. Only the list of past meetings tells this.</summary>
+    public bool? Recorded { get; init; }
+
     /// <summary>Left out of lists.</summary>
     public Proceedings? Proceedings { get; init; }
 

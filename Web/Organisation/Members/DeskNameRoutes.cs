@@ -34,7 +34,15 @@ public sealed class DeskNameRoutes : IRoutes
             [.. people.Values.Select(static it => new Subject(it.Member, it.Path))],
             cancellation
         );
-        var shown = Array.FindAll(lines, it => it.Name!.Person is not { } person || !withheld.Contains(person));
+        bool IsShown(MatterView line) => line.Name!.Person is not { } person || !withheld.Contains(person);
+        // The officer on a case reads its subject even if the name is withheld.
+        MatterView[] shown =
+        [
+            .. lines.Where(IsShown),
+            .. lines
+                .Where(it => it.Kind == MatterKind.Case && !IsShown(it))
+                .Select(static it => it with { Name = new MatterName("", null, it.Name!.Detail) }),
+        ];
         var refusals = await Task.WhenAll(
             shown
                 .Select(static it => it.Name!.Person ?? it.Node)

@@ -6,9 +6,13 @@ const features = Object.values(
 )
 const kinds: DeskKinds = Object.assign({}, ...features)
 
-/** Where the next step is taken. */
-export const pathOf = ({ kind, count, id, to }: MatterView): string =>
-  (count > 1 ? kinds[kind]?.list : undefined) ?? to ?? kinds[kind]?.page?.(id) ?? kinds[kind]?.list ?? '/org'
+/** Where the next step is taken. A named matter with an address of its own may be missing from the list of its kind. */
+export const pathOf = ({ kind, count, id, to, named }: MatterView): string =>
+  (count > 1 && !(named && to) ? kinds[kind]?.list : undefined) ??
+  to ??
+  kinds[kind]?.page?.(id) ??
+  kinds[kind]?.list ??
+  '/org'
 
 /** The page that has all matters of the line's kind, where there is one. */
 export const listOf = (line: MatterView): string => (kinds[line.kind]?.list ?? pathOf(line)).split('?')[0]!

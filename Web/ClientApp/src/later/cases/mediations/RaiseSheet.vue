@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, toRef, watch } from 'vue'
+import { computed, reactive, toRefs, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
@@ -38,7 +38,8 @@ watch([data, sort], () => {
   if (!roles.value.includes(form.own)) form.own = 'first'
 })
 
-const forget = keepFields('mediation', { subject: toRef(form, 'subject'), text: toRef(form, 'text') })
+const { first, second, aroseOn: day, subject, text } = toRefs(form)
+const forget = keepFields('mediation', { first, second, day, subject, text })
 
 async function send(requestId: string) {
   const { labour, own, aroseOn, ...rest } = form

@@ -7,7 +7,6 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ brief: Brief }>()
 const { t, term, day, count } = useFormat()
 const wasHeld = computed(() => ['closed', 'signed'].includes(props.brief.state))
-const wasRecorded = computed(() => props.brief.proceedings?.recording)
 const toSign = computed(() => props.brief.mine?.officer && props.brief.state === 'closed')
 const line = computed(() => {
   const { openedAt, opensAt, type, state, counts } = props.brief
@@ -31,8 +30,8 @@ const mark = computed(() =>
       </p>
     </div>
     <template v-if="wasHeld">
-      <RouterLink class="button bare slim" :to="`/${wasRecorded ? 'replay' : 'room'}/${brief.id}`"
-        >{{ t(wasRecorded ? 'meetings.replay' : 'meetings.messages')
+      <RouterLink class="button bare slim" :to="`/${brief.recorded ? 'replay' : 'room'}/${brief.id}`"
+        >{{ t(brief.recorded ? 'meetings.replay' : 'meetings.messages')
         }}<span class="sr-only">{{ brief.topic }}</span></RouterLink
       >
       <RouterLink

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { compareNames } from '@/shared/format/names'
 import type { ClaimLine } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
@@ -14,7 +15,7 @@ const ready = computed(() => matching(props.claims))
 const unknown = computed(() => props.claims.filter((it) => it.verdict === 'unknown'))
 /** Claims to one person stand together. */
 const lines = computed(() =>
-  [...props.claims].sort((a, b) => a.verdict.localeCompare(b.verdict) || a.name.localeCompare(b.name)),
+  [...props.claims].sort((a, b) => a.verdict.localeCompare(b.verdict) || compareNames(a.name, b.name)),
 )
 let chosen: [claims: ClaimLine[], confirm: boolean]
 const { busy, refusal, submit, renew } = useSubmit((requestId) =>

@@ -7,11 +7,11 @@ import { useFormat } from '@/shared/format/useFormat'
 import PersonPicker from './PersonPicker.vue'
 
 /** Appoints somebody to a post for a term. */
-const props = defineProps<{ offices: Offices }>()
+const props = defineProps<{ offices: Offices; post?: string }>()
 const emit = defineEmits<{ close: []; done: [] }>()
 const TERMS = [3, 5]
 const { t, term } = useFormat()
-const role = ref(props.offices.may[0])
+const role = ref(props.offices.may.find((it) => it === props.post) ?? props.offices.may[0])
 const years = ref(3)
 const reason = ref('')
 const sendsIn = ref(false)

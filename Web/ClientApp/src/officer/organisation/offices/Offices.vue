@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import { refusalOf } from '@/shared/api/refusal'
 import {
   endOffice,
@@ -31,7 +32,8 @@ const desk = useDeskNode()
 const offices = shallowRef<Offices>()
 const due = shallowRef<OfficeLine[]>([])
 const refusal = ref<Refusal>()
-const appointing = ref(false)
+const asked = useRoute().query.appoint?.toString()
+const appointing = ref(!!asked)
 const open = shallowRef<OfficeLine>()
 const wide = useWide(1100)
 /** Where there is room for both, the first is open until another is chosen. */
@@ -177,7 +179,13 @@ const end = async (reason: string) => {
       </section>
       <StateBlock v-else :text="t('offices.choose')" />
     </div>
-    <AppointSheet v-if="appointing && offices" :offices="offices" @close="appointing = false" @done="load" />
+    <AppointSheet
+      v-if="appointing && offices?.may.length"
+      :offices="offices"
+      :post="asked"
+      @close="appointing = false"
+      @done="load"
+    />
     <ConfirmSheet
       v-if="ending"
       :title="t(ending.line.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"

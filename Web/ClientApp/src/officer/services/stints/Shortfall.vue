@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
+import { compareNames } from '@/shared/format/names'
 import { get } from '@/shared/api/http'
 import type { ShortPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -10,7 +11,7 @@ const props = defineProps<{ confirmed: number }>()
 const { data, refusal, load } = useLoaded(() => get('/api/volunteering/short'))
 watch(() => props.confirmed, load)
 // The hub orders names by their bytes; people look for them by sound.
-const byName = (people: ShortPerson[]) => [...people].sort((a, b) => a.name.localeCompare(b.name, 'zh'))
+const byName = (people: ShortPerson[]) => [...people].sort((a, b) => compareNames(a.name, b.name))
 </script>
 
 <template>

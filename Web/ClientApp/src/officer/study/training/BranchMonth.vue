@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { monthsBack } from '@/member/study/month/months'
+import { compareNames } from '@/shared/format/names'
 import Pending from '@/shared/pages/Pending.vue'
 import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
@@ -26,7 +27,7 @@ const { data, refusal, load } = useResource(
 )
 const { act, fault } = useAction(load)
 const people = computed(() =>
-  [...(data.value?.belowTarget ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'zh')),
+  [...(data.value?.belowTarget ?? [])].sort((a, b) => compareNames(a.name, b.name)),
 )
 const chosen = ref<string[]>([])
 const recipients = computed(() => (chosen.value.length ? chosen.value : people.value.map((it) => it.member)))

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import CertificateTag from '@/member/study/training/CertificateTag.vue'
+import { compareNames } from '@/shared/format/names'
 import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ClassDesk, Participant } from '@/shared/api/schema'
@@ -29,7 +30,7 @@ const isPresent = (it: Participant) => it.checkedIn.includes(halfDay.value)
 const shown = computed(() =>
   props.desk.participants
     .filter((it) => nameOf(it).includes(search.value.trim()))
-    .sort((a, b) => nameOf(a).localeCompare(nameOf(b), 'zh')),
+    .sort((a, b) => compareNames(nameOf(a), nameOf(b))),
 )
 
 function toggle(it: Participant) {

@@ -59,7 +59,7 @@ const hand = useSubmit(async () => {
 </script>
 
 <template>
-  <div class="room">
+  <div class="room" :class="{ staged: room.slide }">
     <header>
       <h1>{{ room.topic }}</h1>
       <p class="small quiet">{{ room.organisation }} · {{ term('type', room.type) }}</p>
@@ -98,7 +98,7 @@ const hand = useSubmit(async () => {
         <textarea
           v-model="text"
           class="input"
-          rows="2"
+          :rows="room.slide ? 1 : 2"
           required
           :placeholder="t('room.placeholder')"
           :aria-label="t('room.placeholder')"
@@ -128,7 +128,7 @@ const hand = useSubmit(async () => {
 <style scoped>
 .room {
   display: grid;
-  grid-template: minmax(0, max-content) minmax(6rem, 1fr) auto / minmax(0, 1fr);
+  grid-template: minmax(0, max-content) minmax(7.5rem, 1fr) auto / minmax(0, 1fr);
   max-width: 44rem;
   height: 100%;
   margin: 0 auto;
@@ -172,5 +172,15 @@ textarea.input {
 }
 .primary {
   flex: 1;
+}
+@media (min-width: 64rem) {
+  .staged {
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr) 24rem;
+    max-width: 80rem;
+  }
+  .staged header {
+    grid-row: span 2;
+    border-right: 1px solid var(--line);
+  }
 }
 </style>
