@@ -10,7 +10,7 @@ const { data } = useLoaded(() => readOffices(props.id))
 <template>
   <template v-if="data?.may.includes('finance') && !data.running.some((it) => it.role === 'finance')">
     <p class="quiet">{{ $t('funds.noFinance') }}</p>
-    <RouterLink class="button slim" :to="`/org/offices?node=${id}`">{{
+    <RouterLink class="button slim" :to="`/org/offices?node=${id}&appoint=finance`">{{
       $t('funds.appointFinance')
     }}</RouterLink>
   </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reactive, ref, toRef } from 'vue'
+import { reactive, ref, toRefs } from 'vue'
 import Readership from '@/member/cases/Readership.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import type { DecidingBody, DecisionKind } from '@/shared/api/schema'
@@ -14,7 +14,7 @@ const KINDS: DecisionKind[] = ['sanction', 'appraisal', 'other']
 const typed = reactive({ kind: KINDS[0]!, body: props.bodies[0]?.id ?? '', day: '', names: '' })
 const subject = ref('')
 const text = ref('')
-const forget = keepFields('appeal', { subject, text, day: toRef(typed, 'day'), names: toRef(typed, 'names') })
+const forget = keepFields('appeal', { subject, text, ...toRefs(typed) })
 const { readership, fault, file } = useAppeal(() => ({
   typed: typed.day ? { ...typed } : undefined,
   subject: subject.value,

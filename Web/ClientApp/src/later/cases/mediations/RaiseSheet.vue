@@ -24,7 +24,10 @@ const form = reactive({
   text: '',
   node: '',
 })
-const sort = computed(() => (form.labour ? 'labour' : 'other'))
+const sort = computed({
+  get: () => (form.labour ? 'labour' : 'other'),
+  set: (it) => (form.labour = it === 'labour'),
+})
 const roles = computed(() => [
   'first',
   ...(form.labour ? ['second'] : []),
@@ -35,11 +38,11 @@ const body = computed(() => data.value?.bodies.find((it) => it.id === form.node)
 watch([data, sort], () => {
   const [own, above] = data.value?.bodies ?? []
   form.node = (form.labour ? (above ?? own) : own)?.id ?? ''
-  if (!roles.value.includes(form.own)) form.own = 'first'
+  if (data.value && !roles.value.includes(form.own)) form.own = 'first'
 })
 
-const { first, second, aroseOn: day, subject, text } = toRefs(form)
-const forget = keepFields('mediation', { first, second, day, subject, text })
+const { own: side, first, second, aroseOn: day, subject, text } = toRefs(form)
+const forget = keepFields('mediation', { sort, side, first, second, day, subject, text })
 
 async function send(requestId: string) {
   const { labour, own, aroseOn, ...rest } = form

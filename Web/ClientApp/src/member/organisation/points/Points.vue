@@ -1,18 +1,21 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef, watch } from 'vue'
-import MyTraining from '@/member/study/training/MyTraining.vue'
+import { defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
 import { readPoints } from '@/shared/api/points'
 import { refusalOf } from '@/shared/api/refusal'
 import type { PointsPage, Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { withWords } from '@/shared/i18n'
 import { usePoints } from '@/shared/stores/points'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import { useSession } from '@/shared/stores/session'
 import EntryRow from './EntryRow.vue'
 import RuleBar from './RuleBar.vue'
 
+const MyTraining = defineAsyncComponent(() =>
+  withWords(['training', 'month'], import('@/member/study/training/MyTraining.vue')),
+)
 const { t, count } = useFormat()
 const session = useSession()
 const points = usePoints()

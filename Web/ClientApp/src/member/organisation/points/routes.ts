@@ -5,6 +5,5 @@ export default [
     path: '/points',
     name: 'points',
     component: () => import('./Points.vue'),
-    meta: { words: ['training', 'month'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -1,4 +1,4 @@
-import { compareNames } from '@/shared/format/names'
+import { compareNames } from '@/shared/pages/names'
 
 /** By pinyin, with withheld names last. A list that has more pages keeps the hub's order, so that no row jumps. */
 export const inRosterOrder = <T extends { name: string }>(people: T[], hasMore: boolean): T[] =>

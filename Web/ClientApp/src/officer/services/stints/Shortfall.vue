@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { compareNames } from '@/shared/format/names'
+import { compareNames } from '@/shared/pages/names'
 import { get } from '@/shared/api/http'
 import type { ShortPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import Purpose from '@/member/registry/data/Purpose.vue'
 import { monthsBack } from '@/member/study/month/months'
-import { compareNames } from '@/shared/format/names'
+import { compareNames } from '@/shared/pages/names'
 import Pending from '@/shared/pages/Pending.vue'
 import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'

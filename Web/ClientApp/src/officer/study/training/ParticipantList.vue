@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import CertificateTag from '@/member/study/training/CertificateTag.vue'
-import { compareNames } from '@/shared/format/names'
+import { compareNames } from '@/shared/pages/names'
 import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ClassDesk, Participant } from '@/shared/api/schema'
