@@ -54,7 +54,7 @@ public static class WebHosting
         services.AddSingleton(static provider => new OverloadGate(
             TimeProvider.System,
             provider.GetRequiredService<LiveMeter>(),
-            Environment.ProcessorCount
+            new Headroom(TimeProvider.System, static () => Environment.CpuUsage.TotalTime, Environment.ProcessorCount)
         ));
         services.AddSingleton<IResponseCompressionProvider, Compression>();
         services.AddResponseCompression(static options =>

@@ -7,7 +7,7 @@ namespace Web.Core;
 /// the queue is long and has stopped moving fast, the next request is refused at once with <c>hub.busy</c>.
 /// </summary>
 /// <remarks>It stands behind the sign-in, so that strangers cannot fill the queue.</remarks>
-public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) : IMiddleware, IDisposable
+public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom headroom) : IMiddleware, IDisposable
 {
     public const int RunningPerCore = 8;
 
@@ -20,7 +20,9 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) 
     /// <summary>An upload, an export or a provider's answer gives its place up after this, and runs on.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
 
-    private readonly SemaphoreSlim _places = new(RunningPerCore * cores);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    private readonly SemaphoreSlim _places = new(RunningPerCore * headroom.Cores);
     private int _waiting;
     private volatile bool _isBehind;
 
@@ -43,6 +45,7 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) 
         Task running;
         try
         {
+            await WaitForHeadroomAsync();
             // SQLite answers on the caller's thread. Without this, the queue would form unseen in the thread pool.
             if (ThreadPool.PendingWorkItemCount > 0)
             {
@@ -73,6 +76,21 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) 
             || path.StartsWithSegments("/api/breakouts")
             || path.StartsWithSegments("/api/hall")
         );
+
+    /// <summary>Only in an overload, and for one turn at most, so that pages never stop altogether.</summary>
+    private async Task WaitForHeadroomAsync()
+    {
+        var began = time.GetTimestamp();
+        while (
+            _isBehind
+            && Volatile.Read(ref _waiting) >= LongQueue / 2
+            && time.GetElapsedTime(began) < Turn
+            && !headroom.IsLeft()
+        )
+        {
+            await Task.Delay(Pause, time);
+        }
+    }
 
     private async Task WaitForPlaceAsync()
     {
