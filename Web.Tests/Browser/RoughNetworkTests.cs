@@ -137,8 +137,9 @@ public sealed class RoughNetworkTests(SmallHub hub) : IClassFixture<SmallHub>, I
                 }
                 """
             );
+        await _phone.At("composer-send").ClickAsync();
 
-        await Expect(_phone.At("refusal")).ToContainTextAsync("文件太大");
+        await Expect(_phone.Page.Locator("form [role=alert]")).ToContainTextAsync("文件太大");
     }
 
     [Fact]

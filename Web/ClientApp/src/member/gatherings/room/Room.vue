@@ -67,9 +67,10 @@ const isAgendaAside = computed(
   () =>
     !wide.value && isOpen.value && proceedings.value.stage && proceedings.value.recorder?.member !== room.me,
 )
-/** The voice bar says 轮到你了 already, and there is no clock to show. */
+/** Below a slide there is little space, and the voice bar says 轮到你了 already. */
 const isTurnShown = computed(
-  () => proceedings.value.voice && room.speaking.value && !room.floor.value.seconds,
+  () =>
+    proceedings.value.stage && proceedings.value.voice && room.speaking.value && !room.floor.value.seconds,
 )
 </script>
 

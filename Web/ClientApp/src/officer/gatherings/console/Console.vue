@@ -44,8 +44,8 @@ const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order
 const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
 const session = useSession()
 const split = computed(() => room.proceedings.value.split)
-/** In a room without voice, polls are used more than the stage. */
-const isPollFirst = computed(() => !view.proceedings.value.voice)
+/** Except in a 党课, polls are used more than the stage. */
+const isPollFirst = computed(() => view.brief.value?.type !== 'lesson')
 const visited = ref<string>()
 /** While the groups are out, the chair can still go back to the roster and the agenda. */
 const showsHall = ref(false)
