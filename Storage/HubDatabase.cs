@@ -243,18 +243,10 @@ public abstract partial class HubDatabase : IAsyncDisposable
     private readonly ConcurrentDictionary<string, string> _dialect = new(StringComparer.Ordinal);
 
     /// <summary>Reads rows. The record that takes a row may be the answer of the API as it is.</summary>
-    public virtual Task<IReadOnlyList<T>> Query<T>(Sql sql, CancellationToken cancellation = default)
-    {
-        var (text, values) = sql.Read();
-        return QueryAsync<T>(text, values, cancellation);
-    }
+    public abstract Task<IReadOnlyList<T>> Query<T>(Sql sql, CancellationToken cancellation = default);
 
     /// <summary>The first row; null where there is none.</summary>
-    public virtual Task<T?> First<T>(Sql sql, CancellationToken cancellation = default)
-    {
-        var (text, values) = sql.Read();
-        return FirstAsync<T>(text, values, cancellation);
-    }
+    public abstract Task<T?> First<T>(Sql sql, CancellationToken cancellation = default);
 
     /// <summary>
     /// Reads rows without queueing behind other readers: for a check that has to be on time whatever the load.

@@ -30,6 +30,20 @@ internal static class Mapping
 
     public static string Text(this DateOnly day) => day.ToString(DateFormat, CultureInfo.InvariantCulture);
 
+    /// <summary>What a row parser gave. For a single column that is the database's own type.</summary>
+    public static T As<T>(object? parsed) =>
+        parsed switch
+        {
+            T row => row,
+            null => default!,
+            _ => (T)
+                Convert.ChangeType(
+                    parsed,
+                    Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T),
+                    CultureInfo.InvariantCulture
+                ),
+        };
+
     public static long Bit(this bool on) => on ? 1 : 0;
 
     /// <summary>Where a query has one column, such as the minimum of no rows, Dapper passes NULL to the handler.</summary>

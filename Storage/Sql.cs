@@ -26,35 +26,42 @@ public sealed class Sql
 
     public void AppendLiteral(string text) => Shape = Shape.Then(text);
 
+    public void AppendFormatted<T>(T value)
+    {
+        _values.Add(Stored(value));
+        Shape = Shape.ThenValue();
+    }
+
     /// <summary>
     /// Stored as everywhere: moments as Unix milliseconds, days as yyyy-MM-dd, enums by name, yes and no as 1 and 0.
     /// </summary>
-    public void AppendFormatted<T>(T value)
-    {
-        _values.Add(
-            value switch
-            {
-                DateTimeOffset moment => moment.Ms(),
-                DateOnly day => day.Text(),
-                bool yes => yes.Bit(),
-                int number => (long)number,
-                Enum name => name.ToString(),
-                string text => WithoutZero(text),
-                IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(
-                    texts.Select(WithoutZero).ToArray()
-                ),
-                IEnumerable list and not byte[] => new ListParameter(list),
-                _ => value,
-            }
-        );
-        Shape = Shape.ThenValue();
-    }
+    internal static object? Stored<T>(T value) =>
+        value switch
+        {
+            DateTimeOffset moment => moment.Ms(),
+            DateOnly day => day.Text(),
+            bool yes => yes.Bit(),
+            int number => (long)number,
+            Enum name => name.ToString(),
+            string text => WithoutZero(text),
+            IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(
+                texts.Select(WithoutZero).ToArray()
+            ),
+            IEnumerable list and not byte[] => new ListParameter(list),
+            _ => value,
+        };
 
     public void AppendFormatted(Sql part)
     {
         Shape = Shape.Then(part.Shape);
         _values.AddRange(part._values);
     }
+
+    /// <summary>A condition that holds if any of these, each a table with its <c>where</c>, has a row.</summary>
+    internal static Sql AnyRow(params Sql[] sources) =>
+        sources
+            .Select(static Sql (source) => $"exists (select 1 from {source})")
+            .Aggregate(static (all, next) => $"{all} or {next}");
 
     /// <summary>A condition that holds if any of these does.</summary>
     internal static Sql AnyOf(IEnumerable<Sql> conditions) =>
@@ -107,6 +114,8 @@ public sealed class Sql
     /// </summary>
     internal sealed class ListParameter(IEnumerable list) : SqlMapper.ICustomQueryParameter
     {
+        public IEnumerable Items => list;
+
         public string Json => JsonSerializer.Serialize(list, list.GetType());
 
         public void AddParameter(IDbCommand command, string name)

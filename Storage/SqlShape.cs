@@ -12,7 +12,7 @@ internal sealed class SqlShape
     public static readonly SqlShape Empty = new(null, "");
 
     private static readonly object Value = new();
-    private static readonly ConcurrentDictionary<(SqlShape Before, object Last), SqlShape> Known = new();
+    private static readonly ConcurrentDictionary<Step, SqlShape> Known = new();
 
     private readonly SqlShape? _before;
 
@@ -41,7 +41,7 @@ internal sealed class SqlShape
     private SqlShape Append(object last) =>
         _next is { } next && ReferenceEquals(next._last, last)
             ? next
-            : _next = Known.GetOrAdd((this, last), static key => new SqlShape(key.Before, key.Last));
+            : _next = Known.GetOrAdd(new Step(this, last), static key => new SqlShape(key.Before, key.Last));
 
     private string Text(string sign)
     {
@@ -60,5 +60,20 @@ internal sealed class SqlShape
         }
 
         return text.ToString();
+    }
+
+    private readonly record struct Step(SqlShape Before, object Last)
+    {
+        private const int Hashed = 12;
+
+        // Hashing all of a long text would cost more than putting the statement together.
+        public override int GetHashCode() =>
+            Last is string text
+                ? HashCode.Combine(
+                    Before,
+                    text.Length,
+                    string.GetHashCode(text.AsSpan(Math.Max(0, text.Length - Hashed)), StringComparison.Ordinal)
+                )
+                : HashCode.Combine(Before, Last);
     }
 }

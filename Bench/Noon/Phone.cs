@@ -28,7 +28,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     private const int Attempts = 4;
     private static readonly Tally Unmeasured = new();
 
-    private readonly LeanClient _live = new(Unmeasured) { Via = lunch.Uplink.WebSockets };
+    private readonly LeanClient _live = new(Unmeasured) { Via = lunch.Uplink.WebSockets, Deflates = true };
     private readonly List<(string Room, long Seq)> _posts = [];
     private string _item = "",
         _chat = "";

@@ -11,6 +11,14 @@ public abstract record FactBatch
     /// </summary>
     internal virtual string? Sequence => null;
 
+    /// <summary>
+    /// It may wait up to <see cref="JournalLimits.Spacing"/> to share a transaction. What a running gathering shows never does.
+    /// </summary>
+    internal virtual bool CanWait => false;
+
+    /// <summary>How many people's taps it holds.</summary>
+    internal virtual int Callers => 1;
+
     /// <summary>By how many entries the sequence grows.</summary>
     internal virtual int Growth => 0;
 

@@ -13,6 +13,9 @@ internal abstract class FactWriter(HubDatabase database)
     /// <summary>Takes rows that come by the thousand.</summary>
     public abstract Rows Rows(RowStatement statement);
 
+    /// <summary>The same for rows that are written after <see cref="Order"/>, which this includes.</summary>
+    public virtual Rows OrderedRows(RowStatement statement) => Rows(statement);
+
     /// <summary>Takes a statement that comes now and then.</summary>
     public abstract void Write(RowWrite row);
 

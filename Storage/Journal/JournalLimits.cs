@@ -15,6 +15,12 @@ public static class JournalLimits
     /// <summary>Seconds after which a silent server counts as away.</summary>
     public const int CommandSeconds = 5;
 
+    /// <summary>So many callers are worth a transaction without waiting for more.</summary>
+    public const int EnoughCallers = 64;
+
+    /// <summary>From one transaction to the next, while all batches can wait.</summary>
+    public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(50);
+
     /// <summary>First and longest pause between two tries to reach a database that is away.</summary>
     public static readonly TimeSpan ProbeFirst = TimeSpan.FromMilliseconds(50);
     public static readonly TimeSpan ProbeMost = TimeSpan.FromSeconds(1);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Storage.Queries;
 
 namespace Storage.Journal;
 
@@ -23,6 +24,10 @@ internal sealed class JournalQueue(int capacity)
     private readonly Queue<Pending> _waiting = new();
     private readonly HashSet<string> _sequences = [];
     private readonly object _gate = new();
+    private readonly Company _company = new(JournalLimits.Spacing, TimeProvider.System);
+    private long _takenAt;
+    private int _callers;
+    private bool _isDue;
     private bool _open = true;
     private bool _ended;
 
@@ -48,7 +53,13 @@ internal sealed class JournalQueue(int capacity)
 
             _waiting.Enqueue(pending);
             JournalMetrics.Queued(1);
-            Monitor.Pulse(_gate);
+            _callers += pending.Batch.Callers;
+            _isDue |= !pending.Batch.CanWait || _callers >= JournalLimits.EnoughCallers;
+            if (_isDue || _waiting.Count == 1)
+            {
+                Monitor.Pulse(_gate);
+            }
+
             return true;
         }
     }
@@ -71,6 +82,7 @@ internal sealed class JournalQueue(int capacity)
                 Monitor.Wait(_gate);
             }
 
+            WaitForCompany();
             _sequences.Clear();
             var entries = 0;
             while (
@@ -83,6 +95,7 @@ internal sealed class JournalQueue(int capacity)
                 group.Add(_waiting.Dequeue());
             }
 
+            (_takenAt, _callers, _isDue) = (Stopwatch.GetTimestamp(), 0, _waiting.Count > 0);
             JournalMetrics.Queued(-group.Count);
 
             return true;
@@ -117,6 +130,16 @@ internal sealed class JournalQueue(int capacity)
         {
             _ended = true;
             Monitor.PulseAll(_gate);
+        }
+    }
+
+    private void WaitForCompany()
+    {
+        var left = JournalLimits.Spacing - Stopwatch.GetElapsedTime(_takenAt);
+        if (!_isDue && !_ended && left > TimeSpan.Zero && _company.IsLikely)
+        {
+            Monitor.Wait(_gate, left);
+            _company.Found(_callers);
         }
     }
 

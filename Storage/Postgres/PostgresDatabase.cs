@@ -29,16 +29,25 @@ internal sealed class PostgresDatabase : HubDatabase
     public const int PoolSize = 20;
 
     /// <summary>
-    /// The same behind a pooler, for the hub and for Orleans. PgBouncer has 20 connections by default, and whoever wants
+    /// The same behind a pooler, for both pools. PgBouncer has 20 connections by default, and a caller who wants
     /// one more waits until another is closed. The journal and the session check take one each, which leaves two for commands.
     /// </summary>
     private const int PooledSize = 12,
-        PooledGrainSize = 4;
+        PooledSecondSize = 4;
 
     public const string Away = "The PostgreSQL server cannot be reached, or refuses the user or the database.";
 
     // Set in each session, because PgBouncer refuses options at start-up.
     private const string Durable = "set synchronous_commit = on";
+
+    /// <summary>
+    /// For the connections that serve <see cref="Queries.Reads"/>. Those look a few rows up by their keys, and planning would cost
+    /// ten times as much as running. So each is planned once, along its indexes, however small the tables are at that moment.
+    /// </summary>
+    private const string ByIndex = """
+        select set_config(name, case when name = 'plan_cache_mode' then 'force_generic_plan' else 'off' end, false) from pg_settings
+        where name in ('plan_cache_mode', 'jit', 'enable_seqscan', 'enable_hashjoin', 'enable_mergejoin')
+        """;
 
     /// <summary>
     /// For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned
@@ -59,14 +68,19 @@ internal sealed class PostgresDatabase : HubDatabase
     private const int JournalConnectSeconds = 2;
 
     private readonly NpgsqlDataSource _source;
+    private readonly NpgsqlDataSource _lookups;
     private readonly NpgsqlDataSource _aside;
     private readonly NpgsqlDataSource _journal;
+    private readonly PostgresReader _reader;
 
-    private PostgresDatabase(NpgsqlConnectionStringBuilder settings, int grainPoolSize)
+    /// <param name="secondPoolSize">Half of it is for lookups, and half for Orleans.</param>
+    private PostgresDatabase(NpgsqlConnectionStringBuilder settings, int secondPoolSize)
     {
         ConnectionString = settings.ToString();
         _source = Source(settings, Durable);
-        (settings.MinPoolSize, settings.MaxPoolSize) = (0, grainPoolSize);
+        (settings.MinPoolSize, settings.MaxPoolSize) = (0, Math.Max(1, secondPoolSize / 2));
+        _lookups = Source(settings, ByIndex);
+        _reader = new PostgresReader(_source, _lookups);
         GrainSource = Source(settings, Durable);
         settings.MaxPoolSize = 1;
         _aside = Source(settings, Durable);
@@ -98,7 +112,7 @@ internal sealed class PostgresDatabase : HubDatabase
         }
 
         return Readable(() =>
-            new PostgresDatabase(settings, mode == PoolMode.Direct ? settings.MaxPoolSize : PooledGrainSize)
+            new PostgresDatabase(settings, mode == PoolMode.Direct ? settings.MaxPoolSize : PooledSecondSize)
         );
     }
 
@@ -159,10 +173,17 @@ internal sealed class PostgresDatabase : HubDatabase
     public override async ValueTask DisposeAsync()
     {
         await _journal.DisposeAsync();
+        await _lookups.DisposeAsync();
         await _aside.DisposeAsync();
         await GrainSource.DisposeAsync();
         await _source.DisposeAsync();
     }
+
+    public override Task<IReadOnlyList<T>> Query<T>(Sql sql, CancellationToken cancellation = default) =>
+        _reader.Read<T>(sql, firstOnly: false, cancellation);
+
+    public override async Task<T?> First<T>(Sql sql, CancellationToken cancellation = default)
+        where T : default => await _reader.Read<T>(sql, firstOnly: true, cancellation) is [var row] ? row : default;
 
     internal override async ValueTask<Lease> ReadAsync(CancellationToken cancellation) =>
         new(await _source.OpenConnectionAsync(cancellation), GiveBack);

@@ -22,6 +22,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
 
     private readonly Dictionary<RowStatement, PostgresColumns> _known = [];
     private readonly List<PostgresColumns> _rows = [];
+    private readonly List<PostgresColumns> _orderedRows = [];
     private readonly PostgresColumns _audit = new(AuditRows.Append);
     private readonly List<(NpgsqlBatchCommand Command, bool MustChange)> _single = [];
     private readonly NpgsqlBatchCommand _begin = new("begin");
@@ -44,17 +45,21 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
         Send(begin);
     }
 
-    public override Rows Rows(RowStatement statement)
-    {
-        if (statement == AuditRows.Append)
-        {
-            return _audit;
-        }
+    public override Rows Rows(RowStatement statement) =>
+        statement == AuditRows.Append ? _audit : Among(_rows, statement);
 
+    public override Rows OrderedRows(RowStatement statement)
+    {
+        Order();
+        return Among(_orderedRows, statement);
+    }
+
+    private PostgresColumns Among(List<PostgresColumns> others, RowStatement statement)
+    {
         if (!_known.TryGetValue(statement, out var rows))
         {
             _known.Add(statement, rows = new PostgresColumns(statement));
-            _rows.Insert(statement.Must ? 0 : _rows.Count, rows);
+            others.Insert(statement.Must ? 0 : others.Count, rows);
         }
 
         return rows;
@@ -94,6 +99,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
             _batch.BatchCommands.Add(_order);
         }
 
+        _orderedRows.ForEach(rows => rows.AddTo(_batch));
         foreach (var (command, _) in _single)
         {
             _batch.BatchCommands.Add(command);
@@ -107,7 +113,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
 
         _batch.ExecuteNonQuery();
         if (
-            _rows.Exists(static rows => rows.Missed)
+            _known.Values.Any(static rows => rows.Missed)
             || _single.Exists(static single => single.MustChange && single.Command.RecordsAffected == 0)
         )
         {
@@ -121,6 +127,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
         _single.Clear();
         _ordered = false;
         _rows.ForEach(static rows => rows.Clear());
+        _orderedRows.ForEach(static rows => rows.Clear());
         _audit.Clear();
     }
 }

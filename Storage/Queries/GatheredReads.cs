@@ -1,9 +1,9 @@
 namespace Storage.Queries;
 
 /// <summary>
-/// Reads many keys together that are asked for one by one: a lone question is asked at once; those that come soon after
-/// it are gathered into one read, for as long as more keep coming. So thousands who come back in the same seconds cost
-/// few reads. A read that fails fails for all who waited for it; the next one is made anew.
+/// Reads many keys together that are asked for one by one. A lone question is asked at once; those that come soon after it
+/// share the next read. An answer is always read after its question, so it is never stale. A read that fails fails for all who
+/// waited for it.
 /// </summary>
 /// <param name="read">
 /// Reads the values of distinct keys; keys without one are left out. At most <see cref="KeysMost"/> at a time.
@@ -17,21 +17,25 @@ public sealed class GatheredReads<T>(
 {
     public const int KeysMost = 500;
 
-    /// <summary>The longest that one waits for company.</summary>
-    public static readonly TimeSpan WaitMost = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>Nobody came for so long: those who wait go.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
+    /// <summary>From one read to the next, while many ask.</summary>
+    public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(20);
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
+    private readonly Company _company = new(Spacing, time ?? TimeProvider.System);
     private readonly Lock _gate = new();
     private Dictionary<string, TaskCompletionSource<T?>> _waiting = new(StringComparer.Ordinal);
     private bool _running;
 
-    /// <summary>
-    /// How long a question may wait for company. Keep it short where a person is waiting for the answer.
-    /// </summary>
-    public TimeSpan Patience { get; init; } = WaitMost;
+    private int Waiting
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _waiting.Count;
+            }
+        }
+    }
 
     /// <summary>The value of a key; null where there is none. Giving up does not end the read.</summary>
     public Task<T?> OfAsync(string key, CancellationToken cancellation = default)
@@ -60,25 +64,16 @@ public sealed class GatheredReads<T>(
         return mine.Task.WaitAsync(cancellation);
     }
 
+    // It outlives its first caller, which may be a grain, so it leaves that scheduler.
     private async Task RunAsync()
     {
         while (Next() is { Count: > 0 } batch)
         {
-            await AnswerAsync(batch);
-            await GatherAsync();
-        }
-    }
-
-    private async Task GatherAsync()
-    {
-        var (started, seen, waiting) = (_time.GetTimestamp(), -1, 0);
-        while (waiting > seen && waiting < KeysMost && _time.GetElapsedTime(started) < Patience)
-        {
-            seen = waiting;
-            await Task.Delay(Pause, _time);
-            lock (_gate)
+            await AnswerAsync(batch).ConfigureAwait(false);
+            if (_company.IsLikely && Waiting < KeysMost)
             {
-                waiting = _waiting.Count;
+                await Task.Delay(Spacing, _time).ConfigureAwait(false);
+                _company.Found(Waiting);
             }
         }
     }
@@ -87,7 +82,7 @@ public sealed class GatheredReads<T>(
     {
         try
         {
-            var found = await read(batch.Keys);
+            var found = await Reads.Together(() => read(batch.Keys));
             foreach (var (key, waiter) in batch)
             {
                 waiter.SetResult(found.GetValueOrDefault(key));

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Globalization;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
@@ -39,19 +38,7 @@ internal sealed class ReadConnection(string settings, Func<string, string> diale
                 parsers.Add(types, parse = reader.GetRowParser<object?>(typeof(T)));
             }
 
-            rows.Add(
-                parse!(reader) switch
-                {
-                    T row => row,
-                    null => default!,
-                    var other => (T)
-                        Convert.ChangeType(
-                            other,
-                            Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T),
-                            CultureInfo.InvariantCulture
-                        ),
-                }
-            );
+            rows.Add(Mapping.As<T>(parse!(reader)));
         }
 
         return rows;

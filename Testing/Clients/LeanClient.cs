@@ -35,6 +35,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     /// <summary>Takes part by long polling, as behind a proxy that blocks WebSocket.</summary>
     public bool Polls { get; init; }
 
+    /// <summary>Offers compression, as browsers do.</summary>
+    public bool Deflates { get; init; }
+
     /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
     public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
     public long Head { get; private set; }
@@ -149,6 +152,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     private async Task OpenAsync(ClientWebSocket socket, string url, string? token, CancellationToken cancellation)
     {
+        socket.Options.DangerousDeflateOptions = Deflates ? new WebSocketDeflateOptions() : null;
         socket.Options.SetRequestHeader("Origin", url);
         if (token is not null)
         {

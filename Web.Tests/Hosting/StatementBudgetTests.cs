@@ -31,14 +31,14 @@ public sealed class StatementBudgetTests : IAsyncLifetime
         using var member = _hub.Anonymous();
         member.Token = tokens[1];
 
-        await WithinAsync(17, _ => CountAsync(() => ReadAsync("/api/today")));
-        await WithinAsync(46, _ => CountAsync(() => ReadAsync("/api/today/cards")));
-        await WithinAsync(5, async nth =>
+        await WithinAsync(4, _ => CountAsync(() => ReadAsync("/api/today")));
+        await WithinAsync(3, _ => CountAsync(() => ReadAsync("/api/today/cards")));
+        await WithinAsync(4, async nth =>
         {
             await using var client = await RoomClient.ConnectAsync(_hub, tokens[nth], room);
             return await CountAsync(() => client.JoinAsync());
         });
-        await WithinAsync(6, async nth =>
+        await WithinAsync(5, async nth =>
         {
             await using var client = await RoomClient.ConnectAsync(_hub, tokens[nth], room);
             await client.JoinAsync();

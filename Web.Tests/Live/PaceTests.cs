@@ -32,9 +32,11 @@ public sealed class PaceTests
     public void More_cores_do_not_speed_up_one_busy_room() =>
         Assert.Equal(100, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
 
-    [Fact]
-    public void Other_work_that_fills_the_node_slows_the_rooms_down() =>
-        Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, otherWork: 0.85)[^1]);
+    [Theory]
+    [InlineData(0.8, 218)]
+    [InlineData(0.85, 220)]
+    public void Other_work_that_fills_the_node_slows_the_rooms_down(double otherWork, long interval) =>
+        Assert.Equal(interval, Run(new Pace(_clock), 2_000, 10, otherWork: otherWork)[^1]);
 
     [Theory]
     [InlineData(25, 0, 10)]
@@ -60,7 +62,7 @@ public sealed class PaceTests
     {
         var pace = new Pace(_clock);
 
-        Assert.InRange(Run(pace, 2_000, 60, seconds: 3)[^1], 100, 220);
+        Assert.Equal(102, Run(pace, 2_000, 60, seconds: 3)[^1]);
         Assert.Equal(0, Run(pace, 2_000, 10, seconds: 8)[^1]);
     }
 

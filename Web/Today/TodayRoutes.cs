@@ -6,6 +6,7 @@ using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
 using Web.Cases;
 using Web.Core;
 using Web.Gatherings;
@@ -35,17 +36,20 @@ public sealed class TodayRoutes : IRoutes
         CensusService censuses,
         [AsParameters] TodayParts parts,
         CancellationToken cancellation
-    ) =>
-        await gatherings.Read(by, cancellation) is not { } now
-            ? Rulebook.NotFound
-            : new TodayView(
-                now,
-                await parts.IsOn(OptionalPart.Study)
-                    ? await study.Week(by, null, cancellation)
-                    : StudyWeek.None(parts.Today),
-                await chats.Read(by.Actor.Member, cancellation),
-                await censuses.Own(by.Actor.Member, cancellation)
-            );
+    )
+    {
+        var studies = await parts.IsOn(OptionalPart.Study);
+        return Answers.Found(
+            await Reads.Together(async () =>
+            {
+                var now = gatherings.Read(by, cancellation);
+                var week = studies ? study.Week(by, null, cancellation) : Task.FromResult(StudyWeek.None(parts.Today));
+                var talk = chats.Read(by.Actor.Member, cancellation);
+                var asked = censuses.Own(by.Actor.Member, cancellation);
+                return await now is { } found ? new TodayView(found, await week, await talk, await asked) : null;
+            })
+        );
+    }
 
     private static async Task<Answer<TodayCardsView>> Cards(
         Acting by,
@@ -56,14 +60,19 @@ public sealed class TodayRoutes : IRoutes
         DuesService dues,
         [AsParameters] TodayParts parts,
         CancellationToken cancellation
-    ) =>
-        new TodayCardsView(
-            OwnStateView.Of(await grains.Known<IOwnStateGrain>(by.Actor.Member).Read()),
-            await notices.Read(by, cancellation),
-            await consultations.Read(by.Actor.Member, cancellation),
-            await transfers.Read(by, cancellation),
-            await parts.IsOn(OptionalPart.Dues) ? await dues.Own(by) : DuesView.None(by.Actor.Name, parts.Today)
-        );
+    )
+    {
+        var pays = await parts.IsOn(OptionalPart.Dues);
+        var state = grains.Known<IOwnStateGrain>(by.Actor.Member).Read();
+        return await Reads.Together(async () =>
+        {
+            var news = notices.Read(by, cancellation);
+            var threads = consultations.Read(by.Actor.Member, cancellation);
+            var moves = transfers.Read(by, cancellation);
+            var owed = pays ? dues.Own(by) : Task.FromResult(DuesView.None(by.Actor.Name, parts.Today));
+            return new TodayCardsView(OwnStateView.Of(await state), await news, await threads, await moves, await owed);
+        });
+    }
 }
 
 /// <summary>A part that is switched off keeps its field in the answer, with nothing in it.</summary>

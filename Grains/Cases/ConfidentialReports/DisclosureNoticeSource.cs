@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Cases;
 
 /// <summary>
@@ -6,6 +8,8 @@ namespace Grains.Cases;
 public sealed class DisclosureNoticeSource(DisclosureMatters disclosures) : IFeature, INoticeSource
 {
     public bool KnowsUnread => true;
+
+    public Sql Sign(NoticeRequest request) => $"{request.By.Offices.Length} > 0";
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {

@@ -93,12 +93,15 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     private Task<Desk?> DeskFrom(Sql start, string member, DateTimeOffset now, CancellationToken cancellation) =>
         database.First<Desk>(
             $"""
-            with recursive line (id) as ({start} union all select n.parent from line join node n on n.id = line.id)
-            select d.id as node, d.name as node_name from node d
-            where d.id in (select id from line) and d.dissolved_at is null and exists (
+            with recursive line (id, parent, name, path, dissolved_at) as (
+                select id, parent, name, path, dissolved_at from node where id = ({start})
+                union all
+                select n.id, n.parent, n.name, n.path, n.dissolved_at from line join node n on n.id = line.parent)
+            select d.id as node, d.name as node_name from line d
+            where d.dissolved_at is null and (
                 select 1 from office o
                 where o.node = d.id and o.member <> {member} and o.role in {Roles} and o.since <= {now}
-                    and (o.until is null or o.until > {now}))
+                    and (o.until is null or o.until > {now}) limit 1) = 1
             order by length(d.path) desc limit 1
             """,
             cancellation

@@ -28,6 +28,13 @@ public sealed class Changes
     /// <summary>A statement that may find nothing to change.</summary>
     public Changes May(Sql statement) => Write(new StatementWrite(statement.Write(must: false)));
 
+    /// <summary>
+    /// A row that thousands of members write in the same minutes; no value is null. Changes made only of such rows wait a
+    /// moment to share their statements with others.
+    /// </summary>
+    internal Changes Row(RowStatement statement, params object[] values) =>
+        Write(new FrequentWrite(statement, Array.ConvertAll(values, Sql.Stored)));
+
     /// <summary>A change that another feature offers, such as a member's move to another branch.</summary>
     public Changes Write(params IEnumerable<RelationWrite> writes)
     {

@@ -16,6 +16,8 @@ public sealed record RelationFacts : FactBatch
     public IReadOnlyList<RelationWrite> Writes { get; init; } = [];
     public IReadOnlyList<AuditFact> Audit { get; init; } = [];
 
+    internal override bool CanWait => Writes.Count > 0 && Writes.All(static write => write is FrequentWrite);
+
     internal override void Write(FactWriter writer)
     {
         writer.Order();

@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Core;
 
 /// <summary>
@@ -9,6 +11,12 @@ public interface INoticeSource
     /// It sets <see cref="NoticeView.New"/> itself. Otherwise an unread <see cref="Word"/> of the same moment does.
     /// </summary>
     bool KnowsUnread => false;
+
+    /// <summary>
+    /// A cheap condition that holds whenever <see cref="Read"/> would find something. Most members have news from few sources,
+    /// so one query asks all signs, and only the sources whose sign holds are read.
+    /// </summary>
+    Sql Sign(NoticeRequest request);
 
     Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation);
 }

@@ -1,4 +1,5 @@
 using Storage;
+using Storage.Journal;
 
 namespace Grains.Core;
 
@@ -43,4 +44,13 @@ internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, s
     /// <summary>The member has read the thread up to here.</summary>
     public static Sql Seen(string member, string thread, DateTimeOffset at) =>
         $"update inbox set read_at = {at}, next_at = null where member = {member} and place = {thread} and read_at is null";
+
+    /// <summary>The same for <see cref="Changes.Row"/>: member, thread and moment.</summary>
+    internal static readonly RowStatement SeenRow = new(
+        "update inbox set read_at = $3, next_at = null where member = $1 and place = $2 and read_at is null",
+        """
+        update inbox i set read_at = f.now, next_at = null from unnest($1, $2, $3) as f (member, place, now)
+        where i.member = f.member and i.place = f.place and i.read_at is null
+        """
+    );
 }

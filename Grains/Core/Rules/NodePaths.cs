@@ -13,4 +13,8 @@ public static class NodePaths
     /// <summary>Ids from a node of this path up to the root.</summary>
     public static string[] Upwards(string path) =>
         [.. path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()];
+
+    /// <summary>Every node where the member belongs, and all above them.</summary>
+    public static string[] LinesOf(Actor actor) =>
+        [.. actor.Memberships.Select(static it => it.Path).Prepend(actor.Path).SelectMany(Upwards).Distinct()];
 }

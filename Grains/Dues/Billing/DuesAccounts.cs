@@ -1,5 +1,6 @@
 using Dapper;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Dues;
 
@@ -46,47 +47,55 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
             """
         );
         from = payers.Select(it => it.Billed ?? from).Append(from).Min();
-        var map = await directory.Map();
-        var months = (
-            await database.Query<DuesMonth>(
-                $"""
-                select * from dues_month where member in {members} and month >= {from}
-                union all select * from dues_month where member in {members} and month < {from} and receipt is null
-                """
-            )
-        ).ToLookup(static it => it.Member);
-        var bases = (
-            await database.Query<DuesBase>($"select * from dues_base where member in {members} order by since")
-        ).ToLookup(static it => it.Member);
-        var requests = (
-            await database.Query<DuesRequest>($"select * from dues_request where member in {members} order by at, id")
-        ).ToLookup(static it => it.Member);
-        var past = (
-            await database.Query<PastStanding>(
-                $"""
-                select subject as member, at as until, from_node as node, from_category as category,
-                    from_relation as relation
-                from organisation_change where subject in {members} and kind = 'Standing' and from_node is not null
-                    order by subject, version
-                """
-            )
-        ).ToLookup(static it => it.Member);
-        var admissions = (
-            await database.Query<AdmissionDates>(
-                $"select member, day, at from development_step where member in {members} and step = 'Admitted' order by version"
-            )
-        ).ToLookup(static it => it.Member);
+        return await Reads.Together(() => Load(payers, members, now, from));
+    }
+
+    private async Task<List<DuesAccount>> Load(
+        IReadOnlyList<Payer> payers,
+        string[] members,
+        DateTimeOffset now,
+        DateOnly from
+    )
+    {
+        var books = directory.Map();
+        var months = database.Query<DuesMonth>(
+            $"""
+            select * from dues_month where member in {members} and month >= {from}
+            union all select * from dues_month where member in {members} and month < {from} and receipt is null
+            """
+        );
+        var bases = database.Query<DuesBase>($"select * from dues_base where member in {members} order by since");
+        var requests = database.Query<DuesRequest>(
+            $"select * from dues_request where member in {members} order by at, id"
+        );
+        var past = database.Query<PastStanding>(
+            $"""
+            select subject as member, at as until, from_node as node, from_category as category,
+                from_relation as relation
+            from organisation_change where subject in {members} and kind = 'Standing' and from_node is not null
+                order by subject, version
+            """
+        );
+        var admissions = database.Query<AdmissionDates>(
+            $"select member, day, at from development_step where member in {members} and step = 'Admitted' order by version"
+        );
+        var map = await books;
+        var monthsOf = (await months).ToLookup(static it => it.Member);
+        var basesOf = (await bases).ToLookup(static it => it.Member);
+        var requestsOf = (await requests).ToLookup(static it => it.Member);
+        var pastOf = (await past).ToLookup(static it => it.Member);
+        var admissionsOf = (await admissions).ToLookup(static it => it.Member);
         return
         [
             .. payers.Select(it =>
                 new DuesAccount(it, map, calendar, now)
                 {
                     LoadedFrom = it.Billed is null ? default : from,
-                    Stored = months[it.Id].ToDictionary(static month => month.Month),
-                    Bases = [.. bases[it.Id]],
-                    Requests = [.. requests[it.Id]],
-                    Past = past[it.Id],
-                    Admission = admissions[it.Id].LastOrDefault(),
+                    Stored = monthsOf[it.Id].ToDictionary(static month => month.Month),
+                    Bases = [.. basesOf[it.Id]],
+                    Requests = [.. requestsOf[it.Id]],
+                    Past = pastOf[it.Id],
+                    Admission = admissionsOf[it.Id].LastOrDefault(),
                 }.Reprice()
             ),
         ];

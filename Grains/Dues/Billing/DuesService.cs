@@ -136,8 +136,9 @@ public sealed class DuesService(
 
     public async Task<DuesView> Own(Actor by)
     {
+        var history = DuesHistory.Read(database, by.Member);
         var account = (await accounts.Load(by.Member, clock.Now()))!;
-        var view = await View(account, by);
+        var view = View(account, by, await history);
         // Somebody who has no dues here is not asked to get confirmed.
         return !account.IsLocked
             ? view
@@ -246,7 +247,10 @@ public sealed class DuesService(
             return (refusal, null);
         }
 
-        var (view, own) = (await View(account, payer), rights.Serves(payer.Node));
+        var (view, own) = (
+            View(account, payer, await DuesHistory.Read(database, payer.Member)),
+            rights.Serves(payer.Node)
+        );
         var takesAll = own || HostsOf(payer).Any(rights.Serves);
         var proposal = account.Requests.Find(it => own && it is { Kind: DuesRequestKind.Base, DecidedAt: null });
         return (
@@ -400,12 +404,9 @@ public sealed class DuesService(
             ? new Payee(node!, map.NameOf(node), host, merchants.ChannelsOf(books.Id), merchants.IsSimulated(books.Id))
             : null;
 
-    private async Task<DuesView> View(DuesAccount account, Actor payer)
+    private DuesView View(DuesAccount account, Actor payer, DuesHistory history)
     {
-        var (member, map) = (payer.Member, account.Map);
-        var last = await database.First<Order>(
-            $"select * from dues_order where member = {member} order by at desc limit 1"
-        );
+        var (last, map) = (history.LastOrder, account.Map);
         return new DuesView(
             payer.Name,
             account.ThisMonth,
@@ -437,20 +438,10 @@ public sealed class DuesService(
                 let bill = account.BillUpTo(month.Month)
                 select new BillChoice(month.Month, bill.Total(), bill.Lines),
             ],
-            await database.Query<DuesReceipt>(
-                $"select * from dues_receipt where member = {member} order by at desc, number desc limit {Paging.Most}"
-            ),
-            await database.Query<DuesRefund>(
-                $"""
-                select r.id, o.channel, r.fen, r.at, r.done_at, r.state from dues_order o
-                    join dues_refund r on r.payment = o.id
-                    where o.member = {member} order by r.at desc limit {Paging.Default}
-                """
-            ),
+            history.Receipts,
+            history.Refunds,
             [.. account.Requests.Where(static it => it.Kind != DuesRequestKind.Case).Reverse()],
-            await database.Query<DuesNotice>(
-                $"select at, kind, officer from dues_notice where member = {member} order by at desc limit {Paging.Default}"
-            )
+            history.Notices
         );
     }
 

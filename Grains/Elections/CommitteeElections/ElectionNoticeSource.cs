@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Elections;
 
 /// <summary>News of elections and evaluations.</summary>
 [PartOf(OptionalPart.Elections)]
 public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"election_notice where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await elections.Of(request.Member, request.Since, cancellation);

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage.Journal;
+using Storage.Queries;
 
 namespace Grains.Gatherings;
 
@@ -44,6 +45,9 @@ internal sealed partial class ChatGrain(
     private bool _dropped;
     private DateTimeOffset _namedAt;
 
+    /// <summary>A moment that is known not to be after the first entry.</summary>
+    private DateTimeOffset _beforeAll;
+
     private string Id => this.GetPrimaryKeyString();
 
     // Never back: when somebody came is found in the log by time.
@@ -85,16 +89,15 @@ internal sealed partial class ChatGrain(
         }
 
         Wake();
-        var here = await Here(room, commands);
+        var here = await Reads.Together(() => Prepare(room, commands));
         var before = new Dictionary<string, long>();
         foreach (
             var member in commands.OfType<Enter>().Select(static c => c.By.Member).Where(here.ContainsKey).Distinct()
         )
         {
-            before[member] = await chats.Before(Id, room.Head, here[member].Since);
+            before[member] = await Before(room, here[member].Since);
         }
 
-        await Recall(room, commands);
         if (_last - _namedAt > NamesKept && commands.OfType<Post>().Any(static post => NameBook.IsIn(post.Text)))
         {
             (room.Names, _namedAt) = (new NameBook(await chats.Names(room.Charter.Node)), _last);
@@ -213,6 +216,31 @@ internal sealed partial class ChatGrain(
             _beat?.Dispose();
             _beat = null;
         }
+    }
+
+    /// <summary>Reads what the commands need, and answers who belongs here. Leaving needs nothing.</summary>
+    private async Task<IReadOnlyDictionary<string, ChatMember>> Prepare(Room room, RoomCommand[] commands)
+    {
+        if (Array.TrueForAll(commands, static command => command is Exit))
+        {
+            return new Dictionary<string, ChatMember>();
+        }
+
+        var here = Here(room, commands);
+        await Task.WhenAll(here, Recall(room, commands));
+        return await here;
+    }
+
+    private async Task<long> Before(Room room, DateTimeOffset since)
+    {
+        if (since <= _beforeAll || room.Head == 0)
+        {
+            return 0;
+        }
+
+        var before = await chats.Before(Id, room.Head, since);
+        _beforeAll = before == 0 ? since : _beforeAll;
+        return before;
     }
 
     // Who of those inside and of those who ask belongs here now. The room gets a place for each, which counts nowhere.

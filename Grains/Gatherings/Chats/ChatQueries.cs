@@ -268,14 +268,25 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// <summary>Of the last messages those since then, oldest first, without what they answer.</summary>
     public async Task<Entry[]> Last(string chat, DateTimeOffset since, int count, CancellationToken cancellation)
     {
-        var last = await messages.Entries(
-            $"gathering = {chat} and kind = 'Message' order by seq desc limit {count}",
+        // What hides or edits a message comes after it.
+        var tail = await messages.Entries(
+            $"""
+            gathering = {chat} and kind in ('Message', 'Hidden', 'Restored', 'Edited') and seq >= (select min(seq) from (
+                select seq from message where gathering = {chat} and kind = 'Message' order by seq desc limit {count}) latest)
+            order by seq
+            """,
             cancellation
         );
-        var told = await messages.About(chat, last, cancellation);
+        var told = new Retractions();
+        foreach (var entry in tail.Where(static entry => entry.Kind != EntryKind.Message))
+        {
+            told.Note(entry);
+        }
+
         return
         [
-            .. last.Where(entry => entry.At >= since).Reverse().Select(entry => told.Told(entry) with { Quote = null }),
+            .. tail.Where(entry => entry.Kind == EntryKind.Message && entry.At >= since)
+                .Select(entry => told.Told(entry) with { Quote = null }),
         ];
     }
 

@@ -1,8 +1,19 @@
+using Storage;
+
 namespace Grains.Gatherings;
 
 /// <summary>Invitations, cancellations, and answers to proposals for an agenda.</summary>
 public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposals) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"""
+            gathering g where g.state in ('Planned', 'Cancelled') and g.opens_at > {request.Now.AddDays(-1)}
+                and {GatheringQueries.MayCover(request.By)}
+            """,
+            $"agenda_proposal where member = {request.Member} and decided_at > {request.Since}"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var planned = await plans.Notices(request.Member, request.Now, cancellation);

@@ -10,6 +10,8 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed record GatheringFacts(string Gathering, long Fence, long Head, DateTimeOffset At) : FactBatch
 {
+    private const int FewArrivals = 16;
+
     private static readonly RowStatement Advance = new(
         "update gathering set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
         """
@@ -119,6 +121,13 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
     public IReadOnlyList<RelationFacts> Relations { get; init; } = [];
 
     internal override string Sequence => Gathering;
+
+    internal override bool CanWait => BelowItem || Chat.Is(Gathering) || AreFewArrivals;
+
+    internal override int Callers => Math.Max(1, Marks.Count);
+
+    private bool AreFewArrivals =>
+        Marks.Count is > 0 and < FewArrivals && Entries.Count + Reactions.Count + Ballots.Count + Facts.Count == 0;
 
     internal override int Growth => Entries.Count;
 

@@ -71,6 +71,25 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
     }
 
+    /// <summary>The scopes in which the member, their node or their offices may have a gathering. The other lists are empty.</summary>
+    public async Task<GatheringScope[]> ScopesNear(Actor actor, CancellationToken cancellation)
+    {
+        var names = await database.Query<string>(
+            $"""
+            select distinct case when g.state = 'Open' then 'Live' else 'Planned' end from gathering g
+            where g.state in ('Open', 'Planned') and ({MayCover(actor)}
+                or (g.node_path >= {actor.Path} and g.node_path < {Paths.End(actor.Path)})
+                or {actor.Offices.Any(office => office.Path != actor.Path)} = 1)
+            union all
+            select 'Recent' where {actor.Offices.Length} > 0
+                or exists (select 1 from roster_line where member = {actor.Member})
+                or exists (select 1 from gathering where recorder = {actor.Member})
+            """,
+            cancellation
+        );
+        return [.. names.Select(Enum.Parse<GatheringScope>)];
+    }
+
     /// <summary>Gatherings of the node at <paramref name="path"/> and of everything below it.</summary>
     public Task<IReadOnlyList<GatheringSummary>> OfSubtree(
         string path,
@@ -243,6 +262,14 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             """;
 
     private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
+
+    /// <summary>Holds wherever <see cref="Covers"/> does, and costs a fraction of it.</summary>
+    internal static Sql MayCover(Actor actor) =>
+        $"""
+            (g.node in {NodePaths.LinesOf(actor)} or g.recorder = {actor.Member} or {ByList}
+                or g.node in (select o.node from office o where o.member = {actor.Member})
+                or (select 1 from roster_line r where r.gathering = g.id and r.member = {actor.Member}) = 1)
+            """;
 
     private static Sql ByList => $"(g.type in ('Secretaries', 'JointActivity') or g.activity is not null)";
 

@@ -7,6 +7,13 @@ namespace Grains.Gatherings;
 /// <summary>The member's own messages that were hidden.</summary>
 public sealed class ModerationNoticeSource(HubDatabase database) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"attendance_mark a join message h on h.gathering = a.gathering and h.kind = 'Hidden' where a.member = {request.Member}",
+            $"message where kind = 'Hidden' and gathering in {Array.ConvertAll(NodePaths.LinesOf(request.By), Chat.IdOf)}",
+            $"reflection where member = {request.Member} and hidden is not null"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var hidden = await Hidden(request.Member, request.Since, cancellation);

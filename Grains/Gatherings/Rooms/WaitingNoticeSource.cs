@@ -10,7 +10,14 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
     : IFeature,
         INoticeSource
 {
+    private static readonly TimeSpan Shown = TimeSpan.FromDays(3);
+
     public bool KnowsUnread => true;
+
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"inbox where member = {request.Member} and urgency in ({Urgency.Soon}, {Urgency.Meeting}) and at > {request.Now - Shown}"
+        );
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
@@ -53,7 +60,7 @@ public sealed class WaitingNoticeSource(HubDatabase database, IEnumerable<IWaiti
                     left join message t on t.gathering = m.gathering and t.seq = m.target
                     left join gathering g on g.id = i.place
                     where i.member = {member} and i.urgency in ({Urgency.Soon}, {Urgency.Meeting})
-                    and i.at > {now.AddDays(-3)}) w
+                    and i.at > {now - Shown}) w
                 where w.title is not null order by w.at desc, w.id
                 """,
                 cancellation

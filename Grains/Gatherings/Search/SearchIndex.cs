@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Dapper;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Gatherings;
 
@@ -35,6 +36,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     /// <summary>On SQLite a message waits where it comes in the middle of such a part: some 10 ms.</summary>
     private const int Part = 200;
     private const int RoomsPart = 100;
+    private const int NewRoomsTogether = 10;
     private const int ItemsPart = 20;
     private const int BehindMost = 500;
 
@@ -173,7 +175,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
         Array.ForEach(rooms, room => heard.TryRemove(room, out _));
         try
         {
-            Back(rooms.Length == 0 ? [] : await Read(rooms, cancellation));
+            Back(rooms.Length == 0 ? [] : await Read(rooms, isNew ? NewRoomsTogether : 1, cancellation));
         }
         catch
         {
@@ -199,7 +201,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
     /// <summary>
     /// Takes in what follows in these rooms, as much as goes at once; answers those that it has not come to.
     /// </summary>
-    private async Task<string[]> Read(string[] rooms, CancellationToken cancellation)
+    private async Task<string[]> Read(string[] rooms, int together, CancellationToken cancellation)
     {
         var known = (
             await database.Query<(string Id, long Seq)>(
@@ -222,13 +224,15 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
             )
         ).ToDictionary(static it => it.Id);
         var (texts, reached) = (new Dictionary<(string, long), Text>(), new List<(string Place, long From, long To)>());
-        foreach (var room in rooms.TakeWhile(_ => texts.Count < Part))
+        Entry[][] logs = [];
+        foreach (var (nth, room) in rooms.Index().TakeWhile(_ => texts.Count < Part))
         {
-            var from = known.GetValueOrDefault(room);
-            var entries = await log.Entries(
-                $"gathering = {room} and seq > {from} order by seq limit {Part}",
-                cancellation
-            );
+            if (nth % together == 0)
+            {
+                logs = await Reads.Together(() => Task.WhenAll(rooms.Skip(nth).Take(together).Select(Unread)));
+            }
+
+            var (from, entries) = (known.GetValueOrDefault(room), logs[nth % together]);
             var isGathering = gatherings.TryGetValue(room, out var gathering);
             string[] places =
                 isGathering ? [gathering.Node, Gatherings]
@@ -263,6 +267,12 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
 
         await Write(texts.Values, reached, cancellation);
         return rooms[reached.Count..];
+
+        Task<Entry[]> Unread(string room) =>
+            log.Entries(
+                $"gathering = {room} and seq > {known.GetValueOrDefault(room)} order by seq limit {Part}",
+                cancellation
+            );
     }
 
     private async Task Write(

@@ -1,8 +1,16 @@
+using Storage;
+
 namespace Grains.Gatherings;
 
 /// <summary>Paper counts to confirm, and meetings that were entered late.</summary>
 public sealed class VoteNoticeSource(VoteQueries votes, LateEntries lateEntries) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"roster_line r join late_entry l on l.gathering = r.gathering where r.member = {request.Member}",
+            $"attendance_mark a join late_entry l on l.gathering = a.gathering where a.member = {request.Member}"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var counts = await votes.ToConfirm(request.Member, cancellation);

@@ -1,6 +1,7 @@
 using Dapper;
 using Grains.Organisation;
 using Storage;
+using Storage.Journal;
 using Storage.Queries;
 
 namespace Grains.Notifications;
@@ -58,6 +59,18 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, T
 {
     private const int DayMinutes = 24 * 60;
 
+    private static readonly RowStatement MarkRead = new(
+        """
+        update inbox set read_at = $4, turn_at = next_at, next_at = null
+        where member = $1 and place = $2 and read_at is null and at <= $3
+        """,
+        """
+        update inbox i set read_at = f.now, turn_at = i.next_at, next_at = null
+        from unnest($1, $2, $3, $4) as f (member, place, seen, now)
+        where i.member = f.member and i.place = f.place and i.read_at is null and i.at <= f.seen
+        """
+    );
+
     /// <summary>
     /// After a summons thousands ask within seconds, and a query each would keep every other reader waiting.
     /// </summary>
@@ -68,7 +81,7 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, T
                     and read_at is null group by member, place
                 """
             )
-        ).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray())) { Patience = TimeSpan.FromMilliseconds(10) };
+        ).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray()));
 
     /// <summary>The member wants messages on this channel, although the employer may look on.</summary>
     public Task<Refusal?> Choose(string member, Way channel) =>
@@ -152,11 +165,7 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, T
         return !Array.Exists(await _unread.OfAsync(member) ?? [], it => it.Place == place && it.Since <= seen)
             ? null
             : await commands.Run(
-                new Changes()
-                    .May(
-                        $"update inbox set read_at = {clock.Now()}, turn_at = next_at, next_at = null where member = {member} and place = {place} and read_at is null and at <= {seen}"
-                    )
-                    .Tell(member, NoticeKinds.Inbox, place)
+                new Changes().Row(MarkRead, member, place, seen, clock.Now()).Tell(member, NoticeKinds.Inbox, place)
             );
     }
 

@@ -1,4 +1,5 @@
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Notifications;
 
@@ -21,14 +22,18 @@ public sealed class OwnNotices(
         {
             Parts = await parts.Recent(cancellation),
         };
+        var likely = await WithSign(request, cancellation);
+        var found = await Reads.Together(() =>
+            Task.WhenAll(likely.Select(source => source.Read(request, cancellation)))
+        );
         var (marked, unmarked) = (new List<NoticeView>(), new List<NoticeView>());
-        foreach (var source in sources.Where(request.Parts.Runs))
+        foreach (var (source, notices) in likely.Zip(found))
         {
-            (source.KnowsUnread ? marked : unmarked).AddRange(await source.Read(request, cancellation));
+            (source.KnowsUnread ? marked : unmarked).AddRange(notices);
         }
 
         // Read last, so that a notice that has just arrived is never shown as read.
-        var unread = await Unread(by.Member, cancellation);
+        var unread = unmarked is [] ? [] : await Unread(by.Member, cancellation);
         var all = unmarked.Select(notice => notice with { New = unread.Contains(notice.At) }).Concat(marked);
         return new NoticesView([
             .. all.OrderByDescending(static notice => notice.At)
@@ -36,8 +41,21 @@ public sealed class OwnNotices(
         ]);
     }
 
+    private async Task<INoticeSource[]> WithSign(NoticeRequest request, CancellationToken cancellation)
+    {
+        var running = sources.Where(request.Parts.Runs).ToList();
+        Sql query = $"select ''";
+        foreach (var source in running)
+        {
+            query.AppendFormatted((Sql)$" || case when {source.Sign(request)} then '+' else '-' end");
+        }
+
+        var signs = await database.First<string>(query, cancellation);
+        return [.. running.Where((_, nth) => signs![nth] == '+')];
+    }
+
     /// <summary>When those happened that the member has not read yet on any device.</summary>
-    private async Task<IReadOnlySet<DateTimeOffset>> Unread(string member, CancellationToken cancellation) =>
+    private async Task<HashSet<DateTimeOffset>> Unread(string member, CancellationToken cancellation) =>
         (
             await database.Query<DateTimeOffset>(
                 $"select at from inbox where member = {member} and place = {Word.Place} and read_at is null",

@@ -7,6 +7,17 @@ namespace Grains.Organisation;
 /// <summary>What changed about the ways into the member's account, and what is missing.</summary>
 public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INoticeSource
 {
+    private static readonly Sql IsChange =
+        $"a.action in ('account.code', 'account.reset', 'account.staff-number', 'account.factor', 'account.factor-removed')";
+
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"audit a where a.subject = {request.Member} and {IsChange} and a.at > {request.Since}",
+            $"factor_duty where member = {request.Member}",
+            $"({Passwordless(request.Member)}) sessions",
+            $"inbox where member = {request.Member} and place = {Word.Place} and at > {request.Since}"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var changes = await AccountChanges(request.Member, request.Since, cancellation);
@@ -66,14 +77,13 @@ public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INotic
 
     /// <summary>Since when the company has been the member's only way in: one moment, or none.</summary>
     private Task<IReadOnlyList<DateTimeOffset>> NoPassword(string member, CancellationToken cancellation) =>
-        database.Query<DateTimeOffset>(
-            $"""
+        database.Query<DateTimeOffset>($"{Passwordless(member)} order by s.opened_at limit 1", cancellation);
+
+    private static Sql Passwordless(string member) =>
+        $"""
             select s.opened_at from session s join credential c on c.member = s.member
             where s.member = {member} and s.provider is not null and (c.hash = '' or c.must_change = 1)
-                order by s.opened_at limit 1
-            """,
-            cancellation
-        );
+            """;
 
     private Task<IReadOnlyList<AccountChange>> AccountChanges(
         string member,
@@ -85,8 +95,7 @@ public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INotic
             select a.id, a.at, a.action, coalesce(who.name, '') as by_name, n.id as node, n.name as node_name
             from audit a join member m on m.id = a.subject join node n on n.id = m.node
                 left join member who on who.id = a.actor
-            where a.subject = {member} and a.action in ('account.code', 'account.reset', 'account.staff-number',
-                'account.factor', 'account.factor-removed') and a.at > {since}
+            where a.subject = {member} and {IsChange} and a.at > {since}
             order by a.id desc limit {Paging.Default}
             """,
             cancellation

@@ -352,26 +352,6 @@ public sealed class AccountService(HubDatabase database) : IFeature
         return running;
     }
 
-    /// <summary>
-    /// Those of these sessions that are no longer open. Thousands are checked every few seconds and nearly all are
-    /// open, so they are counted first.
-    /// </summary>
-    public async Task<HashSet<string>> Ended(IEnumerable<string> sessions, DateTimeOffset now)
-    {
-        var ended = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var ids in sessions.Distinct().Chunk(Chunk))
-        {
-            Sql open = $"select id from session where id in {ids} and expires_at > {now}";
-            Sql count = $"select count(*) from ({open}) running";
-            if ((await database.QueryAside<long>(count))[0] < ids.Length)
-            {
-                ended.UnionWith(ids.Except(await database.QueryAside<string>(open)));
-            }
-        }
-
-        return ended;
-    }
-
     /// <summary>The password was typed again in this session.</summary>
     public Task Confirm(string session, DateTimeOffset now) =>
         database.Execute($"update session set confirmed_at = {now} where id = {session}");

@@ -121,7 +121,7 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
 
     private BranchLive Live() => new(this.GetPrimaryKeyString(), Counted(), clock.Now());
 
-    private int Counted() => _count ??= Members().Count();
+    private int Counted() => _count ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : Members().Count();
 
     // A member with devices on two nodes counts once.
     private IEnumerable<string> Members() => _reports.Values.SelectMany(r => r.Online).Distinct();

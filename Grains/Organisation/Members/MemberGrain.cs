@@ -18,12 +18,10 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
     {
         var now = clock.Now();
         var visit = $"{PointRules.Visit}/{calendar.DateOf(now):yyyy-MM-dd}";
-        if ((await store.BySource(Id, PointRules.Visit, visit, CancellationToken.None)).Count == 0)
+        var award = new Award(Id, PointRules.Visit, visit, now);
+        if (await (await Open()).Same(award) is [])
         {
-            await Enter(
-                [new Award(Id, PointRules.Visit, visit, now)],
-                [new ParticipationFact(Id, "login", visit, now)]
-            );
+            await Enter([award], [new ParticipationFact(Id, "login", visit, now)]);
         }
 
         // Thousands come in at once, and most of them earn nothing more for a while.
@@ -52,7 +50,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         // Fenced: another activation wrote in between. Once more, from what it left.
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            var ledger = await Open();
+            var ledger = attempt == 0 ? await Open() : await OpenAt(await store.Head(Id, CancellationToken.None));
             var (facts, pushes) = await ledger.Enter(awards);
             var outcome = await journal.AppendAsync(facts with { Participation = participation });
             if (outcome == Commit.Done)
@@ -72,14 +70,19 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         return [];
     }
 
-    private async Task<Ledger> Open() =>
-        _ledger ??= new Ledger(
-            Id,
-            await store.Head(Id, CancellationToken.None),
-            await store.Rules(CancellationToken.None),
-            store,
-            calendar
-        );
+    private async Task<Ledger> Open()
+    {
+        if (_ledger is not null)
+        {
+            return _ledger;
+        }
+
+        var today = await store.Open(Id, calendar.DateOf(clock.Now()));
+        return (await OpenAt(today.Head)).Knowing(today);
+    }
+
+    private async Task<Ledger> OpenAt(long head) =>
+        _ledger = new Ledger(Id, head, await store.Rules(CancellationToken.None), store, calendar);
 
     private void Push(PointsPush[] pushes)
     {

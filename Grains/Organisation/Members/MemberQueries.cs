@@ -48,20 +48,19 @@ public sealed record MemberLine(
 public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFeature
 {
     /// <summary>Null where there is no such member.</summary>
-    public async Task<Profile?> Profile(string member, CancellationToken cancellation = default) =>
-        await database.First<Profile>(
-            $"""
-            select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, m.locale, m.node, n.path
-            from member m join node n on n.id = m.node where m.id = {member}
-            """,
-            cancellation
-        )
-            is { } profile
-            ? profile with
-            {
-                Line = await tree.Line(profile.Path, cancellation),
-            }
-            : null;
+    public Task<Profile?> Profile(string member, CancellationToken cancellation = default) =>
+        Reads.Together(async () =>
+        {
+            var reading = database.First<Profile>(
+                $"""
+                select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, m.locale, m.node, n.path
+                from member m join node n on n.id = m.node where m.id = {member}
+                """,
+                cancellation
+            );
+            var line = await tree.LineOfMember(member, cancellation);
+            return await reading is { } profile ? profile with { Line = line } : null;
+        });
 
     /// <summary>A page of the node's own roster by name, after a member of the page before.</summary>
     /// <param name="search">A part of the name; empty for everybody.</param>

@@ -7,6 +7,9 @@ namespace Grains.Organisation;
 /// <summary>Terms of office that ran out.</summary>
 public sealed class TermNoticeSource(HubDatabase database) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"office where member = {request.Member} and ended_at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var terms = await Terms(request.Member, request.Since, cancellation);

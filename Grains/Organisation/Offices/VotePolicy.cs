@@ -59,7 +59,13 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
         });
 
     /// <summary>The last version; null: the node never had one, which is off.</summary>
-    public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) =>
+    public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) => LatestOf($"{node}", cancellation);
+
+    /// <summary>The same of a member's own node.</summary>
+    public Task<VotePolicy?> LatestAtHome(string member, CancellationToken cancellation) =>
+        LatestOf($"(select node from member where id = {member})", cancellation);
+
+    private Task<VotePolicy?> LatestOf(Sql node, CancellationToken cancellation) =>
         database.First<VotePolicy>(
             $"select version, allowed, reason, since, until from vote_policy where node = {node} order by version desc limit 1",
             cancellation

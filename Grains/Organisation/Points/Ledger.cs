@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Organisation;
 
 /// <summary>
@@ -14,6 +16,31 @@ internal sealed class Ledger(
 {
     private readonly Dictionary<DateOnly, List<LedgerEntry>> _days = [];
     private long _head = head;
+    private DateOnly? _today;
+
+    /// <summary>
+    /// Takes today's entries, among which sources that name today are then looked up. Should one stand under another day, the
+    /// database refuses it a second time.
+    /// </summary>
+    public Ledger Knowing(LedgerDay today)
+    {
+        (_today, _days[today.Date]) = (today.Date, [.. today.Entries]);
+        return this;
+    }
+
+    /// <summary>The entries under an award's rule and source.</summary>
+    public async Task<IReadOnlyList<LedgerEntry>> Same(Award award) =>
+        [
+            .. !award.Reverses
+            && _today is { } today
+            && _days.ContainsKey(today)
+            && award.Source.Contains(today.Text(), StringComparison.Ordinal)
+                ? []
+                : await store.BySource(member, award.Rule, award.Source, CancellationToken.None),
+            .. _days
+                .Values.SelectMany(d => d)
+                .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
+        ];
 
     /// <summary>
     /// Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.
@@ -47,13 +74,7 @@ internal sealed class Ledger(
     private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
     {
         var day = await Day(date);
-        IReadOnlyList<LedgerEntry> same =
-        [
-            .. await store.BySource(member, award.Rule, award.Source, CancellationToken.None),
-            .. _days
-                .Values.SelectMany(d => d)
-                .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
-        ];
+        var same = await Same(award);
         if (same.Any(e => e.Reversal == award.Reverses))
         {
             return null;

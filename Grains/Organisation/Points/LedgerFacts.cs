@@ -52,6 +52,8 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
 
     internal override string Sequence => Member;
 
+    internal override bool CanWait => true;
+
     internal override int Growth => Entries.Count;
 
     /// <summary>
@@ -94,7 +96,10 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
                 .Bind(entry.At)
                 .Bind(entry.Reversal)
                 .Add();
-            paid.Bind(entry.Member).Bind(entry.Rule).Bind(entry.Source).Bind(entry.Reversal).Add();
+            if (!PointRules.IsNeverDue(entry.Rule))
+            {
+                paid.Bind(entry.Member).Bind(entry.Rule).Bind(entry.Source).Bind(entry.Reversal).Add();
+            }
         }
 
         foreach (var fact in Participation)

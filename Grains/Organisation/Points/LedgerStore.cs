@@ -1,4 +1,5 @@
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Organisation;
 
@@ -13,10 +14,13 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
     /// </summary>
     private static readonly TimeSpan RulesTrust = TimeSpan.FromMinutes(1);
 
+    private readonly DailyReads<LedgerDay> _days = new((members, day) => Open(database, members, day));
     private volatile HeldRules? _rules;
 
     internal static Sql Entries =>
         $"select member, seq, rule, rule_version, source, points, local_date, at, reversal from ledger";
+
+    public Task<LedgerDay> Open(string member, DateOnly localDate) => _days.OfAsync(member, localDate);
 
     public Task<long> Head(string member, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(max(seq), 0) from ledger where member = {member}", cancellation);
@@ -78,6 +82,18 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
         );
         _rules = new HeldRules(at, rules);
         return rules;
+    }
+
+    private static async Task<Func<string, LedgerDay>> Open(HubDatabase database, string[] members, DateOnly day)
+    {
+        var last = database.Query<(string, long)>(
+            $"select m.id, coalesce((select max(seq) from ledger where member = m.id), 0) from member m where m.id in {members}"
+        );
+        var rows = database.Query<LedgerEntry>(
+            $"{Entries} where member in {members} and local_date = {day} order by seq"
+        );
+        var (heads, entries) = ((await last).ToDictionary(), (await rows).ToLookup(static entry => entry.Member));
+        return member => new LedgerDay(heads.GetValueOrDefault(member), day, [.. entries[member]]);
     }
 
     private sealed record HeldRules(long At, IReadOnlyList<PointRule> Rules);

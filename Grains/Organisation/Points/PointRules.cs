@@ -19,6 +19,9 @@ public static class PointRules
     public const string Lesson = "lesson";
     public const string LessonShared = "lesson.shared";
 
+    /// <summary>These are given at once. A room's awards stay due in the database until the ledger has them.</summary>
+    public static bool IsNeverDue(string rule) => rule is Visit or Quiz or Read or Reading or Listening;
+
     /// <summary>The optional part without which nothing earns by the rule.</summary>
     public static OptionalPart? PartOf(string rule) =>
         rule switch

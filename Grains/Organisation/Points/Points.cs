@@ -74,6 +74,10 @@ public interface ILedgerStore
     Task<long> Head(string member, CancellationToken cancellation);
     Task<IReadOnlyList<LedgerEntry>> Day(string member, DateOnly localDate, CancellationToken cancellation);
 
+    /// <summary><see cref="Head"/> and <see cref="Day"/> at once.</summary>
+    async Task<LedgerDay> Open(string member, DateOnly localDate) =>
+        new(await Head(member, default), localDate, await Day(member, localDate, default));
+
     /// <summary>Entries under (rule, source), for idempotency and reversal beyond today.</summary>
     Task<IReadOnlyList<LedgerEntry>> BySource(
         string member,
@@ -90,3 +94,6 @@ public interface ILedgerStore
     Task<IReadOnlyList<LedgerEntry>> After(string member, long seq, int count, CancellationToken cancellation);
     Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation);
 }
+
+/// <summary>A ledger's head, and its entries of one day.</summary>
+public sealed record LedgerDay(long Head, DateOnly Date, IReadOnlyList<LedgerEntry> Entries);

@@ -42,19 +42,20 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
     {
         var (ids, now) = (members.ToArray(), time.GetUtcNow());
         // Nearly every request comes through here, and most members have neither an office nor a second membership.
-        var which = ids is [var id] ? (Sql)$"m.id = {id}" : (Sql)$"m.id in {ids}";
         var rows = await database.Query<ActorRow>(
             $"""
             select m.id, m.name, m.category, m.relation, m.node, n.path,
                 case when exists (select 1 from office o where o.member = m.id) then 1 else 0 end as has_offices,
                 case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home'
                     and s.until is null) then 1 else 0 end as has_memberships
-            from member m join node n on n.id = m.node where {which}
+            from member m join node n on n.id = m.node where m.id in {ids}
             """,
             cancellation
         );
+        string[] officers = [.. rows.Where(static row => row.HasOffices).Select(static row => row.Id)];
+        string[] guests = [.. rows.Where(static row => row.HasMemberships).Select(static row => row.Id)];
         var offices = (
-            !rows.Any(static row => row.HasOffices)
+            officers is []
                 ? []
                 : await database.Query<OfficeRow>(
                     $"""
@@ -67,7 +68,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
                     left join grid_centre c on c.unit = o.node and o.role = 'Secretary'
                     left join node g on g.id = c.grid and (g.id = n.sector_parent
                         or g.path = substr(n.path, 1, length(g.path)))
-                    where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now})
+                    where o.member in {officers} and o.since <= {now} and (o.until is null or o.until > {now})
                         and n.dissolved_at is null
                     order by n.path, o.role
                     """,
@@ -75,7 +76,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
                 )
         ).ToLookup(static o => o.Member, StringComparer.Ordinal);
         var memberships = (
-            !rows.Any(static row => row.HasMemberships)
+            guests is []
                 ? []
                 : await database.Query<MembershipRow>(
                     $"""
@@ -96,7 +97,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
                                         and g.version = t.version))
                             then 1 else 0 end as must_sign
                     from membership s join node n on n.id = s.node left join virtual_branch v on v.node = s.node
-                    where s.member in {ids} and s.kind <> 'Home' and s.until is null and n.dissolved_at is null
+                    where s.member in {guests} and s.kind <> 'Home' and s.until is null and n.dissolved_at is null
                     order by n.path
                     """,
                     cancellation

@@ -99,6 +99,19 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
         return [.. ids.Where(steps.ContainsKey).Select(id => steps[id])];
     }
 
+    /// <summary>From the root to the member's node.</summary>
+    public Task<IReadOnlyList<TreeStep>> LineOfMember(string member, CancellationToken cancellation) =>
+        database.Query<TreeStep>(
+            $"""
+            with recursive line (id, kind, name, parent, height) as (
+                select id, kind, name, parent, 0 from node where id = (select node from member where id = {member})
+                union all
+                select n.id, n.kind, n.name, n.parent, height + 1 from line join node n on n.id = line.parent)
+            select id, kind, name from line order by height desc
+            """,
+            cancellation
+        );
+
     /// <summary>What these nodes are called.</summary>
     public async Task<IReadOnlyDictionary<string, string>> Names(
         string[] ids,

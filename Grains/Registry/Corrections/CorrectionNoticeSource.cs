@@ -1,8 +1,13 @@
+using Storage;
+
 namespace Grains.Registry;
 
 /// <summary>Answers to the member's disputes and requests for correction.</summary>
 public sealed class CorrectionNoticeSource(CorrectionService corrections) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"correction where member = {request.Member} and decided_at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var answered = await corrections.Answered(request.Member, request.Since, cancellation);

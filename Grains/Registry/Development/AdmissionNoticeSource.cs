@@ -1,8 +1,13 @@
+using Storage;
+
 namespace Grains.Registry;
 
 /// <summary>The committee's decisions about the member's admission.</summary>
 public sealed class AdmissionNoticeSource(Admissions admissions) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"admission where member = {request.Member} and decided_at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var decided = await admissions.Decided(request.Member, request.Since);

@@ -1,8 +1,13 @@
+using Storage;
+
 namespace Grains.Registry;
 
 /// <summary>An unanswered invitation to transfer in.</summary>
 public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"outreach where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var invitation =

@@ -1,3 +1,5 @@
+using Storage;
+
 namespace Grains.Services;
 
 /// <summary>News of activities, projects and stints.</summary>
@@ -6,6 +8,12 @@ public sealed class ActivityNoticeSource(ActivityNotices activityNotices, Activi
     : IFeature,
         INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"activity_notice where member = {request.Member} and at > {request.Since}",
+            $"{ActivityQueries.NewEnterprises(request.By, request.Now)}"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await activityNotices.Of(request.Member, request.Since, cancellation);

@@ -165,15 +165,7 @@ public sealed class ActivityQueries(
     {
         var (now, offers) = (clock.Now(), new List<ActivityOffer>());
         var enterprises = await database.Query<(string Name, DateTimeOffset At)>(
-            $"""
-            select name, registered_at from enterprise
-            where id in (
-                    select id from enterprise where holder = {by.Member}
-                    union select enterprise from enterprise_member where member = {by.Member} and ended_at is null
-                    union select id from enterprise where node in {Hosts.UnitsOf(by)})
-                and state = 'Active' and registered_at > {now - New}
-            order by registered_at desc, id limit {LineShown}
-            """
+            $"select name, registered_at from {NewEnterprises(by, now)} order by registered_at desc, id limit {LineShown}"
         );
         var rows =
             enterprises.Count == 0
@@ -200,6 +192,16 @@ public sealed class ActivityQueries(
 
         return [.. offers];
     }
+
+    /// <summary>The table and its condition.</summary>
+    internal static Sql NewEnterprises(Actor by, DateTimeOffset now) =>
+        $"""
+            enterprise where id in (
+                select id from enterprise where holder = {by.Member}
+                union all select enterprise from enterprise_member where member = {by.Member} and ended_at is null
+                union all select id from enterprise where node in {Hosts.UnitsOf(by)})
+            and state = 'Active' and registered_at > {now - New}
+            """;
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {

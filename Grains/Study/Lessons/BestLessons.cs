@@ -39,7 +39,7 @@ public sealed class BestLessons(
         foreach (var tally in await Tallies(month))
         {
             var lesson = (await lessons.Get(tally.Lesson))!;
-            string[] above = [.. lesson.Path.Split('/'), .. await shelves.Sector(lesson.Node)];
+            var above = await shelves.Line(lesson.Node, lesson.Path);
             candidates.AddRange(
                 (
                     await database.Query<string>(

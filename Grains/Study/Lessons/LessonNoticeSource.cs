@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Study;
 
 /// <summary>The member's lessons that won or were withdrawn.</summary>
 [PartOf(OptionalPart.Study)]
 public sealed class LessonNoticeSource(LessonQueries lessons) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"lesson where member = {request.Member}", $"study_item where member = {request.Member}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var won = await lessons.WonBy(request.Member, request.Since, cancellation);

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Dapper;
 using Grains.Organisation;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Study;
 
@@ -44,6 +44,7 @@ public sealed record QuizMistake(DateOnly Day, string Text, string Item);
 public sealed class Quiz(
     CommandRunner commands,
     HubDatabase database,
+    QuizSheets sheets,
     Readership readers,
     IGrainFactory grains,
     HubCalendar calendar,
@@ -68,14 +69,15 @@ public sealed class Quiz(
     )
     {
         var today = calendar.DateOf(clock.GetUtcNow());
-        var before = await Asked(by.Member, today, cancellation);
+        var sheet = await sheets.Of(by.Member, today);
+        var before = sheet.Asked;
         var isOver = before.All(static row => row.Choice is not null || row.Body is null);
         var isNew =
-            before.Count == 0 || (asked.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.RoundsMost);
-        var (refusal, dealt) = isNew ? await Deal(by, today, before, cancellation) : (null, true);
+            before.Length == 0 || (asked.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.RoundsMost);
+        var (refusal, dealt) = isNew ? await Deal(by, today, sheet, cancellation) : (null, true);
         return refusal is not null
             ? (refusal, null)
-            : (null, await View(by, today, dealt, isNew ? null : before, cancellation));
+            : (null, await View(by, today, dealt, isNew ? null : sheet, cancellation));
     }
 
     public async Task<(Refusal? Refusal, QuizView? View)> Answer(
@@ -84,8 +86,8 @@ public sealed class Quiz(
         CancellationToken cancellation = default
     )
     {
-        var rows = await Asked(by.Member, asked.Day, cancellation);
-        var row = rows.FirstOrDefault(it => it.Nth == asked.Nth);
+        var sheet = await sheets.Of(by.Member, asked.Day);
+        var row = sheet.Asked.FirstOrDefault(it => it.Nth == asked.Nth);
         if (
             row is not { Item: { } item, Body: { } body }
             || !(await readers.Readable(by, [item], cancellation)).ContainsKey(item)
@@ -104,21 +106,25 @@ public sealed class Quiz(
             }
 
             var answered = row with { Choice = asked.Choice, Correct = asked.Choice == question.Right };
-            var refusal = await commands.Run(Answered(by.Member, asked, answered), by.Member);
+            var (changes, after) = Answered(sheet, asked, answered);
+            var refusal = await commands.Run(changes, by.Member);
             if (refusal is not null && refusal != Rulebook.Overtaken)
             {
                 return (refusal, null);
             }
 
             // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
-            var mayBeOver =
-                refusal is not null
-                || !rows.Any(it => it != row && it is { Nth: <= QuizRules.Round, Choice: null, Body: not null });
-            rows = (mayBeOver ? await Settle(by.Member, asked.Day) : null)
-                ?? (refusal is null ? [.. rows.Select(it => it.Nth == asked.Nth ? answered : it)] : null);
+            sheet =
+                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(by.Member, asked.Day);
+            if (PointsOf(sheet.FirstRound) is not null)
+            {
+                await Award(by.Member, asked.Day, sheet);
+                // If this is lost, the clock settles the day again, so the member need not wait for it.
+                _ = NoteSettled(by.Member, asked.Day);
+            }
         }
 
-        return (null, await View(by, asked.Day, true, rows, cancellation));
+        return (null, await View(by, asked.Day, true, sheet, cancellation));
     }
 
     /// <summary>The questions that will come back. Unlike opening the quiz, this deals no round.</summary>
@@ -169,35 +175,26 @@ public sealed class Quiz(
     private async Task<(Refusal? Refusal, bool Dealt)> Deal(
         Actor by,
         DateOnly today,
-        IReadOnlyList<Row> before,
+        QuizSheet sheet,
         CancellationToken cancellation
     )
     {
+        var before = sheet.Asked;
         string[] asked = [.. before.Select(static row => row.Question)];
-        var mistakes = await database.Query<(string Id, string Item)>(
-            $"""
-            select q.id, q.item from quiz_mistake m join quiz_question q on q.id = m.question
-            where m.member = {by.Member} and m.due <= {today} and not (q.id in {asked})
-                order by m.due, q.id limit {AtOnce}
-            """,
-            cancellation
-        );
+        var mistakes = sheet
+            .Mistakes.Where(it => it.Due <= today && !asked.Contains(it.Question))
+            .Take(AtOnce)
+            .ToList();
         var readable = await readers.Readable(by, [.. mistakes.Select(static it => it.Item).Distinct()], cancellation);
-        string[] again = [.. mistakes.Where(it => readable.ContainsKey(it.Item)).Select(static it => it.Id)];
-        var recent = await readers.Recent(by, cancellation);
-        var others = (
-            await database.Query<(string Id, string Item, bool Seen)>(
-                $"""
-                select q.id, q.item, case when q.id in (select a.question from quiz_answer a
-                    where a.member = {by.Member} and a.choice is not null) then 1 else 0 end as seen
-                from quiz_question q
-                where q.item in {recent} and not (q.id in {asked}) and not exists (select 1 from quiz_mistake m
-                    where m.member = {by.Member} and m.question = q.id)
-                order by q.id
-                """,
-                cancellation
-            )
-        ).GroupBy(static it => it.Item).SelectMany(static of => of.Index()).OrderBy(static it => it.Index).ThenBy(it => Array.IndexOf(recent, it.Item.Item)).Select(static it => it.Item).ToList();
+        string[] again = [.. mistakes.Where(it => readable.ContainsKey(it.Item)).Select(static it => it.Question)];
+        var usual = await readers.Recent(by, followed: false, cancellation);
+        var others = await Reads.Together(async () =>
+        {
+            // Few follow anything, so the questions are asked for before that is known.
+            var likely = Unasked(by, usual, asked, cancellation);
+            var recent = await readers.Recent(by, followed: true, cancellation);
+            return await (recent.SequenceEqual(usual) ? likely : Unasked(by, recent, asked, cancellation));
+        });
         var next = again
             .Take(MistakesFirst)
             .Concat(Ids(seen: false))
@@ -206,83 +203,78 @@ public sealed class Quiz(
             .Distinct()
             .Take(QuizRules.Round);
         var first =
-            before.Count == 0 ? 1 : ((before[^1].Nth - 1) / QuizRules.Round * QuizRules.Round) + QuizRules.Round + 1;
-        Sql[] cards = [.. next.Select(Sql (question, nth) => $"({by.Member}, {today}, {first + nth}, {question})")];
-        if (cards is [])
-        {
-            return (null, false);
-        }
-
-        // Dealt on two devices at once, the first hand stands.
-        var hand = cards.Aggregate(static (all, card) => $"{all}, {card}");
-        var changes = new Changes().May(
-            $"insert into quiz_answer (member, day, nth, question) values {hand} on conflict do nothing"
-        );
-        return (await commands.Run(changes, by.Member), true);
+            before.Length == 0 ? 1 : ((before[^1].Nth - 1) / QuizRules.Round * QuizRules.Round) + QuizRules.Round + 1;
+        var hand = next.Index()
+            .Aggregate(new Changes(), (all, card) =>
+                all.Row(QuizSheets.Deal, by.Member, today, first + card.Index, card.Item)
+            );
+        return hand.Writes is [] ? (null, false) : (await commands.Run(hand, by.Member), true);
 
         IEnumerable<string> Ids(bool seen) => others.Where(it => it.Seen == seen).Select(static it => it.Id);
     }
 
-    private Changes Answered(string member, AnswerQuiz asked, Row row)
+    /// <summary>The questions on these items that are neither today's nor mistakes, from each item in turn.</summary>
+    private async Task<List<(string Id, string Item, bool Seen)>> Unasked(
+        Actor by,
+        string[] recent,
+        string[] asked,
+        CancellationToken cancellation
+    )
     {
-        var (question, isRight) = (row.Question, row.Correct);
-        var (now, today) = (clock.Now(), calendar.DateOf(clock.GetUtcNow()));
-        var changes = new Changes().Must(
+        var questions = await database.Query<(string Id, string Item, bool Seen)>(
             $"""
-            update quiz_answer set choice = {asked.Choice}, correct = {isRight}, at = {now} where member = {member}
-                and day = {asked.Day} and nth = {asked.Nth} and choice is null
-            """
+            select q.id, q.item, case when q.id in (select a.question from quiz_answer a
+                where a.member = {by.Member} and a.choice is not null) then 1 else 0 end as seen
+            from quiz_question q
+            where q.item in {recent} and not (q.id in {asked}) and not exists (select 1 from quiz_mistake m
+                where m.member = {by.Member} and m.question = q.id)
+            order by q.id
+            """,
+            cancellation
         );
-        if (!isRight)
+        return
+        [
+            .. questions
+                .GroupBy(static it => it.Item)
+                .SelectMany(static of => of.Index())
+                .OrderBy(static it => it.Index)
+                .ThenBy(it => Array.IndexOf(recent, it.Item.Item))
+                .Select(static it => it.Item),
+        ];
+    }
+
+    /// <summary>What an answer writes, and the sheet once that is stored.</summary>
+    private (Changes Changes, QuizSheet After) Answered(QuizSheet sheet, AnswerQuiz asked, AskedQuestion row)
+    {
+        var changes = new Changes()
+            .Row(QuizSheets.Answer, row.Member, asked.Day, asked.Nth, asked.Choice, row.Correct, clock.Now())
+            .Row(QuizSheets.DueIfFinished, row.Member, asked.Day, QuizRules.Round);
+        if ((row.Correct ? row.Step + 1 : 0) is not { } step)
         {
-            changes.May(
-                $"""
-                insert into quiz_mistake (member, question, step, due)
-                values ({member}, {question}, 0, {QuizRules.Returns(today, 0)})
-                on conflict (member, question) do update set step = 0, due = excluded.due
-                """
-            );
-        }
-        else if (row.Step is { } right)
-        {
-            if (QuizRules.Returns(today, (int)right + 1) is { } due)
-            {
-                changes.May(
-                    $"update quiz_mistake set step = {right + 1}, due = {due} where member = {member} and question = {question}"
-                );
-            }
-            else
-            {
-                changes.May($"delete from quiz_mistake where member = {member} and question = {question}");
-            }
+            return (changes, sheet.With(row));
         }
 
-        return changes.May(
-            $"""
-            insert into quiz_due (member, day) select {member}, {asked.Day} where not exists (
-                select 1 from quiz_answer a join quiz_question q on q.id = a.question
-                where a.member = {member} and a.day = {asked.Day} and a.nth <= {QuizRules.Round} and a.choice is null)
-                    on conflict do nothing
-            """
+        var due = QuizRules.Returns(calendar.DateOf(clock.GetUtcNow()), (int)step);
+        return (
+            due is { } day
+                ? changes.Row(QuizSheets.Return, row.Member, row.Question, step, day)
+                : changes.Row(QuizSheets.Learnt, row.Member, row.Question),
+            sheet.With(row).Returning(row, due)
         );
     }
 
-    /// <summary>Gives what a finished first round has earned. The ledger knows what was given before.</summary>
-    /// <returns>The questions of that day; null if nothing was due.</returns>
-    private async Task<IReadOnlyList<Row>?> Settle(string member, DateOnly day)
+    private async Task Settle(string member, DateOnly day)
     {
-        if (
-            await database.First<string>($"select member from quiz_due where member = {member} and day = {day}") is null
-        )
-        {
-            return null;
-        }
+        await Award(member, day, await sheets.Of(member, day));
+        await NoteSettled(member, day);
+    }
 
-        var rows = await Asked(member, day, default);
-        var first = rows.Where(static row => row.Nth <= QuizRules.Round).ToList();
-        if (PointsOf(first) is { } points and > 0)
+    /// <summary>Gives what a finished first round has earned. The ledger knows what was given before.</summary>
+    private async Task Award(string member, DateOnly day, QuizSheet sheet)
+    {
+        if (PointsOf(sheet.FirstRound) is { } points and > 0)
         {
-            var at = first.Max(static row => row.At)!.Value;
+            var at = sheet.FirstRound.Max(static row => row.At)!.Value;
             await grains
                 .Known<IMemberGrain>(member)
                 .Award([
@@ -291,13 +283,13 @@ public sealed class Quiz(
                         .Select(nth => new Award(member, PointRules.Quiz, $"{day.Text()}/{nth}", at)),
                 ]);
         }
-
-        await commands.Run(new Changes().May($"delete from quiz_due where member = {member} and day = {day}"), member);
-        return rows;
     }
 
+    private Task<Refusal?> NoteSettled(string member, DateOnly day) =>
+        commands.Run(new Changes().Row(QuizSheets.Settled, member, day), member);
+
     /// <summary>Null while a question waits. One that is gone waits no longer.</summary>
-    private static int? PointsOf(IReadOnlyCollection<Row> first) =>
+    private static int? PointsOf(IReadOnlyCollection<AskedQuestion> first) =>
         first.Any(static row => row.Choice is null && row.Body is not null)
             ? null
             : QuizRules.Points(
@@ -305,23 +297,17 @@ public sealed class Quiz(
                 first.Count(static row => row.Choice is not null)
             );
 
-    /// <param name="rows">The questions of that day, if the caller has them.</param>
+    /// <param name="sheet">Of that day, if the caller has it.</param>
     private async Task<QuizView> View(
         Actor by,
         DateOnly day,
         bool dealt,
-        IReadOnlyList<Row>? rows,
+        QuizSheet? sheet,
         CancellationToken cancellation
     )
     {
-        rows ??= await Asked(by.Member, day, cancellation);
-        var mistakes = await database.Query<(DateOnly Due, string Item, string Body)>(
-            $"""
-            select m.due, q.item, q.body from quiz_mistake m join quiz_question q on q.id = m.question
-                where m.member = {by.Member} order by m.due, q.id limit {MistakesShown}
-            """,
-            cancellation
-        );
+        sheet ??= await sheets.Of(by.Member, day);
+        var (rows, mistakes) = (sheet.Asked, sheet.Mistakes.Take(MistakesShown).ToList());
         var items = await readers.Readable(
             by,
             [
@@ -333,7 +319,7 @@ public sealed class Quiz(
             cancellation
         );
         var round =
-            rows.Count == 0
+            rows.Length == 0
                 ? []
                 : rows.Where(row => (row.Nth - 1) / QuizRules.Round == (rows[^1].Nth - 1) / QuizRules.Round).ToList();
         return new QuizView(
@@ -356,7 +342,7 @@ public sealed class Quiz(
         );
     }
 
-    private static QuizCard Card(Row row, QuizQuestion question, string title) =>
+    private static QuizCard Card(AskedQuestion row, QuizQuestion question, string title) =>
         row.Choice is null
             ? new QuizCard(row.Nth, question.Text, question.Options, row.Item!, title, null, null, null, null)
             : new QuizCard(
@@ -370,18 +356,6 @@ public sealed class Quiz(
                 question.Right,
                 question.Why
             );
-
-    private Task<IReadOnlyList<Row>> Asked(string member, DateOnly day, CancellationToken cancellation) =>
-        database.Query<Row>(
-            $"""
-            select a.nth, a.question, a.choice, a.correct, a.at, q.item, q.body, m.step from quiz_answer a
-                left join quiz_question q on q.id = a.question
-                left join quiz_mistake m on m.member = a.member and m.question = a.question
-                    and m.due <= {calendar.DateOf(clock.GetUtcNow())}
-            where a.member = {member} and a.day = {day} order by a.nth
-            """,
-            cancellation
-        );
 
     private QuizQuestion Read(string body)
     {
@@ -397,18 +371,4 @@ public sealed class Quiz(
 
         return _parsed[body] = JsonSerializer.Deserialize<QuizQuestion>(body)!;
     }
-
-    /// <param name="Body">Null: the question was withdrawn with its item.</param>
-    /// <param name="Step">Of the mistake that it repeats, if that is due.</param>
-    [method: ExplicitConstructor]
-    private sealed record Row(
-        int Nth,
-        string Question,
-        int? Choice,
-        bool Correct,
-        DateTimeOffset? At,
-        string? Item,
-        string? Body,
-        long? Step
-    );
 }

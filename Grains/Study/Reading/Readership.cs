@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
@@ -5,125 +6,6 @@ using Storage;
 using Storage.Queries;
 
 namespace Grains.Study;
-
-/// <summary>An item in a list, as one member sees it.</summary>
-/// <param name="Level">The lower, the higher the organisation that published it.</param>
-/// <param name="Read">The version that the member has opened; 0: none.</param>
-/// <param name="Place">How far down they got, in thousandths.</param>
-public sealed record StudyBrief(
-    string Id,
-    StudyColumn Column,
-    string Title,
-    string Lead,
-    string Node,
-    string NodeName,
-    int Level,
-    DateTimeOffset At,
-    int Minutes,
-    long Version,
-    long Read,
-    int Place
-)
-{
-    /// <summary>As who has not opened it sees it.</summary>
-    public static StudyBrief Of(Placed item) =>
-        new(
-            item.Id,
-            item.Column,
-            item.Title,
-            item.Lead,
-            item.Node,
-            item.NodeName,
-            item.Level,
-            item.At,
-            item.Minutes,
-            item.Version,
-            0,
-            0
-        );
-}
-
-/// <summary>A week as one member sees it: each item once, the newest day first, within a day the higher level first.</summary>
-/// <param name="Monday">Its first day.</param>
-/// <param name="Number">The number of the issue.</param>
-/// <param name="Urgent">Emergencies that the member has not opened yet.</param>
-/// <param name="Corrected">What has been corrected since the member opened it.</param>
-/// <param name="Pick">What to read today; absent for another week, or where there is nothing.</param>
-/// <param name="Replies">What others have lately answered to the member, the latest first.</param>
-/// <param name="OnTopic">The ids of the items on the member's topics, which Today shows first.</param>
-/// <param name="Interests">The member's topics as words, to find matching activities.</param>
-/// <param name="RemindAt">Today's reading reminder, if the member has set one.</param>
-public sealed record StudyWeek(
-    DateOnly Monday,
-    int Number,
-    StudyBrief[] Items,
-    StudyBrief[] Urgent,
-    StudyBrief[] Corrected,
-    StudyBrief? Pick,
-    StudyReply[] Replies,
-    string[] OnTopic,
-    string[]? Interests = null,
-    DateTimeOffset? RemindAt = null
-)
-{
-    /// <summary>Their titles stand under 动态.</summary>
-    public IReadOnlyList<BulletinLine>? Bulletins { get; init; }
-
-    /// <summary>For a page that has a place for study while it is switched off.</summary>
-    public static StudyWeek None(DateOnly today) =>
-        new(StudyRules.MondayOf(today), StudyRules.NumberOf(StudyRules.MondayOf(today)), [], [], [], null, [], []);
-}
-
-/// <summary>A page with one item.</summary>
-/// <param name="Text">Absent where it was withdrawn.</param>
-/// <param name="Studio">The studio that wrote it, where one did.</param>
-public sealed record StudyPage(
-    StudyBrief Item,
-    StudyText? Text,
-    string? Studio,
-    string? StudioName,
-    DateTimeOffset? WithdrawnAt,
-    string? WithdrawnWhy
-);
-
-/// <summary>The member has opened a text, or leaves it at <paramref name="Place"/> thousandths.</summary>
-public sealed record ReadItem(long Version, int Place);
-
-/// <summary>What the member wants to see: topics come first, and followed organisations come in addition.</summary>
-public sealed record ChooseStudy(StudyTopic[]? Topics, string[]? Follows);
-
-/// <param name="Follows">Whether the member does.</param>
-[method: ExplicitConstructor]
-public sealed record FollowedNode(string Id, string Name, bool Follows);
-
-/// <param name="Nodes">Organisations that the member may follow: of the line of the own branch, and with items that are open to all.</param>
-public sealed record StudyChoices(StudyTopic[] Topics, IReadOnlyList<FollowedNode> Nodes);
-
-/// <summary>A member's own article.</summary>
-public sealed record SendArticle(
-    string? RequestId,
-    string? Id,
-    string? Node,
-    StudyColumn? Column,
-    string? Title,
-    string? Body
-);
-
-/// <param name="DueAt">Until when there is to be an answer.</param>
-/// <param name="Answer">Why it is not published.</param>
-[method: ExplicitConstructor]
-public sealed record OwnArticle(
-    string Id,
-    string Title,
-    string NodeName,
-    StudyStage Stage,
-    DateTimeOffset DueAt,
-    string Answer,
-    long Version
-);
-
-/// <summary>A studio's page.</summary>
-public sealed record StudioPage(StudioRow Studio, StudyBrief[] Items);
 
 /// <summary>Which nodes a member reads, the nearest first.</summary>
 /// <param name="Open">Followed nodes of which only what is open to all is shown.</param>
@@ -161,19 +43,22 @@ public sealed class Readership(
     /// <param name="monday">Null: this week, with what is for today.</param>
     public async Task<StudyWeek> Week(Actor by, DateOnly? monday, CancellationToken cancellation = default)
     {
-        var (now, own) = (clock.Now(), await Own(by, cancellation));
+        var now = clock.Now();
         var today = calendar.DateOf(now);
         var first = StudyRules.MondayOf(monday ?? today);
-        var (reading, brief) = (await Of(by, own), Brief(own));
-        var items = Merge(await shelves.Week(reading.All, first), reading, now);
         // One that is published on a Sunday is still news on Monday.
-        var bulletins = await published.Between(
+        var news = published.Between(
             by,
             calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue),
             calendar.At(first.AddDays(7), TimeOnly.MinValue),
             cancellation
         );
-        if (monday is not null)
+        var answers = monday is null ? AnswersTo(by, now, cancellation) : null;
+        var own = await Own(by, cancellation);
+        var (reading, brief) = (await Of(by, own), Brief(own));
+        var items = Merge(await shelves.Week(reading.All, first), reading, now);
+        var bulletins = await news;
+        if (answers is null)
         {
             return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], [])
             {
@@ -194,7 +79,7 @@ public sealed class Readership(
             [.. urgent.Select(brief)],
             [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))],
             pick is null ? null : brief(pick),
-            await Replies(by, reading, now, cancellation),
+            await Replies(by, reading, now, await answers),
             [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
             own.Interests,
             own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null
@@ -222,24 +107,16 @@ public sealed class Readership(
 
     public async Task<Refusal?> Read(Actor by, string id, ReadItem asked)
     {
-        var page = await Item(by, id);
-        return page?.Text is null ? Rulebook.NotFound
-            : asked.Place is < 0 or > PlaceMost || asked.Version < 1 || asked.Version > page.Text.Version
-                ? Rulebook.Invalid
+        // What the member follows is read only for an item that is not theirs anyway.
+        var now = clock.Now();
+        var found = await Find(by, await Of(by, OwnStudy.None), id, now)
+            ?? await Find(by, await Of(by, await Own(by, default)), id, now);
+        return found is not { Item: { WithdrawnAt: null, Text: var text } } ? Rulebook.NotFound
+            : asked.Place is < 0 or > PlaceMost || asked.Version < 1 || asked.Version > text.Version ? Rulebook.Invalid
             : await commands.Run(
                 new Changes()
-                    .Must(
-                        $"""
-                        insert into study_opened (member, item, version, place, at)
-                            values ({by.Member}, {id}, {asked.Version}, {asked.Place}, {clock.Now()})
-                        on conflict (member, item) do update set place = excluded.place,
-                            at = case when study_opened.version < excluded.version then excluded.at
-                                else study_opened.at end,
-                            version = case when study_opened.version < excluded.version then excluded.version
-                                else study_opened.version end
-                        """
-                    )
-                    .May(Word.Seen(by.Member, id, clock.Now())),
+                    .Row(ReadingRows.Opened, by.Member, id, asked.Version, asked.Place, now)
+                    .Row(Word.SeenRow, by.Member, id, now),
                 by.Member
             );
     }
@@ -303,7 +180,7 @@ public sealed class Readership(
         {
             var (title, body) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true));
             var text = new WorkingText(asked.Column ?? StudyColumn.Society, title, body, "", "", "", Reprint: false);
-            var reading = await Of(by, new OwnStudy([], [], []));
+            var reading = await Of(by, OwnStudy.None);
             return !StudyService.IsId(asked.Id)
                 || text.Column is StudyColumn.News or StudyColumn.Links
                 || !Enum.IsDefined(text.Column)
@@ -366,14 +243,13 @@ public sealed class Readership(
     }
 
     /// <summary>What the member could read in the last weeks, the newest first.</summary>
-    internal async Task<string[]> Recent(Actor by, CancellationToken cancellation)
+    /// <param name="followed">Also what they follow, which takes a query.</param>
+    internal async Task<string[]> Recent(Actor by, bool followed, CancellationToken cancellation)
     {
-        var now = clock.Now();
+        var (now, reading) = (clock.Now(), await Of(by, followed ? await Own(by, cancellation) : OwnStudy.None));
         return
         [
-            .. (
-                await Recent(await Of(by, await Own(by, cancellation)), StudyRules.MondayOf(calendar.DateOf(now)), now)
-            ).Select(static item => item.Id),
+            .. (await Recent(reading, StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id),
         ];
     }
 
@@ -406,7 +282,7 @@ public sealed class Readership(
         // Following decides what opens only for card holders, whose home line is not their own by default.
         var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
             ? await Own(actor, cancellation)
-            : new OwnStudy([], [], []);
+            : OwnStudy.None;
         var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
         var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
             static item => item is { WithdrawnAt: null } ? item.Places : []
@@ -434,7 +310,7 @@ public sealed class Readership(
     /// <summary>Whether it concerns a member, apart from what they follow.</summary>
     public async ValueTask<bool> Concerns(Actor actor, StudyNews news)
     {
-        var nodes = (await Of(actor, new OwnStudy([], [], []))).Nodes;
+        var nodes = (await Of(actor, OwnStudy.None)).Nodes;
         return news.Places.Any(place => nodes.Contains(place.Place));
     }
 
@@ -446,6 +322,11 @@ public sealed class Readership(
 
     internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
     {
+        if (actor.Memberships is [] && own.Follows is [])
+        {
+            return new Reading(await shelves.Line(actor.Node, actor.Path), FrozenSet<string>.Empty);
+        }
+
         var nodes = new List<string>();
         var cards = actor.Memberships.Where(static m => m.Kind == MembershipKind.Card).ToList();
         // Whoever holds a card takes part where they are a guest, not at home.
@@ -466,41 +347,28 @@ public sealed class Readership(
         nodes.AddRange(
             actor.Memberships.Where(static m => m.Kind == MembershipKind.Virtual).Select(static m => m.Node)
         );
-        IReadOnlySet<string> formal = own.Follows.Length == 0 ? new HashSet<string>() : await Formal(actor);
-        nodes.AddRange(own.Follows.Where(formal.Contains));
+        var formal = await Formal(actor);
+        nodes.AddRange(own.Follows.Intersect(formal));
         return new Reading([.. nodes.Distinct()], own.Follows.Except(nodes).ToHashSet());
 
-        async ValueTask Add(string node, string path)
-        {
-            nodes.AddRange(path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse());
-            nodes.AddRange((await shelves.Sector(node)).Reverse());
-        }
+        async ValueTask Add(string node, string path) => nodes.AddRange(await shelves.Line(node, path));
     }
 
     /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
     private async ValueTask<Func<Placed, bool>> Door(Actor actor)
     {
-        var (reading, formal, now) = (
-            await Of(actor, new OwnStudy([], [], [])),
-            await Formal(actor),
-            clock.GetUtcNow()
-        );
+        var (reading, formal, now) = (await Of(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
         return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
     }
 
-    private async ValueTask<IReadOnlySet<string>> Formal(Actor actor) =>
-        (await shelves.Sector(actor.Node))
-            .Concat(actor.Path.Split('/', StringSplitOptions.RemoveEmptyEntries))
-            .ToHashSet();
+    private ValueTask<string[]> Formal(Actor actor) => shelves.Line(actor.Node, actor.Path);
 
-    private async Task<StudyReply[]> Replies(
+    private Task<IReadOnlyList<(string Item, long Seq, DateTimeOffset At, string Body)>> AnswersTo(
         Actor by,
-        Reading reading,
         DateTimeOffset now,
         CancellationToken cancellation
-    )
-    {
-        var rows = await database.Query<(string Item, long Seq, DateTimeOffset At, string Body)>(
+    ) =>
+        database.Query<(string Item, long Seq, DateTimeOffset At, string Body)>(
             $"""
             select r.item, r.seq, r.at, m.body
             from reflection p join reflection r on r.item = p.item and r.parent = p.seq
@@ -511,6 +379,14 @@ public sealed class Readership(
             """,
             cancellation
         );
+
+    private async Task<StudyReply[]> Replies(
+        Actor by,
+        Reading reading,
+        DateTimeOffset now,
+        IEnumerable<(string, long, DateTimeOffset, string)> rows
+    )
+    {
         var replies = new List<StudyReply>();
         foreach (var (item, seq, at, body) in rows)
         {
@@ -644,6 +520,8 @@ internal sealed record OwnStudy(
     int? Reminder = null
 )
 {
+    public static OwnStudy None { get; } = new([], [], []);
+
     public string[] Interests => [.. Topics.Select(StudyRules.WordOf)];
 
     public bool IsOnTopic(Placed item) => Topics.Any(topic => item.Topics.Split(',').Contains(topic.ToString()));

@@ -1,4 +1,3 @@
-using Dapper;
 using Grains.Organisation;
 using Storage;
 
@@ -12,7 +11,7 @@ namespace Grains.Study;
 internal sealed class ReadingGrain(
     [PersistentState("progress", ReadingStorage.Name)] IPersistentState<ReadingProgress> progress,
     CommandRunner commands,
-    HubDatabase database,
+    ReadingRows stored,
     HubCalendar calendar,
     TimeProvider clock
 ) : Grain, IReadingGrain
@@ -34,15 +33,7 @@ internal sealed class ReadingGrain(
         var yesterday = calendar.DateOf(clock.GetUtcNow()).AddDays(-1);
         // After a long outage, the progress is older than that.
         var since = progress.State.Totals.Select(static it => it.Day).Append(yesterday).Min();
-        foreach (
-            var row in await database.Query<ReadingRow>(
-                $"""
-                select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading
-                    where member = {Id} and day >= {since}
-                """,
-                cancellationToken
-            )
-        )
+        foreach (var row in await stored.TotalsSince(Id, since))
         {
             // What was cleared still counts, under no name that an item can have.
             var item = row.Item.Length > 0 ? row.Item : $"#{row.Nth}";
@@ -109,17 +100,15 @@ internal sealed class ReadingGrain(
                 _rows.Add(key, nth = _rows.Keys.Count(it => it.Day == key.Day) + 1);
             }
 
-            changes.Must(
-                $"""
-                insert into reading (member, day, nth, item, read_ms, heard_ms, col, counted)
-                values ({Id}, {key.Day}, {nth}, {key.Item}, {(long)time.Read.TotalMilliseconds},
-                    {(long)time.Heard.TotalMilliseconds},
-                    (select col from study_item where id = {key.Item} and col <> {StudyColumn.News}),
-                    {time.All >= ReadingBook.OpenLeast})
-                on conflict (member, day, nth) do update set item = excluded.item, read_ms = excluded.read_ms,
-                    heard_ms = excluded.heard_ms,
-                    counted = case when reading.counted = 1 then 1 else excluded.counted end
-                """
+            changes.Row(
+                ReadingRows.Total,
+                Id,
+                key.Day,
+                nth,
+                key.Item,
+                (long)time.Read.TotalMilliseconds,
+                (long)time.Heard.TotalMilliseconds,
+                time.All >= ReadingBook.OpenLeast
             );
         }
 
@@ -229,6 +218,3 @@ internal sealed class ReadingGrain(
                 };
             });
 }
-
-[method: ExplicitConstructor]
-internal sealed record ReadingRow(DateOnly Day, int Nth, string Item, long ReadMs, long HeardMs);

@@ -23,15 +23,13 @@ internal sealed record ReadingTotal(DateOnly Day, string Item, TimeSpan Read, Ti
 /// The Orleans storage provider for reading progress. It writes through the journal, so that 4,000 readers share a few commits.
 /// The ADO.NET provider would need one each.
 /// </summary>
-internal sealed class ReadingStorage(CommandRunner commands, HubDatabase database, TimeProvider clock) : IGrainStorage
+internal sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, TimeProvider clock) : IGrainStorage
 {
     public const string Name = "reading";
 
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        var json = await database.First<string>(
-            $"select state from reading_progress where member = {grainId.Key.ToString()}"
-        );
+        var json = await stored.ProgressOf(grainId.Key.ToString());
         (grainState.State, grainState.RecordExists) = json is null
             ? (Activator.CreateInstance<T>(), false)
             : (JsonSerializer.Deserialize<T>(json)!, true);
@@ -40,12 +38,11 @@ internal sealed class ReadingStorage(CommandRunner commands, HubDatabase databas
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         await Commit(
-            new Changes().May(
-                $"""
-                insert into reading_progress (member, at, state)
-                values ({grainId.Key.ToString()}, {clock.Now()}, {JsonSerializer.Serialize(grainState.State)})
-                on conflict (member) do update set at = excluded.at, state = excluded.state
-                """
+            new Changes().Row(
+                ReadingRows.Progress,
+                grainId.Key.ToString(),
+                clock.Now(),
+                JsonSerializer.Serialize(grainState.State)
             )
         );
         grainState.RecordExists = true;
@@ -53,7 +50,7 @@ internal sealed class ReadingStorage(CommandRunner commands, HubDatabase databas
 
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        await Commit(new Changes().May($"delete from reading_progress where member = {grainId.Key.ToString()}"));
+        await Commit(new Changes().Row(ReadingRows.NoProgress, grainId.Key.ToString()));
         (grainState.State, grainState.RecordExists) = (Activator.CreateInstance<T>(), false);
     }
 

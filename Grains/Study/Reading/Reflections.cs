@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using Dapper;
 using Grains.Gatherings;
 using Storage;
@@ -15,6 +17,14 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     private const int AnswersFirst = 5;
     private const int AnswersMost = 100;
 
+    /// <summary>Threads whose first page is held.</summary>
+    private const int HeldMost = 200;
+
+    /// <summary>Only erasing changes a thread without moving its head.</summary>
+    private static readonly TimeSpan HeldFor = TimeSpan.FromSeconds(1);
+
+    private readonly ConcurrentDictionary<string, FirstPage> _firstPages = new(StringComparer.Ordinal);
+
     /// <param name="before">Continue below this one at the top of its branch.</param>
     /// <param name="root">Only what was answered to this one, after <paramref name="after"/>.</param>
     public async Task<ReflectionPage?> Page(
@@ -31,13 +41,15 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
             return null;
         }
 
-        var rows = root is { } top
-            ? await Read(
-                item,
-                $"r.root = {top} and r.seq > {Math.Max(top, after)} order by r.seq limit {AnswersMost + 1}",
-                cancellation
-            )
-            : await Read(item, First(item, before ?? long.MaxValue), cancellation);
+        var rows =
+            root is { } top
+                ? await Read(
+                    item,
+                    $"r.root = {top} and r.seq > {Math.Max(top, after)} order by r.seq limit {AnswersMost + 1}",
+                    cancellation
+                )
+            : before is { } last ? await Read(item, First(item, last), cancellation)
+            : await Newest(item, cancellation);
         var shown = root is null ? RootsMost : AnswersMost;
         var groups = rows.GroupBy(row => root is null ? row.Root : row.Seq).ToList();
         ReflectionView[] views = [.. groups.Take(shown).SelectMany(static rows => rows)];
@@ -137,6 +149,32 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
             ).Select(static it => new Matter(MatterKind.Flags, it.Id, it.Title, it.At, null));
     }
 
+    /// <summary>The first page of a long thread is read once for all who open it before it grows.</summary>
+    private async Task<ReflectionView[]> Newest(string item, CancellationToken cancellation)
+    {
+        var head = await Heads([item]) is [var thread] ? thread.Head : 0;
+        if (
+            _firstPages.TryGetValue(item, out var held)
+            && held.Head == head
+            && Stopwatch.GetElapsedTime(held.At) < HeldFor
+        )
+        {
+            return held.Views;
+        }
+
+        var page = new FirstPage(
+            head,
+            Stopwatch.GetTimestamp(),
+            head == 0 ? [] : await Read(item, First(item, long.MaxValue), cancellation)
+        );
+        if (_firstPages.Count >= HeldMost)
+        {
+            _firstPages.Clear();
+        }
+
+        return (head > RootsMost ? _firstPages[item] = page : page).Views;
+    }
+
     private static Sql First(string item, long before) =>
         $"""
             r.seq in (
@@ -173,6 +211,8 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
                 )
             ).Select(static row => row.View),
         ];
+
+    private sealed record FirstPage(long Head, long At, ReflectionView[] Views);
 
     [method: ExplicitConstructor]
     private sealed record Row(

@@ -41,7 +41,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         StringComparer.Ordinal
     );
     private readonly ConcurrentDictionary<string, Task<Opened?>> _texts = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Task<string[]>> _sectors = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Task<string[]>> _lines = new(StringComparer.Ordinal);
     private readonly GatheredReads<Shelf> _reads = new(keys => Read(database, calendar, keys));
     private readonly GatheredReads<Opened> _opens = new(ids => Read(database, ids));
     private Task<TodaysShelf>? _today;
@@ -93,9 +93,11 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         return await read;
     }
 
-    /// <summary>The nodes above this one on the sector's line, itself among them.</summary>
-    internal async ValueTask<string[]> Sector(string node) =>
-        await Held(_sectors, node, async () => [.. (await tree.SectorLine(node)).Select(static step => step.Id)]);
+    /// <summary>The node and those above it, the nearest first: along its path, and then along its sector's line.</summary>
+    internal async ValueTask<string[]> Line(string node, string path) =>
+        await Held(_lines, path, async () =>
+            [.. NodePaths.Upwards(path).Union((await tree.SectorLine(node)).Select(static step => step.Id).Reverse())]
+        );
 
     /// <summary>Something has just been committed here: the next reading asks whether it still knows.</summary>
     internal void Forget()
@@ -164,7 +166,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
             {
                 _held.Clear();
                 _texts.Clear();
-                _sectors.Clear();
+                _lines.Clear();
                 _today = null;
             }
             else if (now.Study != before.Study)

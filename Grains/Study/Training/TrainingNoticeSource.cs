@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Study;
 
 /// <summary>News of classes, certificates and visits.</summary>
 [PartOf(OptionalPart.Training)]
 public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"training_notice where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await training.Of(request.Member, request.Since, cancellation);

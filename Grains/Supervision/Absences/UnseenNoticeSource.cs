@@ -1,8 +1,13 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>Tells a member that they are listed as absent for a long time.</summary>
 public sealed class UnseenNoticeSource(UnseenQueries unseen) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"unseen where member = {request.Member} and line_at <= {request.Now}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var line = await unseen.One(request.Member, request.Now);

@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>Audits that were announced to the officer.</summary>
 [PartOf(OptionalPart.Assessment)]
 public sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        $"{request.By.Offices.Length} > 0 and exists (select 1 from branch_audit where announced_at > {request.Since})";
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var announced = await audits.AnnouncedTo(request.By, request.Since, cancellation);

@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>Bulletins that would like to name the member.</summary>
 [PartOf(OptionalPart.Records)]
 public sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"bulletin_name where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var namings = await bulletins.Namings(request.Member);

@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>Talks with the member that an officer has recorded.</summary>
 [PartOf(OptionalPart.Records)]
 public sealed class TalkNoticeSource(PersonalDuties duties) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"talk where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var talks = await duties.Talks(request.Member, cancellation);

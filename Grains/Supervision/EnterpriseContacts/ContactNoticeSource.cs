@@ -1,9 +1,19 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>News of contract changes, selections and attestations.</summary>
 [PartOf(OptionalPart.Enterprises)]
 public sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow(
+            $"selection_application where member = {request.Member}",
+            $"contract_filing where member = {request.Member}",
+            $"selection where state = 'Open' and {request.Member} in (first_examiner, second_examiner, third_examiner)",
+            $"office o join attestation a on a.node = o.node where o.member = {request.Member} and a.revoked_at > {request.Since}"
+        );
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await contacts.Of(request.Member, request.Since, cancellation);

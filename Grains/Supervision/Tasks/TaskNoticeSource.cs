@@ -1,9 +1,14 @@
+using Storage;
+
 namespace Grains.Supervision;
 
 /// <summary>Measures that are due soon or overdue.</summary>
 [PartOf(OptionalPart.Assessment)]
 public sealed class TaskNoticeSource(TaskReminders tasks) : IFeature, INoticeSource
 {
+    public Sql Sign(NoticeRequest request) =>
+        Sql.AnyRow($"task_reminder where member = {request.Member} and at > {request.Since}");
+
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var reminders = await tasks.Of(request.Member, request.Since, cancellation);

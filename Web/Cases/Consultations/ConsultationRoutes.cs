@@ -240,13 +240,20 @@ public sealed class OwnConsultations(
     TimeProvider clock
 ) : IFeature
 {
-    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation) =>
-        new(
-            await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation),
-            ConsultationRoutes.Limit(options),
-            await consultations.OfMember(member, cancellation),
-            await consultations.IsLocked(member, cancellation) ? true : null
+    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation)
+    {
+        var (threads, locked) = (
+            consultations.OfMember(member, cancellation),
+            consultations.IsLocked(member, cancellation)
         );
+        var desk = await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation);
+        return new OwnConsultationsView(
+            desk,
+            ConsultationRoutes.Limit(options),
+            await threads,
+            await locked ? true : null
+        );
+    }
 
     internal async Task<DeskView?> View(Desk? desk, string member, CancellationToken cancellation) =>
         desk is null

@@ -5,4 +5,7 @@ public interface IRecentActors
 {
     /// <summary>Null if there is no such member.</summary>
     ValueTask<Actor?> Of(string member);
+
+    /// <summary>As it is now, read together with those of others who ask at the same moment.</summary>
+    Task<Actor?> Now(string member, CancellationToken cancellation);
 }

@@ -9,7 +9,8 @@ namespace Web.Core;
 /// <remarks>It stands behind the sign-in, so that strangers cannot fill the queue.</remarks>
 public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom headroom) : IMiddleware, IDisposable
 {
-    public const int RunningPerCore = 8;
+    /// <summary>Most of them wait for a shared read or commit.</summary>
+    public const int RunningPerCore = 48;
 
     /// <summary>A queue that is shorter is a slow moment, and no overload.</summary>
     public const int LongQueue = 256;
@@ -24,6 +25,9 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
 
     private readonly SemaphoreSlim _places = new(RunningPerCore * headroom.Cores);
     private int _waiting;
+
+    /// <summary>How many more requests were refused than taken lately.</summary>
+    private int _refusedBeyond;
     private volatile bool _isBehind;
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
@@ -37,10 +41,12 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
         if (_isBehind && Volatile.Read(ref _waiting) >= LongQueue)
         {
             meter.TurnedAway("overload");
+            CountRefusals(1);
             await Answers.Write(context, Rulebook.Busy, retryAfter: LongWait);
             return;
         }
 
+        CountRefusals(-1);
         await WaitForPlaceAsync();
         Task running;
         try
@@ -77,12 +83,20 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
             || path.StartsWithSegments("/api/hall")
         );
 
-    /// <summary>Only in an overload, and for one turn at most, so that pages never stop altogether.</summary>
+    // A count that is lost between two threads does no harm.
+    private void CountRefusals(int more) =>
+        Volatile.Write(ref _refusedBeyond, Math.Clamp(_refusedBeyond + more, -LongQueue, LongQueue));
+
+    /// <summary>
+    /// Only while most requests are refused: holding back would prolong a mild overload. For one turn at most, so that pages
+    /// never stop altogether.
+    /// </summary>
     private async Task WaitForHeadroomAsync()
     {
         var began = time.GetTimestamp();
         while (
             _isBehind
+            && Volatile.Read(ref _refusedBeyond) > 0
             && Volatile.Read(ref _waiting) >= LongQueue / 2
             && time.GetElapsedTime(began) < Turn
             && !headroom.IsLeft()

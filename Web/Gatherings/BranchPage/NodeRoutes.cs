@@ -3,6 +3,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
 using Web.Core;
 using Web.Organisation;
 
@@ -129,19 +130,32 @@ public sealed class NodeRoutes : IRoutes
 }
 
 /// <summary>A member's gatherings, with the own branch.</summary>
-public sealed class OwnGatherings(GatheringDoor gatherings, NodeDoor door, NodeReader nodes) : IFeature
+public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries queries, NodeDoor door, NodeReader nodes)
+    : IFeature
 {
     private const int Recent = 10;
 
-    public async Task<NowView?> Read(Actor actor, CancellationToken cancellation) =>
-        await door.OpenAsync(actor.Node, actor, cancellation) is not { } place
-            ? null
-            : new NowView(
-                await gatherings.OfActor(actor, GatheringScope.Live, null, cancellation),
-                await gatherings.OfActor(actor, GatheringScope.Planned, null, cancellation),
-                await gatherings.OfActor(actor, GatheringScope.Recent, Recent, cancellation),
-                await nodes.Read(place, cancellation)
+    public Task<NowView?> Read(Actor actor, CancellationToken cancellation) =>
+        Reads.Together(async () =>
+        {
+            var near = queries.ScopesNear(actor, cancellation);
+            if (await door.OpenAsync(actor.Node, actor, cancellation) is not { } place)
+            {
+                return null;
+            }
+
+            var scopes = await near;
+            var node = nodes.Read(place, scopes, cancellation);
+            var (live, planned, recent) = (
+                Of(GatheringScope.Live, null),
+                Of(GatheringScope.Planned, null),
+                Of(GatheringScope.Recent, Recent)
             );
+            return new NowView(await live, await planned, await recent, await node);
+
+            async Task<BriefView[]> Of(GatheringScope scope, int? count) =>
+                scopes.Contains(scope) ? await gatherings.OfActor(actor, scope, count, cancellation) : [];
+        });
 }
 
 /// <summary>
@@ -155,9 +169,21 @@ public sealed class NodeReader(
     TimeProvider clock
 ) : IFeature
 {
-    public async Task<NodeView> Read(NodePlace place, CancellationToken cancellation)
+    public Task<NodeView> Read(NodePlace place, CancellationToken cancellation) =>
+        Reads.Together(() => Read(place, [GatheringScope.Live, GatheringScope.Planned], cancellation));
+
+    /// <param name="scopes">Those in which the node may have gatherings.</param>
+    internal async Task<NodeView> Read(
+        NodePlace place,
+        IReadOnlyList<GatheringScope> scopes,
+        CancellationToken cancellation
+    )
     {
         var node = place.Node;
+        var parent = node.Parent is null ? null : nodes.Name(node.Parent, cancellation);
+        var online = grains.Known<IBranchGrain>(node.Id).Count();
+        var (live, planned) = (Of(GatheringScope.Live), Of(GatheringScope.Planned));
+        var officers = nodes.Officers(node.Id, clock.Now(), cancellation);
         var (heads, below) = await counts.OfAsync(node);
         var party = heads.Where(static h => Rights.IsPartyMember(h.Category)).ToList();
         var all = party.Sum(static h => h.Subtree);
@@ -167,20 +193,23 @@ public sealed class NodeReader(
             node.Name,
             node.Kind,
             node.Parent,
-            node.Parent is null ? null : await nodes.Name(node.Parent, cancellation),
+            parent is null ? null : await parent,
             party.Sum(static h => h.Own),
             all,
-            await grains.Known<IBranchGrain>(node.Id).Count(),
+            await online,
             registered,
             all - registered,
             [.. heads.Select(static h => new CategoryCountView(h.Category, h.Relation, h.Subtree))],
-            await gatherings.OfNode(place.Actor, node.Path, GatheringScope.Live, cancellation),
-            await gatherings.OfNode(place.Actor, node.Path, GatheringScope.Planned, cancellation),
-            await nodes.Officers(node.Id, clock.Now(), cancellation),
+            await live,
+            await planned,
+            await officers,
             [.. below.Select(static c => new ChildView(c.Id, c.Name, c.Kind, c.Subtree))],
             place.Officer,
             Rights.AskSummon(place.Actor, node.Path) is null
         );
+
+        async Task<BriefView[]> Of(GatheringScope scope) =>
+            scopes.Contains(scope) ? await gatherings.OfNode(place.Actor, node.Path, scope, cancellation) : [];
     }
 }
 

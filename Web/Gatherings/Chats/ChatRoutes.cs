@@ -3,6 +3,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
 using Web.Core;
 
 namespace Web.Gatherings;
@@ -127,32 +128,28 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IFeature
 {
     private const int Latest = 3;
 
-    public async Task<ChatsView> Read(string member, CancellationToken cancellation)
-    {
-        var read = (await grains.Known<IOwnStateGrain>(member).Read()).Read.ToDictionary(
-            static mark => mark.Place,
-            static mark => mark.Seq,
-            StringComparer.Ordinal
-        );
-        var views = new List<ChatView>();
-        foreach (var chat in await chats.OfMember(member, cancellation))
+    public Task<ChatsView> Read(string member, CancellationToken cancellation) =>
+        Reads.Together(async () =>
         {
-            var last = await chats.Last(chat.Id, chat.Since, Latest, cancellation);
-            views.Add(
-                new ChatView(
+            var state = grains.Known<IOwnStateGrain>(member).Read();
+            var own = await chats.OfMember(member, cancellation);
+            return new ChatsView(await Task.WhenAll(own.Select(View)));
+
+            async Task<ChatView> View(OwnChat chat)
+            {
+                var last = await chats.Last(chat.Id, chat.Since, Latest, cancellation);
+                var read = Array.Find((await state).Read, mark => mark.Place == chat.Id)?.Seq ?? 0;
+                return new ChatView(
                     chat.Id,
                     chat.Node,
                     chat.Name,
                     chat.Kind,
                     chat.People,
                     Array.ConvertAll(last, EntryView.Of),
-                    last is [.., var newest] && newest.Author != member && newest.Seq > read.GetValueOrDefault(chat.Id)
-                )
-            );
-        }
-
-        return new ChatsView([.. views]);
-    }
+                    last is [.., var newest] && newest.Author != member && newest.Seq > read
+                );
+            }
+        });
 }
 
 /// <summary>The organisation in charge decides about a message that it was shown.</summary>

@@ -14,15 +14,11 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 {
     private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
     private readonly GatheredReads<Actor> _reads = new(members => store.Actors(members, CancellationToken.None));
-    private readonly GatheredReads<Actor> _taps = new(members => store.Actors(members, CancellationToken.None))
-    {
-        Patience = TimeSpan.FromMilliseconds(5),
-    };
 
     /// <summary>The standing of the connection's member, read anew where it is too old.</summary>
     public async ValueTask<Actor> Of(LiveConnection connection)
     {
-        if (await Of(connection.Member, _taps) is { } actor)
+        if (await Of(connection.Member) is { } actor)
         {
             connection.Actor = actor;
         }
@@ -31,9 +27,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     }
 
     /// <summary>The member's standing; null where there is no such member any more.</summary>
-    public ValueTask<Actor?> Of(string member) => Of(member, _reads);
-
-    private async ValueTask<Actor?> Of(string member, GatheredReads<Actor> reads)
+    public async ValueTask<Actor?> Of(string member)
     {
         var now = time.Milliseconds();
         if (
@@ -46,7 +40,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             return known;
         }
 
-        var read = new Held(now, reads.OfAsync(member));
+        var read = new Held(now, _reads.OfAsync(member));
         _held[member] = read;
         try
         {
@@ -63,6 +57,8 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             throw;
         }
     }
+
+    public Task<Actor?> Now(string member, CancellationToken cancellation) => _reads.OfAsync(member, cancellation);
 
     /// <summary>Reads the standing anew although it may still be trusted: something of it has changed.</summary>
     public ValueTask<Actor?> Again(string member)

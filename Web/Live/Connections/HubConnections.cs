@@ -35,10 +35,12 @@ public sealed partial class HubConnections(
     public const long CalmMilliseconds = 10_000;
 
     private readonly ConcurrentDictionary<string, LiveConnection> _all = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<LiveConnection, bool> _leaving = new();
     private readonly Lock _gate = new();
     private readonly Dictionary<string, List<LiveConnection>> _byMember = new(StringComparer.Ordinal);
     private int _arriving;
     private long _drain;
+    private long _stuckFrom;
     private long _newsAt = time.Milliseconds();
 
     /// <summary>A member's first device came or the last one went.</summary>
@@ -48,6 +50,9 @@ public sealed partial class HubConnections(
     public event Action<LiveConnection>? Left;
 
     public ICollection<LiveConnection> All => _all.Values;
+
+    /// <summary>The same without a copy.</summary>
+    public IEnumerable<LiveConnection> Each => _all.Select(static it => it.Value);
 
     /// <summary>Whether nobody is here nor just coming in.</summary>
     public bool IsEmpty => Volatile.Read(ref _arriving) == 0 && _all.IsEmpty;
@@ -189,6 +194,7 @@ public sealed partial class HubConnections(
     {
         if (live.TryCutAt(time.Milliseconds() + within))
         {
+            _leaving[live] = true;
             live.Push(Events.Bye(code, Farewells.ReturnAfter(code)));
         }
     }
@@ -197,13 +203,35 @@ public sealed partial class HubConnections(
     public void Sweep()
     {
         var now = time.Milliseconds();
-        foreach (var (_, live) in _all)
+        foreach (var (live, _) in _leaving)
         {
-            if (live.CutAt != 0 && now >= live.CutAt)
+            if (!_all.ContainsKey(live.Id))
+            {
+                _leaving.TryRemove(live, out _);
+            }
+            else if (now >= live.CutAt)
             {
                 live.Abort();
             }
-            else if (live.CutAt == 0 && live.BusyFor(now) >= StuckMilliseconds)
+        }
+
+        if (now >= _stuckFrom)
+        {
+            SendOffStuck(now);
+        }
+    }
+
+    /// <summary>Also notes when the next write can be stuck at the earliest, which spares looking at everybody until then.</summary>
+    private void SendOffStuck(long now)
+    {
+        _stuckFrom = now + StuckMilliseconds;
+        foreach (var live in Each.Where(static live => live.CutAt == 0))
+        {
+            if (StuckMilliseconds - live.BusyFor(now) is > 0 and var left)
+            {
+                _stuckFrom = Math.Min(_stuckFrom, now + left);
+            }
+            else
             {
                 // It waits behind the stuck write, and most likely in vain; the cut is what helps.
                 LogSlow(live.Id);

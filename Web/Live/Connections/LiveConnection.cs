@@ -41,6 +41,9 @@ public sealed class LiveConnection
     public string Member => Actor.Member;
     public string Session { get; }
 
+    /// <summary>Until then its session is compared with the database only if it is listed as ended.</summary>
+    public DateTimeOffset SessionGoodUntil { get; set; }
+
     /// <summary>Set for a program. <see cref="Session"/> is then the id of its token.</summary>
     public TokenScope[]? Scopes { get; init; }
 
@@ -104,6 +107,11 @@ public sealed class LiveConnection
     /// <summary>Writes now or as soon as the write under way ends, in order; drops it where too many wait.</summary>
     public void Push(ReadyMessage message)
     {
+        if (Volatile.Read(ref _waiting) is null && TryWrite(message, _time.Milliseconds()))
+        {
+            return;
+        }
+
         lock (_gate)
         {
             var waiting = _waiting ?? new Queue<ReadyMessage>(1);

@@ -76,11 +76,11 @@ public abstract class LiveTransport
     }
 
     /// <summary>
-    /// A second went by: who got nothing for long is pinged, and SignalR gives up who does not answer.
+    /// Some seconds went by: who got nothing for long is pinged, and SignalR gives up who does not answer.
     /// </summary>
-    public virtual void Beat()
+    public virtual void Beat(int seconds = 1)
     {
-        _silent = Frames.TakeSpoke() ? 0 : _silent + 1;
+        _silent = Frames.TakeSpoke() ? seconds - 1 : _silent + seconds;
         if (Frames.Begun && _silent >= LiveServices.KeepAlive.TotalSeconds)
         {
             _silent = 0;
@@ -97,11 +97,11 @@ public abstract class LiveTransport
     }
 
     /// <summary>False if it was ended, because it is silent or cannot be served. The others do not notice.</summary>
-    internal bool BeatOrAbort(long now)
+    internal bool BeatOrAbort(long now, int seconds = 1)
     {
         try
         {
-            Beat();
+            Beat(seconds);
             // SignalR counts a client's silence only from its first ping on.
             if (now - HeardAt <= (LiveServices.SilenceMost + Grace).TotalMilliseconds)
             {

@@ -33,7 +33,7 @@ public sealed class HubOutlet(HubConnectionContext connection) : Outlet
 
     public override bool IsOpen => _frames.IsOpen;
 
-    public override ValueTask WriteAsync(ReadyMessage message) => _frames.SendAsync(message.Frame);
+    public override ValueTask WriteAsync(ReadyMessage message) => _frames.SendAsync(message);
 
     public override void Seat(RelaySeat seat) => _frames.AfterFlush(() => seat.Ready = true);
 

@@ -47,6 +47,7 @@ public sealed partial class GatewayNode(
         connections.MemberChanged += online.Changed;
         connections.Left += branches.Unwatch;
         connections.Left += reflections.Unwatch;
+        sessions.Start();
         meter.ShowPace(() => relays.All.Max(static relay => (long?)relay.Fan.Interval) ?? 0);
         lifetime.ApplicationStopping.Register(Drain);
         return base.StartAsync(cancellationToken);
@@ -69,9 +70,13 @@ public sealed partial class GatewayNode(
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
             reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
-            if (turn % TurnsASecond == 0)
+            if (turn % (TurnsASecond * LiveSockets.BeatSeconds) == 0)
             {
                 Try("beat", sockets.Beat);
+            }
+
+            if (turn % TurnsASecond == 0)
+            {
                 Try("polls", polls.Beat);
                 routing = routing.IsCompleted ? Try("poll router", polls.Register) : routing;
                 // By itself: the other duties call grains, and an ended session must not wait for a silo.

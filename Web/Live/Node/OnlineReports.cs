@@ -10,6 +10,9 @@ namespace Web.Live;
 /// </summary>
 public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
+    /// <summary>Calls that leave together share their packets.</summary>
+    private const int AtOnce = 64;
+
     private readonly Dictionary<string, Branch> _branches = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HashSet<string>> _places = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
@@ -81,23 +84,28 @@ public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grain
             due = [.. _branches.Where(it => all || it.Value.Moved is not null || !it.Value.IsKnown)];
         }
 
-        foreach (var (node, branch) in due)
+        foreach (var some in due.Chunk(AtOnce))
         {
-            try
+            await Task.WhenAll(some.Select(it => Report(it.Key, it.Value)));
+        }
+    }
+
+    private async Task Report(string node, Branch branch)
+    {
+        try
+        {
+            branch.IsKnown = branch.IsKnown && await Amend(node, branch);
+            await (branch.IsKnown ? Task.CompletedTask : Whole(node, branch));
+            branch.IsKnown = true;
+            lock (_gate)
             {
-                branch.IsKnown = branch.IsKnown && await Amend(node, branch);
-                await (branch.IsKnown ? Task.CompletedTask : Whole(node, branch));
-                branch.IsKnown = true;
-                lock (_gate)
-                {
-                    _ = branch is { Online.Count: 0, Moved: null } && _branches.Remove(node);
-                }
+                _ = branch is { Online.Count: 0, Moved: null } && _branches.Remove(node);
             }
-            catch (Exception fault)
-            {
-                LogReport(node, fault.GetType().Name);
-                branch.IsKnown = false;
-            }
+        }
+        catch (Exception fault)
+        {
+            LogReport(node, fault.GetType().Name);
+            branch.IsKnown = false;
         }
     }
 

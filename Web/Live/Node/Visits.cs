@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace Web.Live;
@@ -12,10 +13,19 @@ public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, Tim
     /// <summary>
     /// The others wait here. In the silo, thousands of them would take the database from those who enter a room.
     /// </summary>
-    public const int AtOnce = 16;
+    public const int AtOnce = 64;
+
+    /// <summary>More arrivals than this in <see cref="RushSpan"/> are a rush, as after a restart. Visits wait for its end.</summary>
+    private const int Rush = 100;
+
+    private static readonly TimeSpan RushSpan = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitMost = TimeSpan.FromSeconds(10);
 
     private readonly SemaphoreSlim _places = new(AtOnce);
     private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
+    private int _arrived;
+    private long _countedAt,
+        _rushAt;
 
     public void Changed(LiveConnection connection, bool here)
     {
@@ -31,7 +41,17 @@ public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, Tim
 
     private async Task Tell(string member)
     {
+        var came = Stopwatch.GetTimestamp();
+        if (
+            Interlocked.Increment(ref _arrived) % Rush == 0
+            && Stopwatch.GetElapsedTime(Interlocked.Exchange(ref _countedAt, came), came) < RushSpan
+        )
+        {
+            Volatile.Write(ref _rushAt, came);
+        }
+
         await _places.WaitAsync();
+        await WaitOutRush(came);
         try
         {
             await grains.Member(member).Visit();
@@ -43,6 +63,16 @@ public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, Tim
         }
 
         _places.Release();
+    }
+
+    private async Task WaitOutRush(long came)
+    {
+        while (
+            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan && Stopwatch.GetElapsedTime(came) < WaitMost
+        )
+        {
+            await Task.Delay(RushSpan);
+        }
     }
 
     [LoggerMessage(EventId = 2601, Level = LogLevel.Warning, Message = "A visit was not counted: {Fault}")]

@@ -12,16 +12,19 @@ using Web.Core;
 namespace Web.Live;
 
 /// <summary>
-/// The WebSockets of this node: opens them for SignalR, lets a second pass for each, and closes them at the end.
+/// The WebSockets of this node: opens them for SignalR, lets time pass for each, and closes them at the end.
 /// It stands where SignalR's own transports would: they copy each message through two more pipes and hand it from
 /// thread to thread, which costs more than all the rest of a small frame.
 /// </summary>
 public sealed class LiveSockets(IServiceProvider services)
 {
+    /// <summary>A beat fetches every connection from memory, which is much of what a silent one costs.</summary>
+    public const int BeatSeconds = 3;
+
     /// <summary>How long a client may take to answer the close.</summary>
     private static readonly TimeSpan CloseMost = TimeSpan.FromSeconds(1);
 
-    // Pinging is this node's matter, compression is agreed on with nobody.
+    // Pinging and compression are this node's matter.
     private static readonly WebSocketAcceptContext Plain = new() { KeepAliveInterval = TimeSpan.Zero };
     private const int IdBytes = 16;
 
@@ -48,19 +51,20 @@ public sealed class LiveSockets(IServiceProvider services)
         var scopes = context.Features.Get<ApiToken>()?.Scopes;
         // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
         context.Response.Headers.Clear();
+        var deflates = PerMessageDeflate.Agree(context);
         // This WebSocket belongs to the request and is never used. Disposing of it would cut the connection.
         _ = await context.WebSockets.AcceptWebSocketAsync(Plain);
-        handover.To(transport => ServeAsync(transport, caller, scopes));
+        handover.To(transport => ServeAsync(transport, caller, scopes, deflates));
     }
 
-    /// <summary>To be called once a second. Who cannot be served any more is ended; the others do not notice.</summary>
+    /// <summary>To be called every <see cref="BeatSeconds"/>. Who cannot be served any more is ended; the others do not notice.</summary>
     public void Beat() => Beat(Environment.TickCount64);
 
     internal void Beat(long now)
     {
         foreach (var (_, connection) in _all)
         {
-            connection.BeatOrAbort(now);
+            connection.BeatOrAbort(now, BeatSeconds);
         }
     }
 
@@ -76,15 +80,19 @@ public sealed class LiveSockets(IServiceProvider services)
     private async Task ServeAsync(
         ConnectionContext transport,
         (string Member, string Session) caller,
-        TokenScope[]? scopes
+        TokenScope[]? scopes,
+        bool deflates
     )
     {
         var stream = SocketStream.Over(transport);
+        stream.Frames.Deflates = deflates;
         using var socket = WebSocket.CreateFromStream(
             stream,
-            isServer: true,
-            subProtocol: null,
-            keepAliveInterval: TimeSpan.Zero
+            new WebSocketCreationOptions
+            {
+                IsServer = true,
+                DangerousDeflateOptions = deflates ? PerMessageDeflate.Options : null,
+            }
         );
         var connection = new SocketConnection(
             Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)),

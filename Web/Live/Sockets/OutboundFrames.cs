@@ -26,6 +26,12 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
     private bool _closed;
     private volatile bool _spoke;
 
+    /// <summary>The shared message that was compressed last for this client; empty after one of its own.</summary>
+    private ReadOnlyMemory<byte> _window;
+
+    /// <summary>The client has agreed on <see cref="PerMessageDeflate"/>.</summary>
+    public bool Deflates { get; set; }
+
     /// <summary>SignalR has answered the handshake: messages may follow.</summary>
     public bool Begun { get; private set; }
 
@@ -79,7 +85,10 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
         ReadyMessage.WriteHeader(message.AsSpan(from), _length);
         var frame = message.AsMemory(from, ReadyMessage.HeaderMost + _length - from);
         (_message, _length, Begun) = (null, 0, true);
-        var sending = Send(frame, message);
+        var sending =
+            Deflates && frame.Length >= PerMessageDeflate.OwnLeast
+                ? SendDeflated(frame, message)
+                : Send(frame, message);
         var flushed = _flushed;
         _flushed = null;
         flushed?.Invoke();
@@ -103,6 +112,24 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
 
     /// <summary>Sends a whole frame as it is, without a copy. Incomplete while the client's buffer is full.</summary>
     public ValueTask SendAsync(ReadOnlyMemory<byte> frame) => Send(frame, pooled: null);
+
+    /// <summary>The same for a message, which is compressed if the client takes that.</summary>
+    public ValueTask SendAsync(ReadyMessage message)
+    {
+        if (Deflates)
+        {
+            lock (_gate)
+            {
+                if (message.Deflated(_window) is { } frame)
+                {
+                    _window = message.Payload;
+                    return SendAsync(frame);
+                }
+            }
+        }
+
+        return SendAsync(message.Frame);
+    }
 
     /// <summary>SignalR's own ping; nothing where a write is under way, which tells as much.</summary>
     public void Ping()
@@ -128,6 +155,17 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
 
     /// <summary>The connection ends it, not its writer.</summary>
     public override void Complete(Exception? exception = null) { }
+
+    private ValueTask SendDeflated(ReadOnlyMemory<byte> plain, byte[] pooled)
+    {
+        var frame = PerMessageDeflate.Frame(ReadyMessage.PayloadOf(plain.Span), before: []);
+        GiveBack(pooled);
+        lock (_gate)
+        {
+            _window = default;
+            return SendAsync(frame);
+        }
+    }
 
     // Takes a pooled buffer over: it goes back when its bytes are with the kernel.
     private ValueTask Send(ReadOnlyMemory<byte> frame, byte[]? pooled)

@@ -13,16 +13,25 @@ public sealed class ReadyMessage
         Close = 0x88;
     private const int ShortMost = 125;
 
+    /// <summary>Compressed forms of one message, each after another message.</summary>
+    private const int FormsMost = 8;
+
+    /// <summary>A short message is worth compressing only if more than so many get it.</summary>
+    internal const int FewReaders = 8;
+
     /// <summary>The longest header of a frame that the hub sends.</summary>
     public const int HeaderMost = 10;
 
     private readonly byte[] _bytes;
     private readonly int _header;
+    private readonly bool _isOneFrame;
+    private (ReadOnlyMemory<byte> Before, byte[] Frame)[] _deflated = [];
+    private int _askedFor;
 
     /// <param name="payload">A whole message of SignalR's protocol, its end included.</param>
     public ReadyMessage(ReadOnlySpan<byte> payload)
     {
-        _header = HeaderSize(payload.Length);
+        (_header, _isOneFrame) = (HeaderSize(payload.Length), true);
         _bytes = new byte[_header + payload.Length];
         WriteHeader(_bytes, payload.Length);
         payload.CopyTo(_bytes.AsSpan(_header));
@@ -49,6 +58,40 @@ public sealed class ReadyMessage
 
     /// <summary>What the frame carries.</summary>
     public ReadOnlyMemory<byte> Payload => _bytes.AsMemory(_header);
+
+    /// <summary>
+    /// The compressed frame for a client that has inflated <paramref name="before"/> last; null if it goes as it is. Threads that
+    /// race here only compress twice.
+    /// </summary>
+    public byte[]? Deflated(ReadOnlyMemory<byte> before)
+    {
+        if (
+            !_isOneFrame
+            || _bytes[0] != Text
+            || _bytes.Length < (++_askedFor > FewReaders ? PerMessageDeflate.SharedLeast : PerMessageDeflate.OwnLeast)
+        )
+        {
+            return null;
+        }
+
+        var forms = _deflated;
+        foreach (var form in forms)
+        {
+            if (form.Before.Equals(before))
+            {
+                return form.Frame;
+            }
+        }
+
+        if (forms.Length >= FormsMost && !before.IsEmpty)
+        {
+            return Deflated(before: default);
+        }
+
+        var frame = PerMessageDeflate.Frame(Payload.Span, before.Span);
+        _deflated = [.. forms, (before, frame)];
+        return frame;
+    }
 
     public static int HeaderSize(int length) =>
         length switch

@@ -47,8 +47,8 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     /// <summary>So many of the bytes that came in were a message's.</summary>
     public void Carried(int bytes) => _carried += bytes;
 
-    /// <summary>A second went by.</summary>
-    public void Beat() => _forgiven = Math.Min(_read - _carried, _forgiven + EmptyASecond);
+    /// <summary>So many seconds went by.</summary>
+    public void Beat(int seconds) => _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
 
     /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

@@ -23,7 +23,10 @@ public sealed class ReflectionWatches(Reflections reflections) : IFeature
             return Rulebook.NotFound;
         }
 
-        var head = await reflections.Heads([item]) is [var thread] ? thread.Head : 0;
+        var head =
+            _items.TryGetValue(item, out var watched) ? watched.Head
+            : await reflections.Heads([item]) is [var thread] ? thread.Head
+            : 0;
         lock (_gate)
         {
             _items.GetOrAdd(item, static (_, head) => new Watched(head), head).Pages[page.Id] = page;

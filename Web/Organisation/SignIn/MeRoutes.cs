@@ -2,6 +2,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
 using Web.Core;
 
 namespace Web.Organisation;
@@ -132,19 +133,29 @@ public sealed class MeReader(
     }
 
     /// <summary>Null where there is no such member.</summary>
-    public async Task<MeView?> ReadAsync(string member, bool mustChange, bool mustEnrol, CancellationToken cancellation)
+    public Task<MeView?> ReadAsync(string member, bool mustChange, bool mustEnrol, CancellationToken cancellation) =>
+        Reads.Together(() => ViewAsync(member, mustChange, mustEnrol, cancellation));
+
+    private async Task<MeView?> ViewAsync(
+        string member,
+        bool mustChange,
+        bool mustEnrol,
+        CancellationToken cancellation
+    )
     {
+        var now = clock.Now();
+        var totals = points.Totals(member, calendar.DateOf(now), cancellation);
+        var held = offices.OfMember(member, now, cancellation);
+        var (policy, states) = (policies.LatestAtHome(member, cancellation), parts.Read(cancellation));
         if (await members.Profile(member, cancellation) is not { } me)
         {
             return null;
         }
 
         // Where the organisation above gives votes to those whose relation is elsewhere, "me" says so too (S0-35).
-        var now = clock.Now();
         var granted =
             me is { Category: Category.Full, Relation: not Relation.Registered }
-            && (await policies.Latest(me.Node, cancellation))?.HoldsAt(now) == true;
-        var totals = await points.Totals(member, calendar.DateOf(now), cancellation);
+            && (await policy)?.HoldsAt(now) == true;
         return new MeView(
             me.Id,
             me.Name,
@@ -155,21 +166,16 @@ public sealed class MeReader(
             me.Line,
             mustChange,
             mustEnrol,
-            [
-                .. (await offices.OfMember(member, now, cancellation)).Select(static o => new OfficeView(
-                    o.Role,
-                    o.Node,
-                    o.NodeName,
-                    o.Kind
-                )),
-            ],
+            [.. (await held).Select(static o => new OfficeView(o.Role, o.Node, o.NodeName, o.Kind))],
             RightView.All(new Belonging(me.Category, me.Relation, Granted: granted)),
-            totals,
+            await totals,
             me.Locale,
-            await organisation.Actor(member, cancellation) is { } actor && Rights.AskOperator(actor) is null
+            (await held).Count > 0
+                && await organisation.Actor(member, cancellation) is { } actor
+                && Rights.AskOperator(actor) is null
         )
         {
-            Off = (await parts.Read(cancellation)).Off,
+            Off = (await states).Off,
         };
     }
 }

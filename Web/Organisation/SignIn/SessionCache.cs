@@ -12,14 +12,18 @@ namespace Web.Organisation;
 /// </summary>
 public sealed class SessionCache(AccountService accounts, TimeProvider clock, WebSettings settings)
 {
-    /// <summary>Past this many entries the stale ones are dropped.</summary>
-    private const int Most = 50_000;
+    /// <summary>After every so many reads the stale ones are dropped.</summary>
+    private const int SweepEvery = 20_000;
 
     private readonly ConcurrentDictionary<string, (Session Row, DateTimeOffset At)> _sessions = new(
         StringComparer.Ordinal
     );
     private readonly GatheredReads<Session> _reads = new(ids => accounts.Running(ids, clock.GetUtcNow()));
     private long _revocations;
+    private long _kept;
+
+    /// <summary>Tells when the database was last known to have a session open. A forgotten one is read anyway.</summary>
+    public Func<Session, DateTimeOffset?>? ConfirmedAt { get; set; }
 
     /// <summary>
     /// The session where it is open; null where it is unknown, ended or expired. Throws where the database is away.
@@ -27,7 +31,7 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
     public async ValueTask<Session?> FindAsync(string session, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        if (!_sessions.TryGetValue(session, out var held) || now - held.At >= settings.SessionTrust)
+        if (!_sessions.TryGetValue(session, out var held) || !IsTrusted(held, now))
         {
             var before = Interlocked.Read(ref _revocations);
             if (await _reads.OfAsync(session, cancellation) is not { } row)
@@ -47,18 +51,6 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         return held.Row.ExpiresAt > now ? held.Row : null;
     }
 
-    /// <summary>
-    /// The database had this session open at that moment, so it is trusted from then on. A forgotten session stays
-    /// forgotten.
-    /// </summary>
-    public void Confirm(string session, DateTimeOffset at)
-    {
-        if (_sessions.TryGetValue(session, out var held) && held.At < at)
-        {
-            _sessions.TryUpdate(session, (held.Row, at), held);
-        }
-    }
-
     /// <summary>Forgets sessions: they ended or changed. Called for every revocation announced to this node.</summary>
     public void Forget(IEnumerable<string> sessions)
     {
@@ -73,11 +65,14 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
     public void ForgetMember(string member) =>
         Forget(_sessions.Where(s => s.Value.Row.Member == member).Select(static s => s.Key));
 
+    private bool IsTrusted((Session Row, DateTimeOffset At) held, DateTimeOffset now) =>
+        now - held.At < settings.SessionTrust || now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust;
+
     private void Keep(string session, (Session Row, DateTimeOffset At) held)
     {
-        if (_sessions.Count >= Most)
+        if (Interlocked.Increment(ref _kept) % SweepEvery == 0)
         {
-            foreach (var stale in _sessions.Where(s => held.At - s.Value.At >= settings.SessionTrust))
+            foreach (var stale in _sessions.Where(s => !IsTrusted(s.Value, held.At)))
             {
                 _sessions.TryRemove(stale);
             }

@@ -5,10 +5,10 @@ using Web.Core;
 namespace Web.Organisation;
 
 /// <summary>Reads the standing and the offices of whoever is signed in.</summary>
-public sealed class SessionCallers(IOrganisationStore organisation, AccountService accounts) : IFeature, ICallers
+public sealed class SessionCallers(IRecentActors actors, AccountService accounts) : IFeature, ICallers
 {
     public async Task<Actor?> ActorOf(HttpContext context) =>
-        await organisation.Actor(context.User.Member(), context.RequestAborted) is { } actor
+        await actors.Now(context.User.Member(), context.RequestAborted) is { } actor
         && (actor.Offices.Length == 0 || await IsStillOpenAsync(context))
             ? actor
             : null;

@@ -51,10 +51,16 @@ public sealed class NodeCountCache(NodeQueries nodes, VirtualQueries virtuals, T
     }
 
     // Not cancelled with the caller who came first: others wait for it.
-    private async Task<NodeHeads> Read(NodeRow node) =>
-        OutsideTree.IsOutside(node.Path)
-            ? new NodeHeads(await virtuals.Heads(node.Id), [])
-            : new NodeHeads(await nodes.Heads(node.Id, node.Path), await nodes.Below(node.Id));
+    private async Task<NodeHeads> Read(NodeRow node)
+    {
+        if (OutsideTree.IsOutside(node.Path))
+        {
+            return new NodeHeads(await virtuals.Heads(node.Id), []);
+        }
+
+        var (heads, below) = (nodes.Heads(node.Id, node.Path), nodes.Below(node.Id));
+        return new NodeHeads(await heads, await below);
+    }
 
     private sealed class Held(Task<NodeHeads> reading)
     {

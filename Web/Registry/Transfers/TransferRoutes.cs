@@ -182,8 +182,12 @@ public sealed class OwnTransfers(
     public async Task<OwnTransfersView> Read(Actor actor, CancellationToken cancellation)
     {
         var now = clock.Now();
-        var own = await transfers.OfMember(actor, cancellation);
-        var held = await cards.OfMember(actor.Member, cancellation);
+        var (moves, stays) = (transfers.OfMember(actor, cancellation), cards.OfMember(actor.Member, cancellation));
+        var home = organisation.Node(actor.Node, cancellation);
+        var invitation = PocketService.Relations.Contains(actor.Relation)
+            ? invitations.Open(actor.Member, now, cancellation)
+            : null;
+        var (own, held) = (await moves, await stays);
         var stay = own.All(static it => TransferPath.IsClosed(it.State))
             ? held.LastOrDefault(c =>
                 c.Since is not null
@@ -194,14 +198,12 @@ public sealed class OwnTransfers(
             : null;
         return new OwnTransfersView(
             actor.Node,
-            (await organisation.Node(actor.Node, cancellation))?.Name ?? "",
+            (await home)?.Name ?? "",
             actor.Relation == Relation.Registered,
             own,
             [.. held.Reverse()],
             stay is null ? null : new TransferTarget(stay.Host, stay.HostName, NodeKind.Branch, null),
-            PocketService.Relations.Contains(actor.Relation)
-                ? await invitations.Open(actor.Member, now, cancellation)
-                : null
+            invitation is null ? null : await invitation
         );
     }
 }

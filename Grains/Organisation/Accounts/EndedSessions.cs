@@ -1,0 +1,57 @@
+using Storage;
+
+namespace Grains.Organisation;
+
+/// <summary>
+/// Lets web nodes learn of ended sessions without comparing all that they hold. A trigger lists each one in the transaction
+/// that deletes it, so no announcement is needed. Its reads do not queue behind pages.
+/// </summary>
+public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
+{
+    /// <summary>At least so long after its commit an end stays listed.</summary>
+    public static readonly TimeSpan Listed = TimeSpan.FromMinutes(1);
+
+    private const int ListMost = 5_000;
+    private const int Chunk = 1_000;
+
+    /// <summary>Null if they are too many to list.</summary>
+    public async Task<HashSet<string>?> Lately() =>
+        await database.QueryAside<string>($"select id from ended_session limit {ListMost}") is { Count: < ListMost } ids
+            ? [.. ids]
+            : null;
+
+    /// <summary>When each of these expires. Those that have ended are left out.</summary>
+    public async Task<Dictionary<string, DateTimeOffset>> Expiries(IEnumerable<string> sessions, DateTimeOffset now)
+    {
+        var open = new List<(string, DateTimeOffset)>();
+        foreach (var ids in sessions.Distinct().Chunk(Chunk))
+        {
+            open.AddRange(
+                await database.QueryAside<(string, DateTimeOffset)>(
+                    $"select id, expires_at from session where id in {ids} and expires_at > {now}"
+                )
+            );
+        }
+
+        return open.ToDictionary();
+    }
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        Sql old = $"noticed_at < {now - Listed}";
+        if (
+            await database.First<string>(
+                $"select id from ended_session where noticed_at is null or {old} limit 1",
+                cancellation
+            )
+            is not null
+        )
+        {
+            await database.Execute($"delete from ended_session where {old}", cancellation);
+            await database.Execute(
+                $"update ended_session set noticed_at = {now} where noticed_at is null",
+                cancellation
+            );
+        }
+    }
+}
