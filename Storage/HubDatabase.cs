@@ -286,6 +286,21 @@ public abstract partial class HubDatabase : IAsyncDisposable
         );
     }
 
+    /// <summary>
+    /// The same for many rows that commands change too. It takes its turn with them, or each could hold a row that the other
+    /// waits for.
+    /// </summary>
+    internal Task<int> ExecuteInOrder(Sql sql) =>
+        WriteAsync(
+            async (connection, transaction) =>
+            {
+                var (text, values) = sql.Read();
+                await OrderAsync(connection, transaction, CancellationToken.None);
+                return await connection.ExecuteAsync(Dialect(text), values, transaction);
+            },
+            CancellationToken.None
+        );
+
     internal async Task<IReadOnlyList<T>> QueryAsync<T>(string sql, object? parameters, CancellationToken cancellation)
     {
         using var lease = await ReadAsync(cancellation);

@@ -131,15 +131,14 @@ public sealed class DueLines(HubDatabase database, HubCalendar calendar, IEnumer
     {
         foreach (var (line, members) in ByEvent(lines))
         {
-            await database.Execute(
-                $"""
+            Sql called = $"""
                 update inbox set rang_at = {now},
                     next_at = case when read_at is null
                     and exists (select 1 from gathering g where g.id = inbox.place
                     and g.sms = 1) then {now + Escalation.SmsAfter} end
                 where event = {line} and member in {members}
-                """
-            );
+                """;
+            await database.ExecuteInOrder(called);
         }
     }
 
@@ -148,9 +147,9 @@ public sealed class DueLines(HubDatabase database, HubCalendar calendar, IEnumer
     {
         foreach (var (line, members) in ByEvent(lines))
         {
-            await database.Execute(
-                $"update inbox set next_at = {at} where event = {line} and member in {members} and read_at is null"
-            );
+            Sql next =
+                $"update inbox set next_at = {at} where event = {line} and member in {members} and read_at is null";
+            await database.ExecuteInOrder(next);
         }
     }
 
