@@ -24,7 +24,12 @@ internal sealed record ConnectionsFigures(
 internal static class ConnectionsCommand
 {
     private const int AtOnce = 48;
-    private static readonly TimeSpan Watch = TimeSpan.FromSeconds(10);
+
+    /// <summary>Visits are counted and code is optimised after the arrivals.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(15);
+
+    /// <summary>Two pings of each client.</summary>
+    private static readonly TimeSpan Watch = TimeSpan.FromSeconds(24);
 
     public static Command Create()
     {
@@ -112,6 +117,7 @@ internal static class ConnectionsCommand
     // Share of a core that the server uses while nothing is said.
     private static async Task<double> ShareAsync(BenchHub hub, CancellationToken cancellation)
     {
+        await Task.Delay(Settling, cancellation);
         var (cpu, clock) = (hub.Process.Cpu(), Stopwatch.StartNew());
         await Task.Delay(Watch, cancellation);
         return (hub.Process.Cpu() - cpu) / clock.Elapsed.TotalSeconds;

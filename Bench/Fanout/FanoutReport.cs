@@ -15,7 +15,9 @@ public sealed record FanoutReport(
 /// <summary>
 /// The figures of one server. Latencies in milliseconds; null where the server is not this machine's own process.
 /// </summary>
-/// <param name="Gaps">Deliveries that were missing when the readers were drained.</param>
+/// <param name="Gaps">Posts times members, less what had arrived 30 s after the last post.</param>
+/// <param name="CutOff">Connections that ended. They do not resume as a page would, so all they missed is among the gaps.</param>
+/// <param name="Skipped">Messages that a connection never got although a later one came. Only these gaps are losses.</param>
 /// <param name="FramesPerSecond">Messages of the protocol that one connection got a second.</param>
 /// <param name="KbPerConnection">What connections after the first tenth added to the server's resident memory.</param>
 /// <param name="ServerCpuUsPerDelivery">Processor time of the server, all of it, over the deliveries.</param>
@@ -25,6 +27,8 @@ public sealed record FanoutFigures(
     long Acknowledged,
     long Delivered,
     long Gaps,
+    int? CutOff,
+    long? Skipped,
     long Duplicates,
     long OutOfOrder,
     int P50Ms,

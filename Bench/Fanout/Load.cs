@@ -73,6 +73,7 @@ internal sealed class Load(
             clock.Stop();
             await meanwhile;
 
+            var numbered = clients[0] is LeanClient ? clients.Cast<LeanClient>() : null;
             var expected = posts * clients.Length;
             return new FanoutFigures(
                 clients.Length,
@@ -80,6 +81,8 @@ internal sealed class Load(
                 _acknowledged,
                 _tally.Delivered,
                 expected - _tally.Delivered,
+                numbered?.Count(static c => c.Reading.IsCompleted),
+                numbered?.Sum(static c => c.Gaps - c.OutOfOrder),
                 clients.Sum(static c => c.Duplicates),
                 clients.Sum(static c => c.OutOfOrder),
                 _tally.Delivery.Percentile(0.5),

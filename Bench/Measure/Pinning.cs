@@ -10,8 +10,16 @@ internal static class Pinning
 {
     private const string Pinned = "HUB_BENCH_PINNED";
 
+    public static Task<int> RunAsync(Func<CancellationToken, Task<int>> scenario, CancellationToken cancellation) =>
+        RunAsync(scenario, isFrugal: false, cancellation);
+
     /// <summary>The kernel binds threads as they are made, so the whole process starts anew on its core.</summary>
-    public static async Task<int> RunAsync(Func<CancellationToken, Task<int>> scenario, CancellationToken cancellation)
+    /// <param name="isFrugal">The load neither spins nor compiles twice, because a database shares its core.</param>
+    public static async Task<int> RunAsync(
+        Func<CancellationToken, Task<int>> scenario,
+        bool isFrugal,
+        CancellationToken cancellation
+    )
     {
         if (Environment.GetEnvironmentVariable(Pinned) is not null || Environment.ProcessorCount < 2)
         {
@@ -23,6 +31,12 @@ internal static class Pinning
             ["-c", "1", "dotnet", Assembly.GetExecutingAssembly().Location, .. Environment.GetCommandLineArgs()[1..]]
         );
         start.Environment[Pinned] = "1";
+        if (isFrugal)
+        {
+            start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
+            start.Environment["DOTNET_TieredPGO"] = "0";
+        }
+
         using var again = Process.Start(start)!;
         await again.WaitForExitAsync(cancellation);
         return again.ExitCode;

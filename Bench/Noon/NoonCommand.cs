@@ -96,6 +96,7 @@ internal static class NoonCommand
                             Directory.Delete(folder, recursive: true);
                         }
                     },
+                    isFrugal: true,
                     cancellation
                 )
         );
