@@ -59,9 +59,7 @@ public sealed class Sql
 
     /// <summary>A condition that holds if any of these, each a table with its <c>where</c>, has a row.</summary>
     internal static Sql AnyRow(params Sql[] sources) =>
-        sources
-            .Select(static Sql (source) => $"exists (select 1 from {source})")
-            .Aggregate(static (all, next) => $"{all} or {next}");
+        sources.Select(HasRow).Aggregate(static (all, next) => $"{all} or {next}");
 
     /// <summary>A condition that holds if any of these does.</summary>
     internal static Sql AnyOf(IEnumerable<Sql> conditions) =>
@@ -101,6 +99,8 @@ public sealed class Sql
 
         return (Shape.Named, values);
     }
+
+    private static Sql HasRow(Sql source) => $"exists (select 1 from {source})";
 
     private static bool HasZero(string? text) => text?.Contains('\0', StringComparison.Ordinal) == true;
 

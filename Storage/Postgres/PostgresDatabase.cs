@@ -46,7 +46,7 @@ internal sealed class PostgresDatabase : HubDatabase
     /// </summary>
     private const string ByIndex = """
         select set_config(name, case when name = 'plan_cache_mode' then 'force_generic_plan' else 'off' end, false) from pg_settings
-        where name in ('plan_cache_mode', 'jit', 'enable_seqscan', 'enable_hashjoin', 'enable_mergejoin')
+        where name in ('plan_cache_mode', 'jit', 'enable_seqscan', 'enable_hashjoin', 'enable_mergejoin', 'enable_memoize')
         """;
 
     /// <summary>

@@ -45,12 +45,6 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
     /// <summary>
-    /// Whoever stands on the roster of the node or of a group below it, or belongs there beside the home roster.
-    /// </summary>
-    private static readonly Sql Within =
-        $"n.id = s.node and c.kind in {Kinds} and c.dissolved_at is null and substr(n.path, 1, length(c.path)) = c.path";
-
-    /// <summary>
     /// Raises the fence by one and reads the row, which the first one founds. Null where the node has no chat.
     /// </summary>
     internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) =>
@@ -183,7 +177,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     }
 
     /// <summary>
-    /// Those of these people who take part now. Who moved from one group of a branch to another was there all the time.
+    /// Those of these people who belong to the node or a group below it now.
+    /// Who moved from one group of a branch to another was there all the time.
     /// </summary>
     internal async Task<IReadOnlyDictionary<string, ChatMember>> Members(
         string node,
@@ -197,9 +192,10 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 : await database.Query<(string Member, string Name, DateTimeOffset Since, DateTimeOffset? Until)>(
                     $"""
                     select s.member, m.name, s.since, s.until
-                    from membership s join node n on n.id = s.node join member m on m.id = s.member
-                        join node c on c.id = {node} and {Within}
-                    where s.member in {members} order by s.since desc
+                    from node c cross join membership s join member m on m.id = s.member
+                    where c.id = {node} and c.kind in {Kinds} and c.dissolved_at is null and s.member in {members}
+                        and (select substr(n.path, 1, length(c.path)) from node n where n.id = s.node) = c.path
+                    order by s.since desc
                     """,
                     cancellation
                 );
@@ -269,14 +265,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     public async Task<Entry[]> Last(string chat, DateTimeOffset since, int count, CancellationToken cancellation)
     {
         // What hides or edits a message comes after it.
-        var tail = await messages.Entries(
-            $"""
+        Sql latest = $"""
             gathering = {chat} and kind in ('Message', 'Hidden', 'Restored', 'Edited') and seq >= (select min(seq) from (
                 select seq from message where gathering = {chat} and kind = 'Message' order by seq desc limit {count}) latest)
             order by seq
-            """,
-            cancellation
-        );
+            """;
+        var tail = await messages.Entries(latest, cancellation);
         var told = new Retractions();
         foreach (var entry in tail.Where(static entry => entry.Kind != EntryKind.Message))
         {

@@ -5,7 +5,7 @@ public enum SplitBy
 {
     Branch,
 
-    /// <summary>党小组; whoever is in none goes with the rest of their branch.</summary>
+    /// <summary>党小组; members who are in none go with the rest of their branch.</summary>
     PartyGroup,
     Random,
 }

@@ -24,7 +24,7 @@ public enum SummaryStep
     HandIn,
 }
 
-/// <param name="Text">Null keeps the text. A new one is taken only from whoever began to write last.</param>
+/// <param name="Text">Null keeps the text. A new one is taken only from the person who began to write last.</param>
 [GenerateSerializer, Immutable, Alias("write-summary")]
 public sealed record WriteSummary(Actor By, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
     : RoomCommand(By)

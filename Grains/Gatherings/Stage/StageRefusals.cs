@@ -5,7 +5,7 @@ public static class StageRefusals
     public static readonly Refusal PresenterOnly = new(
         "stage.presenter",
         "只有主持人、主讲人和正在发言的人可以投放。",
-        "Only the chair, the lecturer and whoever has the floor can put something on stage.",
+        "Only the chair, the lecturer and the current speaker can put something on stage.",
         403
     );
 

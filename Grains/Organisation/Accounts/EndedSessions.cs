@@ -14,11 +14,11 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
     private const int ListMost = 5_000;
     private const int Chunk = 1_000;
 
+    private static readonly Sql List = $"select id from ended_session limit {ListMost}";
+
     /// <summary>Null if they are too many to list.</summary>
     public async Task<HashSet<string>?> Lately() =>
-        await database.QueryAside<string>($"select id from ended_session limit {ListMost}") is { Count: < ListMost } ids
-            ? [.. ids]
-            : null;
+        await database.QueryAside<string>(List) is { Count: < ListMost } ids ? [.. ids] : null;
 
     /// <summary>When each of these expires. Those that have ended are left out.</summary>
     public async Task<Dictionary<string, DateTimeOffset>> Expiries(IEnumerable<string> sessions, DateTimeOffset now)
@@ -26,11 +26,8 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
         var open = new List<(string, DateTimeOffset)>();
         foreach (var ids in sessions.Distinct().Chunk(Chunk))
         {
-            open.AddRange(
-                await database.QueryAside<(string, DateTimeOffset)>(
-                    $"select id, expires_at from session where id in {ids} and expires_at > {now}"
-                )
-            );
+            Sql running = $"select id, expires_at from session where id in {ids} and expires_at > {now}";
+            open.AddRange(await database.QueryAside<(string, DateTimeOffset)>(running));
         }
 
         return open.ToDictionary();

@@ -63,7 +63,9 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
 
     /// <summary>The same of a member's own node.</summary>
     public Task<VotePolicy?> LatestAtHome(string member, CancellationToken cancellation) =>
-        LatestOf($"(select node from member where id = {member})", cancellation);
+        LatestOf(HomeOf(member), cancellation);
+
+    private static Sql HomeOf(string member) => $"(select node from member where id = {member})";
 
     private Task<VotePolicy?> LatestOf(Sql node, CancellationToken cancellation) =>
         database.First<VotePolicy>(
