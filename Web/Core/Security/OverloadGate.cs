@@ -12,6 +12,9 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     /// <summary>Most of them wait for a shared read or commit.</summary>
     public const int RunningPerCore = 48;
 
+    /// <summary>In a flood. All who share a read start their work together, before the headroom can show it.</summary>
+    private const int FewPerCore = 6;
+
     /// <summary>A queue that is shorter is a slow moment, and no overload.</summary>
     public const int LongQueue = 256;
 
@@ -24,11 +27,16 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly SemaphoreSlim _places = new(RunningPerCore * headroom.Cores);
+    private readonly SemaphoreSlim _fewPlaces = new(FewPerCore * headroom.Cores);
     private int _waiting;
 
     /// <summary>How many more requests were refused than taken lately.</summary>
     private int _refusedBeyond;
     private volatile bool _isBehind;
+
+    /// <summary>Most requests are refused. Holding pages back any sooner would prolong a mild overload.</summary>
+    private bool IsFlooded =>
+        _isBehind && Volatile.Read(ref _refusedBeyond) > 0 && Volatile.Read(ref _waiting) >= LongQueue / 2;
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -48,10 +56,16 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
 
         CountRefusals(-1);
         await WaitForPlaceAsync();
+        var isHeldBack = IsFlooded;
         Task running;
         try
         {
-            await WaitForHeadroomAsync();
+            if (isHeldBack)
+            {
+                await _fewPlaces.WaitAsync();
+                await WaitForHeadroomAsync();
+            }
+
             // SQLite answers on the caller's thread. Without this, the queue would form unseen in the thread pool.
             if (ThreadPool.PendingWorkItemCount > 0)
             {
@@ -64,12 +78,20 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
         finally
         {
             _places.Release();
+            if (isHeldBack)
+            {
+                _fewPlaces.Release();
+            }
         }
 
         await running;
     }
 
-    public void Dispose() => _places.Dispose();
+    public void Dispose()
+    {
+        _places.Dispose();
+        _fewPlaces.Dispose();
+    }
 
     /// <summary>A summons leads to its room through <c>/api/me</c> and the live connection alone.</summary>
     private static bool Passes(HttpContext context) =>
@@ -87,20 +109,11 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     private void CountRefusals(int more) =>
         Volatile.Write(ref _refusedBeyond, Math.Clamp(_refusedBeyond + more, -LongQueue, LongQueue));
 
-    /// <summary>
-    /// Only while most requests are refused: holding back would prolong a mild overload. For one turn at most, so that pages
-    /// never stop altogether.
-    /// </summary>
+    /// <summary>For one turn at most, so that pages never stop altogether.</summary>
     private async Task WaitForHeadroomAsync()
     {
         var began = time.GetTimestamp();
-        while (
-            _isBehind
-            && Volatile.Read(ref _refusedBeyond) > 0
-            && Volatile.Read(ref _waiting) >= LongQueue / 2
-            && time.GetElapsedTime(began) < Turn
-            && !headroom.IsLeft()
-        )
+        while (IsFlooded && time.GetElapsedTime(began) < Turn && !headroom.IsLeft())
         {
             await Task.Delay(Pause, time);
         }
