@@ -124,6 +124,9 @@ internal abstract class TableLoader(DbTransaction transaction)
                 union all
                 select format('alter table %I disable trigger user', relname), format('alter table %I enable trigger user', relname)
                 from pg_class where relkind = 'r' and relhastriggers and relnamespace = current_schema()::regnamespace
+                union all
+                select format('alter table %I disable trigger %I', relname, tgname), format('alter table %I enable always trigger %I', relname, tgname)
+                from pg_trigger join pg_class c on c.oid = tgrelid where tgenabled = 'A' and relnamespace = current_schema()::regnamespace
                 """;
 
         public override async Task LoadAsync(

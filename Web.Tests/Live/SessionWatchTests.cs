@@ -72,7 +72,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await ends.Wake(null!, DateTimeOffset.UtcNow + (2 * EndedSessions.Listed), default);
         Assert.Empty((await ends.Lately())!);
 
-        await CheckAfterAsync(120);
+        await CheckAfterAsync(70);
 
         await AssertSignedOutAsync(client);
     }

@@ -32,6 +32,7 @@ internal static class BackupRules
         "media_blob",
         // What lets a device in, or is about to be sent.
         "session",
+        "ended_session",
         "half_sign_in",
         "factor_offer",
         "hall_screen",

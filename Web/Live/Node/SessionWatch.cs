@@ -20,7 +20,7 @@ public sealed partial class SessionWatch(
 )
 {
     /// <summary>In case a session is gone without being listed, as after a failover that lost commits.</summary>
-    private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
     private long _checkedAt;
 
