@@ -9,7 +9,7 @@ namespace Storage.Postgres;
 
 /// <summary>What decides a query's text and how its rows are read.</summary>
 /// <param name="Nulls">A bit for each value that is null. Npgsql does not prepare a statement whose parameters change their types.</param>
-/// <param name="Singles">A bit for each list of one. As a list, PostgreSQL would plan for it anew each time.</param>
+/// <param name="Singles">A bit for each one-item list. It is compared as a value, so PostgreSQL keeps the plan.</param>
 internal readonly record struct QueryForm(SqlShape Shape, UInt128 Nulls, UInt128 Singles, Type Row, bool FirstOnly)
 {
     private const int Bits = 128;
