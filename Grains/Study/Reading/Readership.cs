@@ -1,5 +1,3 @@
-using System.Collections.Frozen;
-using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
@@ -19,7 +17,7 @@ internal sealed record Reading(IReadOnlyList<string> Nodes, IReadOnlySet<string>
 }
 
 /// <summary>What members read, and what they have chosen, opened and sent in.</summary>
-public sealed class Readership(
+public sealed partial class Readership(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -172,53 +170,6 @@ public sealed class Readership(
         return await commands.Run(changes, by.Member);
     }
 
-    /// <summary>
-    /// Offers an article to an organisation that the member reads. Its officers release it, or say why not.
-    /// </summary>
-    public Task<Refusal?> Send(Actor by, SendArticle asked) =>
-        commands.Run(by.Member, asked.RequestId, $"article {asked.Id}", async now =>
-        {
-            var (title, body) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Body, lines: true));
-            var text = new WorkingText(asked.Column ?? StudyColumn.Society, title, body, "", "", "", Reprint: false);
-            var reading = await Of(by, OwnStudy.None);
-            return !StudyService.IsId(asked.Id)
-                || text.Column is StudyColumn.News or StudyColumn.Links
-                || !Enum.IsDefined(text.Column)
-                    ? Rulebook.Invalid
-                : !reading.Nodes.Contains(asked.Node ?? "")
-                || await organisation.Node(asked.Node!, default) is not { } node
-                    ? Rulebook.NotFound
-                : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
-                : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
-                : StudyRules.AskReady(text, null) is { } lacks ? lacks
-                : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
-                >= StudyRules.ArticlesMost
-                    ? StudyRefusals.Articles
-                : new Changes()
-                    .Audit(StudyActions.Article, asked.Id!, node.Id)
-                    .TellPage(node.Id, StudyService.Notice, asked.Id!)
-                    .Must(
-                        $"""
-                        insert into study_item (id, node, col, stage, revision, title, body, author, source, link,
-                            reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
-                        values ({asked.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body},
-                            {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},
-                            {workingDays.EndOf(now, StudyRules.AnswerDays)})
-                        """
-                    );
-        });
-
-    /// <summary>What the member has sent in, the latest first.</summary>
-    public Task<IReadOnlyList<OwnArticle>> Articles(string member, CancellationToken cancellation = default) =>
-        database.Query<OwnArticle>(
-            $"""
-            select i.id, i.title, n.name as node_name, i.stage, i.due_at, i.answer, i.version from study_item i
-                join node n on n.id = i.node
-            where i.member = {member} order by i.edited_at desc, i.id limit {Paging.Default}
-            """,
-            cancellation
-        );
-
     /// <summary>What a studio has published, as far as it is for this member.</summary>
     public async Task<StudioPage?> Studio(Actor by, StudioRow? studio, CancellationToken cancellation = default)
     {
@@ -252,116 +203,6 @@ public sealed class Readership(
             .. (await Recent(reading, StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id),
         ];
     }
-
-    /// <summary>
-    /// Whether there is something for this member to read under this id, also where they would have to follow a node
-    /// first.
-    /// </summary>
-    public async ValueTask<bool> MayRead(Actor actor, string id)
-    {
-        var may = await Door(actor);
-        return await shelves.Open(id) is { WithdrawnAt: null } item && item.Places.Any(may);
-    }
-
-    public async Task<(string Title, string Body)?> TextOf(Actor actor, string id) =>
-        await MayRead(actor, id) && await shelves.Open(id) is { Text: var text } ? (text.Title, text.Body) : null;
-
-    /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
-    public async ValueTask<bool> IsCounted(Actor actor, string id) =>
-        await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
-
-    /// <summary>
-    /// Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.
-    /// </summary>
-    internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(
-        Actor actor,
-        string[] ids,
-        CancellationToken cancellation
-    )
-    {
-        // Following decides what opens only for card holders, whose home line is not their own by default.
-        var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
-            ? await Own(actor, cancellation)
-            : OwnStudy.None;
-        var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
-        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
-            static item => item is { WithdrawnAt: null } ? item.Places : []
-        );
-        return places
-            .GroupBy(static place => place.Id)
-            .Where(item =>
-                item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null
-            )
-            .ToDictionary(static item => item.Key, static item => item.ToArray());
-    }
-
-    /// <summary>
-    /// How somebody comes to an item and what stands below it: as a reader or as an officer. Null: there is nothing for
-    /// them.
-    /// </summary>
-    internal async ValueTask<ItemDoor?> Enter(Actor by, string id)
-    {
-        var officer =
-            await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
-            && StudyRules.AskOversee(by, place.Path) is null;
-        return officer || await MayRead(by, id) ? new ItemDoor((await shelves.Open(id))!.Text, officer) : null;
-    }
-
-    /// <summary>Whether it concerns a member, apart from what they follow.</summary>
-    public async ValueTask<bool> Concerns(Actor actor, StudyNews news)
-    {
-        var nodes = (await Of(actor, OwnStudy.None)).Nodes;
-        return news.Places.Any(place => nodes.Contains(place.Place));
-    }
-
-    /// <summary>
-    /// Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.
-    /// </summary>
-    public async ValueTask<bool> Follows(Actor actor, StudyNews news) =>
-        news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
-
-    internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
-    {
-        if (actor.Memberships is [] && own.Follows is [])
-        {
-            return new Reading(await shelves.Line(actor.Node, actor.Path), FrozenSet<string>.Empty);
-        }
-
-        var nodes = new List<string>();
-        var cards = actor.Memberships.Where(static m => m.Kind == MembershipKind.Card).ToList();
-        // Whoever holds a card takes part where they are a guest, not at home.
-        foreach (
-            var (node, path) in cards.Count > 0
-                ? cards.Select(static card => (card.Node, card.Path))
-                : [(actor.Node, actor.Path)]
-        )
-        {
-            await Add(node, path);
-        }
-
-        foreach (var seat in actor.Memberships.Where(static m => m.Kind == MembershipKind.Seat))
-        {
-            await Add(seat.Node, seat.Path);
-        }
-
-        nodes.AddRange(
-            actor.Memberships.Where(static m => m.Kind == MembershipKind.Virtual).Select(static m => m.Node)
-        );
-        var formal = await Formal(actor);
-        nodes.AddRange(own.Follows.Intersect(formal));
-        return new Reading([.. nodes.Distinct()], own.Follows.Except(nodes).ToHashSet());
-
-        async ValueTask Add(string node, string path) => nodes.AddRange(await shelves.Line(node, path));
-    }
-
-    /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
-    private async ValueTask<Func<Placed, bool>> Door(Actor actor)
-    {
-        var (reading, formal, now) = (await Of(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
-        return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
-    }
-
-    private ValueTask<string[]> Formal(Actor actor) => shelves.Line(actor.Node, actor.Path);
 
     private Task<IReadOnlyList<(string Item, long Seq, DateTimeOffset At, string Body)>> AnswersTo(
         Actor by,
@@ -511,22 +352,3 @@ public sealed class Readership(
 /// <param name="Text">What readers see now.</param>
 /// <param name="Officer">They answer for it: for its own organisation, or above.</param>
 internal sealed record ItemDoor(StudyText Text, bool Officer);
-
-/// <summary>What a member has chosen and opened.</summary>
-internal sealed record OwnStudy(
-    StudyTopic[] Topics,
-    string[] Follows,
-    Dictionary<string, OwnRow> Opened,
-    int? Reminder = null
-)
-{
-    public static OwnStudy None { get; } = new([], [], []);
-
-    public string[] Interests => [.. Topics.Select(StudyRules.WordOf)];
-
-    public bool IsOnTopic(Placed item) => Topics.Any(topic => item.Topics.Split(',').Contains(topic.ToString()));
-}
-
-/// <param name="Now">The version that readers see now.</param>
-[method: ExplicitConstructor]
-internal sealed record OwnRow(string Kind, string Item, long Version, long Now, int Place, DateTimeOffset At);

@@ -1,0 +1,118 @@
+using System.Collections.Frozen;
+using Grains.Organisation;
+
+namespace Grains.Study;
+
+/// <summary>Who may read an item, and whom it concerns.</summary>
+public sealed partial class Readership
+{
+    /// <summary>
+    /// Whether there is something for this member to read under this id, also where they would have to follow a node
+    /// first.
+    /// </summary>
+    public async ValueTask<bool> MayRead(Actor actor, string id)
+    {
+        var may = await Door(actor);
+        return await shelves.Open(id) is { WithdrawnAt: null } item && item.Places.Any(may);
+    }
+
+    public async Task<(string Title, string Body)?> TextOf(Actor actor, string id) =>
+        await MayRead(actor, id) && await shelves.Open(id) is { Text: var text } ? (text.Title, text.Body) : null;
+
+    /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
+    public async ValueTask<bool> IsCounted(Actor actor, string id) =>
+        await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
+
+    /// <summary>
+    /// Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.
+    /// </summary>
+    internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(
+        Actor actor,
+        string[] ids,
+        CancellationToken cancellation
+    )
+    {
+        // Following decides what opens only for card holders, whose home line is not their own by default.
+        var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
+            ? await Own(actor, cancellation)
+            : OwnStudy.None;
+        var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
+        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
+            static item => item is { WithdrawnAt: null } ? item.Places : []
+        );
+        return places
+            .GroupBy(static place => place.Id)
+            .Where(item =>
+                item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null
+            )
+            .ToDictionary(static item => item.Key, static item => item.ToArray());
+    }
+
+    /// <summary>
+    /// How somebody comes to an item and what stands below it: as a reader or as an officer. Null: there is nothing for
+    /// them.
+    /// </summary>
+    internal async ValueTask<ItemDoor?> Enter(Actor by, string id)
+    {
+        var officer =
+            await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
+            && StudyRules.AskOversee(by, place.Path) is null;
+        return officer || await MayRead(by, id) ? new ItemDoor((await shelves.Open(id))!.Text, officer) : null;
+    }
+
+    /// <summary>Whether it concerns a member, apart from what they follow.</summary>
+    public async ValueTask<bool> Concerns(Actor actor, StudyNews news)
+    {
+        var nodes = (await Of(actor, OwnStudy.None)).Nodes;
+        return news.Places.Any(place => nodes.Contains(place.Place));
+    }
+
+    /// <summary>
+    /// Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.
+    /// </summary>
+    public async ValueTask<bool> Follows(Actor actor, StudyNews news) =>
+        news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
+
+    internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
+    {
+        if (actor.Memberships is [] && own.Follows is [])
+        {
+            return new Reading(await shelves.Line(actor.Node, actor.Path), FrozenSet<string>.Empty);
+        }
+
+        var nodes = new List<string>();
+        var cards = actor.Memberships.Where(static m => m.Kind == MembershipKind.Card).ToList();
+        // Whoever holds a card takes part where they are a guest, not at home.
+        foreach (
+            var (node, path) in cards.Count > 0
+                ? cards.Select(static card => (card.Node, card.Path))
+                : [(actor.Node, actor.Path)]
+        )
+        {
+            await Add(node, path);
+        }
+
+        foreach (var seat in actor.Memberships.Where(static m => m.Kind == MembershipKind.Seat))
+        {
+            await Add(seat.Node, seat.Path);
+        }
+
+        nodes.AddRange(
+            actor.Memberships.Where(static m => m.Kind == MembershipKind.Virtual).Select(static m => m.Node)
+        );
+        var formal = await Formal(actor);
+        nodes.AddRange(own.Follows.Intersect(formal));
+        return new Reading([.. nodes.Distinct()], own.Follows.Except(nodes).ToHashSet());
+
+        async ValueTask Add(string node, string path) => nodes.AddRange(await shelves.Line(node, path));
+    }
+
+    /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
+    private async ValueTask<Func<Placed, bool>> Door(Actor actor)
+    {
+        var (reading, formal, now) = (await Of(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
+        return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
+    }
+
+    private ValueTask<string[]> Formal(Actor actor) => shelves.Line(actor.Node, actor.Path);
+}
