@@ -25,8 +25,11 @@ internal static class ConnectionsCommand
 {
     private const int AtOnce = 48;
 
-    /// <summary>Visits are counted and code is optimised after the arrivals.</summary>
+    /// <summary>Code is optimised after the arrivals.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(15);
+
+    /// <summary>Each member's first visit of the day is stored once the rush is over.</summary>
+    private static readonly TimeSpan Visit = TimeSpan.FromMilliseconds(1.5);
 
     /// <summary>Two pings of each client.</summary>
     private static readonly TimeSpan Watch = TimeSpan.FromSeconds(24);
@@ -66,6 +69,7 @@ internal static class ConnectionsCommand
                 cancellation
             );
             connecting.Stop();
+            await Task.Delay(Visit * count, cancellation);
             var idleShare = await ShareAsync(hub, cancellation);
             var idle = (hub.Process.Resident() - before) / (double)(count - first);
             Console.Error.WriteLine($"connections: {count} idle");

@@ -53,12 +53,18 @@ public sealed class SocketConnection : LiveTransport
             while (
                 (await _socket.ReceiveAsync(Memory<byte>.Empty, CancellationToken.None)).MessageType
                     != WebSocketMessageType.Close
-                && await _socket.ReceiveAsync(Inbound.Writer.GetMemory(), CancellationToken.None)
+                && Inbound.Writer.GetMemory() is var buffer
+                && await _socket.ReceiveAsync(buffer, CancellationToken.None)
                     is { MessageType: not WebSocketMessageType.Close } part
             )
             {
                 _stream.Carried(part.Count);
                 Heard();
+                if (!buffer.Span[..part.Count].SequenceEqual(OutboundFrames.Pings.Payload.Span))
+                {
+                    await EventThread.LeaveAsync();
+                }
+
                 Inbound.Writer.Advance(part.Count);
                 // What SignalR does not want any more is read away until the client closes, or has sent too much of it.
                 if (
@@ -75,6 +81,7 @@ public sealed class SocketConnection : LiveTransport
             // Gone, or not the protocol, and told so; the end of the input says it.
         }
 
+        await EventThread.LeaveAsync();
         await Inbound.Writer.CompleteAsync();
     }
 

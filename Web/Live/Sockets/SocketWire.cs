@@ -9,13 +9,29 @@ namespace Web.Live;
 public sealed class SocketWire : NetworkStream
 {
     public SocketWire(Socket socket)
-        : base(socket, ownsSocket: false) => socket.Blocking = false;
+        : base(socket, ownsSocket: false)
+    {
+        socket.Blocking = false;
+        EventThread.Serve(socket);
+    }
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var sent = Socket.Send(buffer.Span, SocketFlags.None, out var error);
         return error is not (SocketError.Success or SocketError.WouldBlock) ? throw new SocketException((int)error)
             : sent == buffer.Length ? default
-            : base.WriteAsync(buffer[sent..], cancellationToken);
+            : WriteRestAsync(buffer[sent..], cancellationToken);
+    }
+
+    private async ValueTask WriteRestAsync(ReadOnlyMemory<byte> rest, CancellationToken cancellation)
+    {
+        try
+        {
+            await base.WriteAsync(rest, cancellation);
+        }
+        finally
+        {
+            await EventThread.LeaveAsync();
+        }
     }
 }
