@@ -223,6 +223,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
                 { "Cookie", $"hub-session={token}" },
                 { "X-Hub-Client", "1" },
                 { "Origin", lunch.Url },
+                { "Sec-Fetch-Dest", "empty" },
                 { "Accept-Encoding", "br" },
             },
         };

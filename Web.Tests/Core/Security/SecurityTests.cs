@@ -145,6 +145,22 @@ public sealed class SecurityTests(TalkativeHub hub)
     }
 
     [Theory]
+    [InlineData("/api/me", "empty", "default-src 'none'; frame-ancestors 'none'")]
+    [InlineData("/api/me", "document", "default-src 'self';")]
+    [InlineData("/", "empty", "default-src 'self';")]
+    public async Task Only_data_for_a_script_gets_the_short_policy(string path, string destination, string policy)
+    {
+        using var caller = hub.Anonymous();
+
+        var reply = await caller.SendAsync(
+            new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { "Sec-Fetch-Dest", destination } } }
+        );
+
+        Assert.StartsWith(policy, reply.Header("Content-Security-Policy"), StringComparison.Ordinal);
+        Assert.Equal("nosniff", reply.Header("X-Content-Type-Options"));
+    }
+
+    [Theory]
     [InlineData("Mozilla/5.0 (Linux; Android 10) AppleWebKit/537.36 Version/4.0 Chrome/80.0.3987.99 Mobile", true)]
     [InlineData("Mozilla/5.0 (Linux; Android 12) AppleWebKit/537.36 Version/4.0 Chrome/96.0.4664.45 Mobile", true)]
     [InlineData("Mozilla/5.0 (Linux; Android 12) AppleWebKit/537.36 Version/4.0 Chrome/97.0.4692.98 Mobile", false)]

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace Web.Core;
 
 /// <summary>
-/// Puts the same protective headers on every answer, before anything else may answer. A handler may set a stricter
+/// Puts protective headers on every answer, before anything else may answer. A handler may set a stricter
 /// Content-Security-Policy of its own (pictures are sandboxed), never a laxer one.
 /// </summary>
 public sealed partial class SecurityHeaders(RequestDelegate next)
@@ -21,6 +21,9 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
 
     private static readonly CompositeFormat Format = CompositeFormat.Parse(Policy);
 
+    /// <summary>Stricter than a page's, and shorter: a page's headers are longer than many answers.</summary>
+    private const string DataPolicy = "default-src 'none'; frame-ancestors 'none'";
+
     /// <summary>What a picture is served with: even a file that a browser took for a page could do nothing.</summary>
     public const string Sandbox = "sandbox; default-src 'none'";
 
@@ -33,11 +36,19 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
     public Task InvokeAsync(HttpContext context)
     {
         var headers = context.Response.Headers;
-        headers.ContentSecurityPolicy = PolicyFor(context.Request);
+        if (IsDataForScript(context.Request))
+        {
+            headers.ContentSecurityPolicy = DataPolicy;
+        }
+        else
+        {
+            headers.ContentSecurityPolicy = PolicyFor(context.Request);
+            headers["Permissions-Policy"] = Permissions;
+            headers["Cross-Origin-Opener-Policy"] = "same-origin";
+        }
+
         headers.XContentTypeOptions = "nosniff";
         headers["Referrer-Policy"] = "same-origin";
-        headers["Permissions-Policy"] = Permissions;
-        headers["Cross-Origin-Opener-Policy"] = "same-origin";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
         if (context.Request is { IsHttps: true, Host.Host: not ("localhost" or "127.0.0.1" or "[::1]") })
         {
@@ -47,6 +58,10 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
 
         return next(context);
     }
+
+    // Only the API: the service worker fetches pages in the same way, and shows them later.
+    private static bool IsDataForScript(HttpRequest request) =>
+        request.Headers["Sec-Fetch-Dest"] == "empty" && request.Path.StartsWithSegments("/api");
 
     /// <summary>
     /// Older browsers do not read <c>'self'</c> as the same host's socket, so it is named where the host is plain.
