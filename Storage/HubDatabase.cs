@@ -184,6 +184,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// <summary>A write that has to reach the disk and changes nothing that anybody reads.</summary>
     internal abstract string ProofSql { get; }
 
+    /// <summary>A query whose answer changes when another server takes over.</summary>
+    internal abstract Sql ServerIdentity { get; }
+
     /// <summary>A connection for reading.</summary>
     internal abstract ValueTask<Lease> ReadAsync(CancellationToken cancellation);
 

@@ -101,6 +101,8 @@ internal sealed class PostgresDatabase : HubDatabase
 
     internal override string ProofSql => "update schema_version set name = name where version = 1";
 
+    internal override Sql ServerIdentity => $"select cast(pg_postmaster_start_time() as text)";
+
     internal override IBulkWriter Bulk { get; }
 
     public static PostgresDatabase Create(string connectionString, PoolMode mode)

@@ -62,6 +62,8 @@ internal sealed class SqliteDatabase : HubDatabase
     // Any number is a write: it goes into the file's header, and comes back with the commit.
     internal override string ProofSql => "pragma user_version = 1";
 
+    internal override Sql ServerIdentity => $"select 'sqlite'";
+
     internal override IBulkWriter Bulk { get; }
 
     public static SqliteDatabase Create(string folder)

@@ -2,6 +2,7 @@ using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Live;
+using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;
@@ -53,11 +54,40 @@ public sealed class SessionWatchTests : IAsyncLifetime
     {
         await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
         await Database.Execute($"update session set expires_at = {_clock.GetUtcNow().AddSeconds(3_602)}");
+        await Database.Execute($"delete from ended_session");
         await CheckAfterAsync(3_600);
 
         await CheckAfterAsync(3);
 
         await AssertSignedOutAsync(client);
+    }
+
+    [Fact]
+    public async Task A_session_that_is_cut_short_is_found_at_the_next_check()
+    {
+        await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
+        await CheckAfterAsync(3);
+
+        await Database.Execute($"update session set expires_at = 0");
+        await CheckAfterAsync(3);
+
+        await AssertSignedOutAsync(client);
+    }
+
+    [Fact]
+    public async Task A_connected_member_who_must_set_a_password_is_held_to_it_from_the_next_check()
+    {
+        var sessions = _hub.Services.GetRequiredService<SessionCache>();
+        await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
+        var session = _hub.Services.GetRequiredService<HubConnections>().Of(Tenant.Member.Id)[0].Session;
+        _watch.Start();
+        await CheckAfterAsync(3);
+        Assert.False((await sessions.FindAsync(session, default))!.MustChange);
+
+        await Database.Execute($"update credential set must_change = 1 where member = {Tenant.Member.Id}");
+        await CheckAfterAsync(3);
+
+        Assert.True((await sessions.FindAsync(session, default))!.MustChange);
     }
 
     [Fact]

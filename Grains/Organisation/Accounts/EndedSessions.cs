@@ -4,7 +4,7 @@ namespace Grains.Organisation;
 
 /// <summary>
 /// Lets web nodes learn of ended sessions without comparing all that they hold. A trigger lists each one in the transaction
-/// that deletes it, so no announcement is needed. Its reads do not queue behind pages.
+/// that deletes or limits it, so no announcement is needed. Its reads do not queue behind pages.
 /// </summary>
 public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
 {
@@ -19,6 +19,9 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
     /// <summary>Null if they are too many to list.</summary>
     public async Task<HashSet<string>?> Lately() =>
         await database.QueryAside<string>(List) is { Count: < ListMost } ids ? [.. ids] : null;
+
+    /// <summary>Changes in a failover, which can lose a session without listing it.</summary>
+    public async Task<string> Server() => (await database.QueryAside<string>(database.ServerIdentity))[0];
 
     /// <summary>When each of these expires. Those that have ended are left out.</summary>
     public async Task<Dictionary<string, DateTimeOffset>> Expiries(IEnumerable<string> sessions, DateTimeOffset now)

@@ -7,7 +7,7 @@ namespace Web.Live;
 /// <summary>
 /// Closes connections whose sign-in session or token ended: at once where the word of it arrives, else at the next check.
 /// That compares only sessions that are new here, due to expire or listed as ended. When the database is away nobody is sent
-/// off, and the next check compares all.
+/// off, and the next check compares all. So does the first check after a failover.
 /// </summary>
 public sealed partial class SessionWatch(
     HubConnections connections,
@@ -19,20 +19,24 @@ public sealed partial class SessionWatch(
     ILogger<SessionWatch> logger
 )
 {
-    /// <summary>In case a session is gone without being listed, as after a failover that lost commits.</summary>
+    /// <summary>In case somebody has switched the triggers off.</summary>
     private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
     private long _checkedAt;
+    private string? _server;
 
     /// <summary>When the last check began, in Unix milliseconds; 0 if it failed.</summary>
     private long _confirmedAt;
 
-    /// <summary>When the session was last known to be open because a connection here has it.</summary>
+    /// <summary>
+    /// When the session was last known to be open because a connection here has it. Null for officers, whose sessions also
+    /// depend on a second factor.
+    /// </summary>
     private DateTimeOffset? ConfirmedAt(Session session)
     {
         var at = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _confirmedAt));
         return Array.Exists(connections.Of(session.Member), it =>
-            it.Session == session.Id && it.CutAt == 0 && it.SessionGoodUntil > at
+            it.Session == session.Id && it.CutAt == 0 && it.SessionGoodUntil > at && it.Actor.Offices is []
         )
             ? at
             : null;
@@ -71,12 +75,16 @@ public sealed partial class SessionWatch(
         try
         {
             var at = time.GetUtcNow();
-            var since = at - DateTimeOffset.FromUnixTimeMilliseconds(_confirmedAt);
-            var listed = since.Duration() < EndedSessions.Listed / 2 ? await ends.Lately() : null;
-            await Compare(
-                [.. connections.Each.Where(it => it.SessionGoodUntil <= at || listed?.Contains(it.Session) != false)],
-                at
-            );
+            var listed = await ListedSinceLastCheck(at);
+            bool IsSuspect(LiveConnection connection) => listed?.Contains(connection.Session) != false;
+
+            LiveConnection[] doubtful = [.. connections.Each.Where(it => it.SessionGoodUntil <= at || IsSuspect(it))];
+            if (Array.FindAll(doubtful, IsSuspect) is [_, ..] suspects)
+            {
+                sessions.Forget(suspects.Select(static it => it.Session));
+            }
+
+            await Compare(doubtful, at);
             Volatile.Write(ref _confirmedAt, at.ToUnixTimeMilliseconds());
         }
         catch (Exception fault)
@@ -84,6 +92,16 @@ public sealed partial class SessionWatch(
             Volatile.Write(ref _confirmedAt, 0);
             LogCheck(fault.GetType().Name);
         }
+    }
+
+    /// <summary>Null if the list may be incomplete.</summary>
+    private async Task<HashSet<string>?> ListedSinceLastCheck(DateTimeOffset now)
+    {
+        var since = now - DateTimeOffset.FromUnixTimeMilliseconds(_confirmedAt);
+        var listed = since.Duration() < EndedSessions.Listed / 2 ? await ends.Lately() : null;
+        var before = _server;
+        _server = await ends.Server();
+        return _server == before ? listed : null;
     }
 
     private async Task Compare(LiveConnection[] doubtful, DateTimeOffset now)

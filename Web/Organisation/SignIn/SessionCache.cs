@@ -15,6 +15,9 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
     /// <summary>After every so many reads the stale ones are dropped.</summary>
     private const int SweepEvery = 20_000;
 
+    /// <summary>Even a confirmed session is read again after this, to learn of a new deadline for a second factor.</summary>
+    private static readonly TimeSpan HeldMost = TimeSpan.FromMinutes(10);
+
     private readonly ConcurrentDictionary<string, (Session Row, DateTimeOffset At)> _sessions = new(
         StringComparer.Ordinal
     );
@@ -66,7 +69,12 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         Forget(_sessions.Where(s => s.Value.Row.Member == member).Select(static s => s.Key));
 
     private bool IsTrusted((Session Row, DateTimeOffset At) held, DateTimeOffset now) =>
-        now - held.At < settings.SessionTrust || now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust;
+        now - held.At < settings.SessionTrust
+        || (
+            now - held.At < HeldMost
+            && held.Row is { MustChange: false, FactorDueAt: null }
+            && now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust
+        );
 
     private void Keep(string session, (Session Row, DateTimeOffset At) held)
     {
