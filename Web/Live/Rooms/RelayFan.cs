@@ -16,7 +16,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// <summary>
     /// In a silent room the head is told this often: it keeps the connection alive, and a phone asleep.
     /// </summary>
-    public const long SilentMilliseconds = 14_000;
+    public const long SilentMilliseconds = 10_000;
 
     /// <summary>Counts and roster changes are told at most this often.</summary>
     public const long CountsMilliseconds = 1_000;
