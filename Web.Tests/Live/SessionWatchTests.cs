@@ -88,6 +88,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await CheckAfterAsync(3);
 
         Assert.True((await sessions.FindAsync(session, default))!.MustChange);
+        await AssertSignedOutAsync(client);
     }
 
     [Fact]

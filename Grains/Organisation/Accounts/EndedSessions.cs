@@ -23,13 +23,16 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
     /// <summary>Changes in a failover, which can lose a session without listing it.</summary>
     public async Task<string> Server() => (await database.QueryAside<string>(database.ServerIdentity))[0];
 
-    /// <summary>When each of these expires. Those that have ended are left out.</summary>
+    /// <summary>When each of these expires. Those that have ended or must set a password are left out.</summary>
     public async Task<Dictionary<string, DateTimeOffset>> Expiries(IEnumerable<string> sessions, DateTimeOffset now)
     {
         var open = new List<(string, DateTimeOffset)>();
         foreach (var ids in sessions.Distinct().Chunk(Chunk))
         {
-            Sql running = $"select id, expires_at from session where id in {ids} and expires_at > {now}";
+            Sql running = $"""
+                select s.id, s.expires_at from session s left join credential c on c.member = s.member
+                where s.id in {ids} and s.expires_at > {now} and (s.provider is not null or coalesce(c.must_change, 0) = 0)
+                """;
             open.AddRange(await database.QueryAside<(string, DateTimeOffset)>(running));
         }
 
