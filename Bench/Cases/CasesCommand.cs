@@ -35,7 +35,7 @@ internal static class CasesCommand
             Shared.Number("--cases", 100_000, "open cases")
         );
         var (database, json) = (
-            Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite"),
+            Shared.Database("connection string of an empty PostgreSQL database; default SQLite"),
             Shared.Json()
         );
         var command = new Command("cases", "measure the clocks of cases after an outage, and the desk")

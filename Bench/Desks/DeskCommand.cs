@@ -49,7 +49,7 @@ internal static class DeskCommand
             Shared.Number("--nodes", 43_000, "organisations"),
             Shared.Number("--members", 260_000, "people on their rosters")
         );
-        var database = Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite");
+        var database = Shared.Database("connection string of an empty PostgreSQL database; default SQLite");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command(
             "desk",

@@ -32,8 +32,7 @@ internal static class DuesCommand
     public static Command Create()
     {
         var members = Shared.Number("--members", 260_000, "members who get a new month, and lines of the statement");
-        var database = Shared.Text(
-            "--database",
+        var database = Shared.Database(
             "connection string of an empty PostgreSQL database, for all but the payments; default SQLite"
         );
         var command = new Command("dues", "measure payments, the import of bases, a new month, a statement and closing")

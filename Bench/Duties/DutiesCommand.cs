@@ -35,7 +35,7 @@ internal static class DutiesCommand
             Shared.Number("--members", 260_000, "Party members")
         );
         var (database, json) = (
-            Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite"),
+            Shared.Database("connection string of an empty PostgreSQL database; default SQLite"),
             Shared.Json()
         );
         var command = new Command("duties", "measure the end of a month for all branches' duties")

@@ -17,7 +17,8 @@ public sealed record FanoutReport(
 /// </summary>
 /// <param name="Gaps">Posts times members, less what had arrived 30 s after the last post.</param>
 /// <param name="CutOff">Connections that ended. They do not resume as a page would, so all they missed is among the gaps.</param>
-/// <param name="Skipped">Messages that a connection never got although a later one came. Only these gaps are losses.</param>
+/// <param name="Resynced">Gaps of connections that fell behind the ring and were sent a snapshot.</param>
+/// <param name="Skipped">Messages that were passed over without notice. Only these gaps are losses.</param>
 /// <param name="FramesPerSecond">Messages of the protocol that one connection got a second.</param>
 /// <param name="KbPerConnection">What connections after the first tenth added to the server's resident memory.</param>
 /// <param name="ServerCpuUsPerDelivery">Processor time of the server, all of it, over the deliveries.</param>
@@ -28,6 +29,7 @@ public sealed record FanoutFigures(
     long Delivered,
     long Gaps,
     int? CutOff,
+    long? Resynced,
     long? Skipped,
     long Duplicates,
     long OutOfOrder,

@@ -27,7 +27,7 @@ internal static class JournalCommand
     {
         var writers = Shared.Number("--writers", 64, "gatherings that append at once");
         var seconds = Shared.Number("--seconds", 12, "how long it is measured, half of it with audit entries");
-        var database = Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite");
+        var database = Shared.Database("connection string of an empty PostgreSQL database; default SQLite");
         var json = Shared.Json();
         var command = new Command("journal", "measure the journal with and without audit entries")
         {

@@ -1,16 +1,57 @@
 using System.CommandLine;
+using Npgsql;
 
 namespace Bench;
 
 /// <summary>Options that several scenarios share.</summary>
 internal static class Shared
 {
-    public static Option<string?> Json() => Text("--json", "writes the figures to this file");
+    public static Option<string?> Json() =>
+        Text("--json", "writes the figures to this file")
+            .Requiring(
+                static file =>
+                    Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file))) && !Directory.Exists(file),
+                "a file in a folder that exists"
+            );
 
-    public static Option<string?> Hub() => Text("--hub", "Silo.dll to start; default the one built beside this tool");
+    public static Option<string?> Hub() =>
+        Text("--hub", "Silo.dll to start; default the one built beside this tool")
+            .Requiring(File.Exists, "a file that exists");
+
+    public static Option<string?> Database(string description) =>
+        Text("--database", description)
+            .Requiring(
+                static text => new NpgsqlConnectionStringBuilder(text).Host is not null,
+                "a connection string such as Host=localhost;Database=bench;Username=hub"
+            );
 
     public static Option<int> Number(string name, int standard, string description) =>
         new(name) { Description = description, DefaultValueFactory = _ => standard };
 
     public static Option<string?> Text(string name, string description) => new(name) { Description = description };
+
+    /// <summary>Refuses a value before the run begins, which may take a quarter of an hour.</summary>
+    private static Option<string?> Requiring(this Option<string?> option, Func<string, bool> isValid, string what)
+    {
+        option.Validators.Add(result =>
+        {
+            if (result.Tokens is [{ Value: var value }] && !Holds(value))
+            {
+                result.AddError($"{option.Name} must be {what}.");
+            }
+        });
+        return option;
+
+        bool Holds(string value)
+        {
+            try
+            {
+                return isValid(value);
+            }
+            catch (ArgumentException)
+            {
+                return false;
+            }
+        }
+    }
 }

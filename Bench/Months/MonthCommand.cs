@@ -34,7 +34,7 @@ internal static class MonthCommand
             "events of each: one visit a day, the others are items that they opened"
         );
         var (database, json) = (
-            Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite"),
+            Shared.Database("connection string of an empty PostgreSQL database; default SQLite"),
             Shared.Json()
         );
         var command = new Command("month", "measure the close of a month") { members, events, database, json };

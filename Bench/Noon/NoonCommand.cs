@@ -53,7 +53,7 @@ internal static class NoonCommand
             10,
             "length of the break; warming up and measuring the heartbeats take 5 minutes more"
         );
-        var database = Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite");
+        var database = Shared.Database("connection string of an empty PostgreSQL database; default SQLite");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("noon", "play a lunch break") { members, minutes, database, json, hub };
         command.SetAction(
@@ -90,6 +90,11 @@ internal static class NoonCommand
                             );
                             await Report.WriteAsync(figures, parsed.GetValue(json), stop);
                             return figures is { Lost: 0, Failed: 0, PageP95Ms: <= PageLimitMs } ? 0 : 1;
+                        }
+                        catch (DatabaseUnavailableException fault)
+                        {
+                            AnsiConsole.WriteLine($"{fault.Message} {fault.InnerException?.Message}");
+                            return 2;
                         }
                         finally
                         {

@@ -29,7 +29,7 @@ internal static class SearchCommand
         );
         var questions = Shared.Number("--questions", 500, "questions of each kind, one after the other");
         var (database, json) = (
-            Shared.Text("--database", "connection string of an empty PostgreSQL database; default SQLite"),
+            Shared.Database("connection string of an empty PostgreSQL database; default SQLite"),
             Shared.Json()
         );
         var command = new Command("search", "measure the search") { messages, questions, database, json };

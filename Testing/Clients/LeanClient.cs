@@ -49,6 +49,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     /// <summary>Messages that were passed over, even if they came later.</summary>
     public long Gaps { get; private set; }
 
+    /// <summary>Those of <see cref="Gaps"/> that a <c>resync</c> passed over. A page reads them as history.</summary>
+    public long Resynced { get; private set; }
+
     /// <summary>Messages that the hub said it did not show live.</summary>
     public long LeftOut { get; private set; }
 
@@ -128,7 +131,17 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Forgets the room it was in, to count in the next one.</summary>
     public void Restart(Tally next) =>
-        (Tally, Head, Received, Duplicates, OutOfOrder, Gaps, LeftOut, _skipped) = (next, 0, 0, 0, 0, 0, 0, new());
+        (Tally, Head, Received, Duplicates, OutOfOrder, Gaps, Resynced, LeftOut, _skipped) = (
+            next,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            new()
+        );
 
     /// <param name="arguments">JSON values, separated by commas.</param>
     public async Task<(bool Ok, long Number)> CallAsync(string target, string arguments)
@@ -260,7 +273,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         int end;
         while ((end = rest.IndexOf(Separator)) >= 0)
         {
+            var gaps = Gaps;
             Record(rest[..end]);
+            Resynced += rest.StartsWith("{\"type\":1,\"target\":\"resync\""u8) ? Gaps - gaps : 0;
             rest = rest[(end + 1)..];
         }
 
