@@ -51,6 +51,12 @@ public sealed class LiveOptions
     public int ShownASecond { get; set; } = 10;
 
     /// <summary>
+    /// Whether new connections share system calls through io_uring, where Linux allows it. Default true. Switch it off where
+    /// a security policy ends a process for asking.
+    /// </summary>
+    public bool IoUring { get; set; } = true;
+
+    /// <summary>
     /// How long a stopping node waits for those whom it sends away to go by themselves. Default 2 s; at most 10.
     /// </summary>
     [Between(0, 10)]

@@ -70,6 +70,7 @@ public sealed class GatewayListener(
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
         var invited = await board.Invited(news.Gathering.Charter, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
+        using var batch = SendBatch.Gather();
         foreach (var connection in connections.ForNews())
         {
             if (

@@ -141,17 +141,20 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         _resyncs.Clear();
     }
 
-    // Part of a round; true when it is over. A send is a system call on this thread: thousands without a pause would
+    // Part of a round; true when it is over. The kernel sends on this thread: thousands without a pause would
     // keep answers and acknowledgements waiting for a whole round.
     private bool SendSome()
     {
         BeginSoundPart();
         var until = Math.Min(_seats.Count, _at + PartMost);
-        while (_at < until)
+        using (SendBatch.Gather())
         {
-            var some = CollectionsMarshal.AsSpan(_seats)[_at..Math.Min(until, _at + LookAhead)];
-            _at += some.Length;
-            Send(some);
+            while (_at < until)
+            {
+                var some = CollectionsMarshal.AsSpan(_seats)[_at..Math.Min(until, _at + LookAhead)];
+                _at += some.Length;
+                Send(some);
+            }
         }
 
         if (_at < _seats.Count)

@@ -16,7 +16,7 @@ namespace Web.Live;
 /// It stands where SignalR's own transports would: they copy each message through two more pipes and hand it from
 /// thread to thread, which costs more than all the rest of a small frame.
 /// </summary>
-public sealed class LiveSockets(IServiceProvider services)
+public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
 {
     /// <summary>A beat fetches every connection from memory, which is much of what a silent one costs.</summary>
     public const int BeatSeconds = 3;
@@ -62,6 +62,7 @@ public sealed class LiveSockets(IServiceProvider services)
 
     internal void Beat(long now)
     {
+        using var batch = SendBatch.Gather();
         foreach (var (_, connection) in _all)
         {
             connection.BeatOrAbort(now, BeatSeconds);
@@ -84,7 +85,7 @@ public sealed class LiveSockets(IServiceProvider services)
         bool deflates
     )
     {
-        var stream = SocketStream.Over(transport);
+        var stream = SocketStream.Over(transport, batches: options.IoUring);
         stream.Frames.Deflates = deflates;
         using var socket = WebSocket.CreateFromStream(
             stream,

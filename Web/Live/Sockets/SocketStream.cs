@@ -29,19 +29,19 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
 
     public OutboundFrames Frames { get; } = new(wire);
 
-    public static SocketStream Over(ConnectionContext connection) =>
+    public static SocketStream Over(ConnectionContext connection, bool batches) =>
         new(
             connection.Transport.Input.AsStream(leaveOpen: true),
-            DirectWire(connection.Features) ?? connection.Transport.Output.AsStream(leaveOpen: true)
+            DirectWire(connection.Features, batches) ?? connection.Transport.Output.AsStream(leaveOpen: true)
         );
 
     /// <summary>
     /// Past the server, which goes on reading and closes the socket. Null where it encrypts: then it has to write too.
     /// </summary>
-    public static SocketWire? DirectWire(IFeatureCollection connection) =>
+    public static SocketWire? DirectWire(IFeatureCollection connection, bool batches = true) =>
         connection.Get<ITlsConnectionFeature>() is null
         && connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket
-            ? new SocketWire(socket)
+            ? new SocketWire(socket, batches)
             : null;
 
     /// <summary>So many of the bytes that came in were a message's.</summary>

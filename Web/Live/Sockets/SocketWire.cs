@@ -3,31 +3,67 @@ using System.Net.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// The shortest way to a client: one system call on the thread that writes, so that what thousands get is copied once, into
+/// The shortest way to a client: a system call on the thread that writes, so that what thousands get is copied once, into
 /// each socket's own buffer. Only what does not fit there waits. One write at a time; the socket stays the server's.
 /// </summary>
+/// <remarks>
+/// A write that joins a <see cref="SendBatch"/> counts as done. If the client doesn't take it, the next write waits or fails.
+/// </remarks>
 public sealed class SocketWire : NetworkStream
 {
-    public SocketWire(Socket socket)
+    private readonly bool _batches;
+    private volatile SendBatch? _waitsIn;
+    private Task? _restOfBatched;
+
+    public SocketWire(Socket socket, bool batches = true)
         : base(socket, ownsSocket: false)
     {
+        _batches = batches;
         socket.Blocking = false;
         EventThread.Serve(socket);
     }
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
+        _waitsIn?.Flush();
+        if (_restOfBatched is { IsCompletedSuccessfully: false } before)
+        {
+            return WriteAfterAsync(before, buffer, cancellationToken);
+        }
+
+        if (_batches && buffer.Length <= SendBatch.FrameMost && SendBatch.Current is { } batch)
+        {
+            batch.Add(this, buffer.Span);
+            return default;
+        }
+
         var sent = Socket.Send(buffer.Span, SocketFlags.None, out var error);
         return error is not (SocketError.Success or SocketError.WouldBlock) ? throw new SocketException((int)error)
             : sent == buffer.Length ? default
-            : WriteRestAsync(buffer[sent..], cancellationToken);
+            : WriteAfterAsync(Task.CompletedTask, buffer[sent..], cancellationToken);
     }
 
-    private async ValueTask WriteRestAsync(ReadOnlyMemory<byte> rest, CancellationToken cancellation)
+    internal void WaitIn(SendBatch batch) => _waitsIn = batch;
+
+    /// <summary>What the batch could not send takes the ordinary way, which also finds out why.</summary>
+    internal void LeaveBatch(ReadOnlySpan<byte> unsent)
+    {
+        if (!unsent.IsEmpty)
+        {
+            _restOfBatched = WriteAfterAsync(Task.CompletedTask, unsent.ToArray(), CancellationToken.None).AsTask();
+            _restOfBatched.Ignore();
+        }
+
+        // Last: a writer that finds no batch must find the rest.
+        _waitsIn = null;
+    }
+
+    private async ValueTask WriteAfterAsync(Task before, ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
     {
         try
         {
-            await base.WriteAsync(rest, cancellation);
+            await before;
+            await base.WriteAsync(bytes, cancellation);
         }
         finally
         {

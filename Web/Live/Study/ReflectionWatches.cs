@@ -78,6 +78,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IFeature
             {
                 var message = Events.Reflections(item, await reflections.Since(item, watched.Head, ToldMost));
                 watched.Head = head;
+                using var batch = SendBatch.Gather();
                 foreach (var (_, page) in watched.Pages)
                 {
                     page.Push(message);
