@@ -13,8 +13,8 @@ public sealed class PaceTests
 
     [Theory]
     [InlineData(2_000, 10, 0)]
-    [InlineData(2_000, 60, 100)]
-    [InlineData(2_000, 200, 100)]
+    [InlineData(2_000, 60, 84)]
+    [InlineData(2_000, 200, 84)]
     [InlineData(100, 100, 0)]
     [InlineData(12_500, 1, 0)]
     [InlineData(50_000, 10, 500)]
@@ -30,10 +30,10 @@ public sealed class PaceTests
 
     [Fact]
     public void More_cores_do_not_speed_up_one_busy_room() =>
-        Assert.Equal(100, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
+        Assert.Equal(84, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
 
     [Theory]
-    [InlineData(0.8, 218)]
+    [InlineData(0.8, 216)]
     [InlineData(0.85, 220)]
     public void Other_work_that_fills_the_node_slows_the_rooms_down(double otherWork, long interval) =>
         Assert.Equal(interval, Run(new Pace(_clock), 2_000, 10, otherWork: otherWork)[^1]);
@@ -62,7 +62,7 @@ public sealed class PaceTests
     {
         var pace = new Pace(_clock);
 
-        Assert.Equal(102, Run(pace, 2_000, 60, seconds: 3)[^1]);
+        Assert.Equal(84, Run(pace, 2_000, 60, seconds: 3)[^1]);
         Assert.Equal(0, Run(pace, 2_000, 10, seconds: 8)[^1]);
     }
 

@@ -31,7 +31,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         SendingFull = 0.75;
 
     /// <summary>The share of a core that one busy room's frames take on a node with time to spare.</summary>
-    private const double BriskShare = 0.2;
+    private const double BriskShare = 0.24;
+    private const long BriskLeastMilliseconds = 84;
 
     /// <summary>Where the frames of all rooms really take this share, none is sent briskly.</summary>
     private const double SentFull = 0.4;
@@ -64,7 +65,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         // One room is sent by one thread, however many cores the node has.
         var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * SendSeconds, SendingEasy, SendingFull));
         var longest = Longest(members);
-        var brisk = Math.Min(longest, Math.Max(MiddleLeastMilliseconds, members * SendSeconds / BriskShare * 1_000));
+        var brisk = Math.Min(longest, Math.Max(BriskLeastMilliseconds, members * SendSeconds / BriskShare * 1_000));
         return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
