@@ -90,6 +90,18 @@ public sealed class PostgresServer : IAsyncDisposable
         return standby;
     }
 
+    /// <summary>
+    /// Restarts a server of one's own with <c>pg_stat_statements</c>, which can then be read in this database.
+    /// </summary>
+    public async Task CountStatementsAsync(string database)
+    {
+        var unpooled = $"{database};Pooling=false";
+        await ExecuteAsync("alter system set shared_preload_libraries = 'pg_stat_statements'", unpooled);
+        await StopImmediatelyAsync();
+        await StartServerAsync();
+        await ExecuteAsync("create extension pg_stat_statements", unpooled);
+    }
+
     public Task PromoteAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "-w", "promote");
 
     /// <summary>Kills the server as a power cut would: no checkpoint, connections cut.</summary>
@@ -230,9 +242,9 @@ public sealed class PostgresServer : IAsyncDisposable
         return Process.Start(start)!;
     }
 
-    private async Task ExecuteAsync(string sql)
+    private async Task ExecuteAsync(string sql, string? database = null)
     {
-        await using var connection = new NpgsqlConnection(ConnectionString);
+        await using var connection = new NpgsqlConnection(database ?? ConnectionString);
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         await command.ExecuteNonQueryAsync();

@@ -14,10 +14,7 @@ internal sealed partial class StatementProfile(string database, int most)
     public static async Task<StatementProfile> PrepareAsync(ClusterStage stage, int most)
     {
         var profile = new StatementProfile($"{stage.Storage.Postgres};Pooling=false", most);
-        await profile.ExecuteAsync("alter system set shared_preload_libraries = 'pg_stat_statements'");
-        await stage.Postgres.StopImmediatelyAsync();
-        await stage.Postgres.StartServerAsync();
-        await profile.ExecuteAsync("create extension pg_stat_statements");
+        await stage.Postgres.CountStatementsAsync(stage.Storage.Postgres!);
         await profile.ExecuteAsync("alter system set pg_stat_statements.track_planning = on");
         await profile.ExecuteAsync("select pg_reload_conf()");
         return profile;

@@ -9,17 +9,17 @@ using Xunit.Abstractions;
 namespace Grains.Tests.Organisation;
 
 [Trait("Category", "Slow")]
-public sealed class SqliteJoinCostTests(SqliteGrains hub, ITestOutputHelper output)
+public sealed class SqliteJoinCostTests(MeteredSqliteGrains hub, ITestOutputHelper output)
     : JoinCostSuite(hub, output),
-        IClassFixture<SqliteGrains>;
+        IClassFixture<MeteredSqliteGrains>;
 
 [Trait("Category", "Slow")]
-public sealed class PostgresJoinCostTests(PostgresGrains hub, ITestOutputHelper output)
+public sealed class PostgresJoinCostTests(MeteredPostgresGrains hub, ITestOutputHelper output)
     : JoinCostSuite(hub, output),
-        IClassFixture<PostgresGrains>;
+        IClassFixture<MeteredPostgresGrains>;
 
 /// <summary>Fifty thousand in one branch: joining, its page and its roster cost what they cost with a few.</summary>
-public abstract class JoinCostSuite(GrainsOverStorage hub, ITestOutputHelper output)
+public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
 {
     private const int Joins = 200;
     private static readonly int Roster = Extent.Of(50_000, inEveryRun: 10_000);
@@ -28,27 +28,17 @@ public abstract class JoinCostSuite(GrainsOverStorage hub, ITestOutputHelper out
     public async Task At_scale_joining_a_large_branch_costs_what_joining_a_small_one_costs()
     {
         var world = await new VirtualWorld(hub).SetAsync();
-        var organisation = hub.Services.GetRequiredService<IOrganisationStore>();
-        var people = await PeopleAsync(world);
+        var people = await PeopleAsync(world, Roster);
         var small = await world.FoundAsync(await world.MemberAsync(), open: true);
         var large = await world.FoundAsync(await world.MemberAsync(), open: true);
-        await JoinLoad.RunAsync(hub.Grains, organisation, small, people[..50], 1);
-        var few = await JoinLoad.RunAsync(hub.Grains, organisation, small, people[50..(50 + Joins)], 1);
+        var few = await MedianWorkAsync(small, people[..Joins]);
         Assert.True(
             await new VirtualBranchBulk(hub.Database).FillAsync(large, Roster, hub.Clock.GetUtcNow()) >= Roster
         );
-        var late = await LateAsync(world);
-        var many = await JoinLoad.RunAsync(hub.Grains, organisation, large, late, 1);
-        output.WriteLine(
-            $"join p50/p95: {few.P50:F1}/{few.P95:F1} ms with {Joins}, {many.P50:F1}/{many.P95:F1} ms with {Roster}"
-        );
-        // The floor, unless the machine is so busy that a small branch takes as long.
-        Assert.True(
-            many.P95 < Math.Max(100, few.P95 * 3),
-            $"p95 {few.P95:F1} ms with a few, {many.P95:F1} ms with {Roster}"
-        );
-        // The median tells a cost that grows with the roster from a disk that stalls now and then.
-        Assert.True(many.P50 < (few.P50 * 3) + 5, $"p50 {few.P50:F1} ms with a few, {many.P50:F1} ms with {Roster}");
+        var many = await MedianWorkAsync(large, await PeopleAsync(world, Joins));
+        output.WriteLine($"work of a join: {few} with {Joins}, {many} with {Roster}");
+        // Indexes are a level or two deeper by now.
+        Assert.InRange(many, 1, few * 3 / 2);
         Assert.Equal(await world.RosterAsync(large), (await world.RowAsync(large)).Members);
 
         var query = new VirtualQueries(hub.Database);
@@ -74,24 +64,33 @@ public abstract class JoinCostSuite(GrainsOverStorage hub, ITestOutputHelper out
             Scene.Noon
         );
         Assert.True(await world.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
-        var started = System.Diagnostics.Stopwatch.GetTimestamp();
         Assert.Equal(seen, (await world.Scene.Gatherings.Freeze(charter, Scene.None)).Count);
-        output.WriteLine(
-            $"roster of {seen} frozen and read in {System.Diagnostics.Stopwatch.GetElapsedTime(started).TotalMilliseconds:F0} ms"
-        );
     }
 
-    private static async Task<string[]> PeopleAsync(VirtualWorld world)
+    private static async Task<string[]> PeopleAsync(VirtualWorld world, int count)
     {
-        var members = Enumerable.Range(0, Roster).Select(_ => Scene.Person(world.Root.Id)).ToList();
+        var members = Enumerable.Range(0, count).Select(_ => Scene.Person(world.Root.Id)).ToList();
         await world.Scene.WriteAsync(RosterPlan.Empty with { Members = members });
         return [.. members.Select(static m => m.Id)];
     }
 
-    private static async Task<string[]> LateAsync(VirtualWorld world)
+    private async Task<long> MedianWorkAsync(string branch, string[] members)
     {
-        var members = Enumerable.Range(0, Joins).Select(_ => Scene.Person(world.Root.Id)).ToList();
-        await world.Scene.WriteAsync(RosterPlan.Empty with { Members = members });
-        return [.. members.Select(static m => m.Id)];
+        var work = new List<long>();
+        foreach (var member in members)
+        {
+            work.Add(await hub.WorkOfAsync(() => JoinAsync(branch, member)));
+        }
+
+        return work.Order().ElementAt(work.Count / 2);
+    }
+
+    private async Task JoinAsync(string branch, string member)
+    {
+        var actor = await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member, Scene.None);
+        var answer = await hub
+            .Grains.GetGrain<IBranchGrain>(branch)
+            .Submit(actor!, new JoinVirtual(VirtualWorld.NewId("r-"), Rules: 1));
+        Assert.Equal("joined", answer.Result);
     }
 }
