@@ -8,11 +8,7 @@ internal static class Shared
 {
     public static Option<string?> Json() =>
         Text("--json", "writes the figures to this file")
-            .Requiring(
-                static file =>
-                    Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file))) && !Directory.Exists(file),
-                "a file in a folder that exists"
-            );
+            .Requiring(IsWritable, "a file that you may write, in a folder that exists");
 
     public static Option<string?> Hub() =>
         Text("--hub", "Silo.dll to start; default the one built beside this tool")
@@ -29,6 +25,23 @@ internal static class Shared
         new(name) { Description = description, DefaultValueFactory = _ => standard };
 
     public static Option<string?> Text(string name, string description) => new(name) { Description = description };
+
+    /// <summary>Leaves an existing file as it is, and no new one behind.</summary>
+    private static bool IsWritable(string file)
+    {
+        try
+        {
+            var (mode, options) = File.Exists(file)
+                ? (FileMode.Open, FileOptions.None)
+                : (FileMode.CreateNew, FileOptions.DeleteOnClose);
+            new FileStream(file, mode, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0, options).Dispose();
+            return true;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
 
     /// <summary>Refuses a value before the run begins, which may take a quarter of an hour.</summary>
     private static Option<string?> Requiring(this Option<string?> option, Func<string, bool> isValid, string what)
