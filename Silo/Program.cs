@@ -3,6 +3,11 @@ using Web.Core;
 using Web.Gatherings;
 using Web.Study;
 
+// A round over thousands of sockets holds a thread for a while. On one core the pool would have no other, and the grains
+// would answer after it. More than three cost a tenth more processor time, because each piece of work wakes another.
+// Set in the project file, the number could not be raised while the database is silent (PostgresPools).
+ThreadPool.SetMinThreads(3, 3);
+
 return args switch
 {
     // The hub starts itself once more to confine a converter, and to work on a file that a member sent.

@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Dapper;
+using Microsoft.Extensions.Logging;
 using Storage.Journal;
 using Storage.Migrations;
 using Storage.Postgres;
@@ -30,6 +31,12 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     /// <summary>Takes the place of <see cref="ConnectionString"/> where each connection has to be prepared.</summary>
     public virtual DbDataSource? GrainSource => null;
+
+    /// <summary>As far as <see cref="WatchAsync"/> has found.</summary>
+    public virtual Reach Reach => Reach.Steady;
+
+    /// <summary>For a process that serves: from now on a silent server counts as failed, and its successor is followed.</summary>
+    public virtual Task WatchAsync(ILogger log) => Task.CompletedTask;
 
     /// <summary>Opens the database and migrates it under a lock.</summary>
     /// <exception cref="DatabaseUnavailableException">It cannot be reached or opened.</exception>
@@ -130,8 +137,10 @@ public abstract partial class HubDatabase : IAsyncDisposable
     {
         try
         {
-            using var lease = await WriteAsync(cancellation);
-            await lease.Connection.ExecuteAsync(new CommandDefinition(ProofSql, cancellationToken: cancellation));
+            await OneStatement(
+                () => WriteAsync(cancellation),
+                connection => connection.ExecuteAsync(new CommandDefinition(ProofSql, cancellationToken: cancellation))
+            );
             return true;
         }
         catch (Exception error) when (error is DbException or TimeoutException)
@@ -219,16 +228,28 @@ public abstract partial class HubDatabase : IAsyncDisposable
     internal abstract bool IsConflict(Exception error);
 
     /// <summary>Runs <paramref name="work"/> in a transaction of its own; an exception rolls it back.</summary>
-    internal async Task<T> WriteAsync<T>(
-        Func<DbConnection, DbTransaction, Task<T>> work,
-        CancellationToken cancellation
-    )
+    internal Task<T> WriteAsync<T>(Func<DbConnection, DbTransaction, Task<T>> work, CancellationToken cancellation) =>
+        UnlessLost(async abandoned =>
+        {
+            using var lease = await WriteAsync(cancellation);
+            await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
+            var result = await work(lease.Connection, transaction);
+            // The caller has been told that it failed.
+            abandoned.ThrowIfCancellationRequested();
+            await transaction.CommitAsync(cancellation);
+            return result;
+        });
+
+    /// <summary>
+    /// Runs one statement that changes rows and returns them. The server commits it by itself, so a process that freezes
+    /// holds no lock.
+    /// </summary>
+    internal async Task<IReadOnlyList<T>> Returning<T>(Sql sql, CancellationToken cancellation)
     {
-        using var lease = await WriteAsync(cancellation);
-        await using var transaction = await lease.Connection.BeginTransactionAsync(cancellation);
-        var result = await work(lease.Connection, transaction);
-        await transaction.CommitAsync(cancellation);
-        return result;
+        var (text, values) = sql.Read();
+        var command = new CommandDefinition(Dialect(text), values, cancellationToken: cancellation);
+        var rows = await OneStatement(() => WriteAsync(cancellation), connection => connection.QueryAsync<T>(command));
+        return rows.AsList();
     }
 
     /// <summary>
@@ -257,8 +278,11 @@ public abstract partial class HubDatabase : IAsyncDisposable
     internal async Task<IReadOnlyList<T>> QueryAside<T>(Sql sql)
     {
         var (text, values) = sql.Read();
-        using var lease = await ReadAsideAsync(CancellationToken.None);
-        return (await lease.Connection.QueryAsync<T>(Dialect(text), values)).AsList();
+        var rows = await OneStatement(
+            () => ReadAsideAsync(CancellationToken.None),
+            connection => connection.QueryAsync<T>(Dialect(text), values)
+        );
+        return rows.AsList();
     }
 
     /// <summary>Reads rows one after the other, where all of them would not fit into memory.</summary>
@@ -283,10 +307,8 @@ public abstract partial class HubDatabase : IAsyncDisposable
     internal async Task<int> Execute(Sql sql, CancellationToken cancellation = default)
     {
         var (text, values) = sql.Read();
-        using var lease = await WriteAsync(cancellation);
-        return await lease.Connection.ExecuteAsync(
-            new CommandDefinition(Dialect(text), values, cancellationToken: cancellation)
-        );
+        var command = new CommandDefinition(Dialect(text), values, cancellationToken: cancellation);
+        return await OneStatement(() => WriteAsync(cancellation), connection => connection.ExecuteAsync(command));
     }
 
     /// <summary>
@@ -306,19 +328,27 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     internal async Task<IReadOnlyList<T>> QueryAsync<T>(string sql, object? parameters, CancellationToken cancellation)
     {
-        using var lease = await ReadAsync(cancellation);
-        return (
-            await lease.Connection.QueryAsync<T>(
-                new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation)
-            )
-        ).AsList();
+        var command = new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation);
+        var rows = await OneStatement(() => ReadAsync(cancellation), connection => connection.QueryAsync<T>(command));
+        return rows.AsList();
     }
 
     internal async Task<T?> FirstAsync<T>(string sql, object? parameters, CancellationToken cancellation)
     {
-        using var lease = await ReadAsync(cancellation);
-        return await lease.Connection.QueryFirstOrDefaultAsync<T>(
-            new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation)
+        var command = new CommandDefinition(Dialect(sql), parameters, cancellationToken: cancellation);
+        return await OneStatement(
+            () => ReadAsync(cancellation),
+            connection => connection.QueryFirstOrDefaultAsync<T>(command)
         );
     }
+
+    /// <summary>Runs a statement on a leased connection, and does not wait for a server that has been given up.</summary>
+    private Task<T> OneStatement<T>(Func<ValueTask<Lease>> lease, Func<DbConnection, Task<T>> statement) =>
+        UnlessLost(async _ =>
+        {
+            using var leased = await lease();
+            return await statement(leased.Connection);
+        });
+
+    private protected virtual Task<T> UnlessLost<T>(Func<CancellationToken, Task<T>> work) => work(default);
 }

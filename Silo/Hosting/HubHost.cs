@@ -65,6 +65,7 @@ internal static class HubHost
             new DemoDoor(signIns, meetings).Map(app);
         }
 
+        await database.WatchAsync(app.Services.GetRequiredService<ILogger<HubDatabase>>());
         await https.LoadAsync(app.Services);
         try
         {

@@ -6,6 +6,9 @@ namespace Storage.Journal;
 /// </summary>
 internal interface IJournalSession : IDisposable
 {
+    /// <summary>Its server was given up, so it would refuse the next call.</summary>
+    bool IsAbandoned => false;
+
     void Begin();
 
     /// <summary>

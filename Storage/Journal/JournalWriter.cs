@@ -124,6 +124,11 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
     {
         try
         {
+            if (_session is { IsAbandoned: true })
+            {
+                Close();
+            }
+
             _session ??= _database.OpenJournalSession();
             _session.Begin();
             try

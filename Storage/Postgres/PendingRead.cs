@@ -17,6 +17,9 @@ internal abstract class PendingRead(PostgresQuery query, Sql sql, CancellationTo
 
     /// <summary>The caller goes on within this call, so that its next query joins the next round.</summary>
     public abstract void Answer();
+
+    /// <summary>Answers while the query is still under way.</summary>
+    public abstract void Fail(Exception fault);
 }
 
 internal sealed class PendingRead<T>(PostgresQuery query, Sql sql, CancellationToken cancellation)
@@ -30,4 +33,6 @@ internal sealed class PendingRead<T>(PostgresQuery query, Sql sql, CancellationT
     public override void Take(DbDataReader row) => _rows.Add(Mapping.As<T>(Query.Parse(row)));
 
     public override void Answer() => _ = Fault is null ? _answer.TrySetResult(_rows) : _answer.TrySetException(Fault);
+
+    public override void Fail(Exception fault) => _answer.TrySetException(fault);
 }

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Dapper;
+using Microsoft.Extensions.Logging;
 using Npgsql;
 using Storage.Journal;
 using Storage.Migrations;
@@ -7,9 +8,9 @@ using Storage.Migrations;
 namespace Storage.Postgres;
 
 /// <summary>
-/// PostgreSQL through one pooled data source. A commit returns after the server has flushed it
+/// PostgreSQL through pooled connections. A commit returns after the server has flushed it
 /// (<c>synchronous_commit=on</c>). When the server goes away, calls throw within <see cref="ConnectSeconds"/> or
-/// <see cref="CommandSeconds"/> and broken connections are dropped from the pool.
+/// <see cref="CommandSeconds"/>, and within four seconds once it is watched (<see cref="ServerWatch"/>).
 /// </summary>
 internal sealed class PostgresDatabase : HubDatabase
 {
@@ -17,8 +18,7 @@ internal sealed class PostgresDatabase : HubDatabase
     public const int CommandSeconds = 15;
 
     /// <summary>
-    /// After so long the server takes its locks from a process that stands still in the journal's transaction, or in
-    /// one that others queue behind.
+    /// After so long the server takes its locks from a process that stands still in a transaction that others queue behind.
     /// </summary>
     public const string SilenceMost = "10s";
 
@@ -30,24 +30,12 @@ internal sealed class PostgresDatabase : HubDatabase
 
     /// <summary>
     /// The same behind a pooler, for both pools. PgBouncer has 20 connections by default, and a caller who wants
-    /// one more waits until another is closed. The journal and the session check take one each, which leaves two for commands.
+    /// one more waits until another is closed. The journal, the session check and the probe take one each, which leaves one for commands.
     /// </summary>
     private const int PooledSize = 12,
         PooledSecondSize = 4;
 
     public const string Away = "The PostgreSQL server cannot be reached, or refuses the user or the database.";
-
-    // Set in each session, because PgBouncer refuses options at start-up.
-    private const string Durable = "set synchronous_commit = on";
-
-    /// <summary>
-    /// For the connections that serve <see cref="Queries.Reads"/>. Those look a few rows up by their keys, and planning would cost
-    /// ten times as much as running. So each is planned once, along its indexes, however small the tables are at that moment.
-    /// </summary>
-    private const string ByIndex = """
-        select set_config(name, case when name = 'plan_cache_mode' then 'force_generic_plan' else 'off' end, false) from pg_settings
-        where name in ('plan_cache_mode', 'jit', 'enable_seqscan', 'enable_hashjoin', 'enable_mergejoin', 'enable_memoize')
-        """;
 
     /// <summary>
     /// For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned
@@ -61,31 +49,18 @@ internal sealed class PostgresDatabase : HubDatabase
     private const string LockSql =
         "set local lock_timeout = 0; select pg_advisory_xact_lock(6845794); set local lock_timeout = 500";
 
-    /// <summary>
-    /// For the journal's connection alone: a server that stands still is told away after one command's patience, not
-    /// after that of a cancellation which it does not answer either.
-    /// </summary>
-    private const int JournalConnectSeconds = 2;
+    private const string OrderSql =
+        $"{PostgresFacts.OrderSql}, set_config('idle_in_transaction_session_timeout', '{SilenceMost}', true)";
 
-    private readonly NpgsqlDataSource _source;
-    private readonly NpgsqlDataSource _lookups;
-    private readonly NpgsqlDataSource _aside;
-    private readonly NpgsqlDataSource _journal;
-    private readonly PostgresReader _reader;
+    private readonly int _secondPoolSize;
+    private volatile PostgresPools _pools;
+    private ServerWatch? _watch;
 
-    /// <param name="secondPoolSize">Half of it is for lookups, and half for Orleans.</param>
     private PostgresDatabase(NpgsqlConnectionStringBuilder settings, int secondPoolSize)
     {
-        ConnectionString = settings.ToString();
-        _source = Source(settings, Durable);
-        (settings.MinPoolSize, settings.MaxPoolSize) = (0, Math.Max(1, secondPoolSize / 2));
-        _lookups = Source(settings, ByIndex);
-        _reader = new PostgresReader(_source, _lookups);
-        GrainSource = Source(settings, Durable);
-        settings.MaxPoolSize = 1;
-        _aside = Source(settings, Durable);
-        (settings.Timeout, settings.CancellationTimeout, settings.Pooling) = (JournalConnectSeconds, -1, false);
-        _journal = Source(settings, $"{Durable}; set idle_in_transaction_session_timeout = '{SilenceMost}'");
+        (ConnectionString, _secondPoolSize) = (settings.ToString(), secondPoolSize);
+        _pools = new PostgresPools(settings, secondPoolSize);
+        GrainSource = new CurrentSource(() => Pools.Grains, _pools.Grains.ConnectionString);
         Bulk = new PostgresBulkWriter();
     }
 
@@ -94,6 +69,10 @@ internal sealed class PostgresDatabase : HubDatabase
     public override string ConnectionString { get; }
 
     public override DbDataSource GrainSource { get; }
+
+    public override Reach Reach => _watch?.Reach ?? Reach.Unsure;
+
+    private PostgresPools Pools => _watch?.IsSilent == true ? throw PostgresPools.GivenUp() : _pools;
 
     internal override string AwayMessage => Away;
 
@@ -128,12 +107,21 @@ internal sealed class PostgresDatabase : HubDatabase
                 CommandTimeout = CommandSeconds,
                 ApplicationName = "hub",
                 AutoPrepareMinUsages = 2,
-                // A reset would undo what Source sets, and adds seven statements to every query.
+                // A reset would undo what each session is set to, and adds seven statements to every query.
                 NoResetOnClose = true,
             };
             if (!settings.ShouldSerialize("Max Auto Prepare"))
             {
                 settings.MaxAutoPrepare = PreparedMost;
+            }
+
+            // Some proxies end a connection that asks for GSS (npgsql#6415), which Npgsql would try first.
+            if (
+                !settings.ShouldSerialize("GSS Encryption Mode")
+                && Environment.GetEnvironmentVariable("PGGSSENCMODE") is null
+            )
+            {
+                settings.GssEncryptionMode = GssEncryptionMode.Disable;
             }
 
             if (settings.Host?.Contains(',', StringComparison.Ordinal) == true)
@@ -160,46 +148,36 @@ internal sealed class PostgresDatabase : HubDatabase
         }
     }
 
-    /// <param name="setUp">Runs once on each new connection.</param>
-    private static NpgsqlDataSource Source(NpgsqlConnectionStringBuilder settings, string setUp)
-    {
-        var seconds = settings.Timeout;
-        return new NpgsqlDataSourceBuilder(settings.ToString())
-            .UsePhysicalConnectionInitializer(
-                connection => connection.Execute(setUp, commandTimeout: seconds),
-                connection => connection.ExecuteAsync(setUp, commandTimeout: seconds)
-            )
-            .Build();
-    }
+    public override Task WatchAsync(ILogger log) => (_watch = new ServerWatch(ConnectionString, Follow, log)).Begun;
 
-    public override async ValueTask DisposeAsync()
+    public override ValueTask DisposeAsync()
     {
-        await _journal.DisposeAsync();
-        await _lookups.DisposeAsync();
-        await _aside.DisposeAsync();
-        await GrainSource.DisposeAsync();
-        await _source.DisposeAsync();
+        _watch?.Dispose();
+        return _pools.DisposeAsync();
     }
 
     public override Task<IReadOnlyList<T>> Query<T>(Sql sql, CancellationToken cancellation = default) =>
-        _reader.Read<T>(sql, firstOnly: false, cancellation);
+        Read<T>(sql, firstOnly: false, cancellation);
 
     public override async Task<T?> First<T>(Sql sql, CancellationToken cancellation = default)
-        where T : default => await _reader.Read<T>(sql, firstOnly: true, cancellation) is [var row] ? row : default;
+        where T : default => await Read<T>(sql, firstOnly: true, cancellation) is [var row] ? row : default;
 
     internal override async ValueTask<Lease> ReadAsync(CancellationToken cancellation) =>
-        new(await _source.OpenConnectionAsync(cancellation), GiveBack);
+        new(await Pools.General.OpenConnectionAsync(cancellation), GiveBack);
 
     internal override async ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation) =>
-        new(await _aside.OpenConnectionAsync(cancellation), GiveBack);
+        new(await Pools.Aside.OpenConnectionAsync(cancellation), GiveBack);
 
     internal override ValueTask<Lease> WriteAsync(CancellationToken cancellation) => ReadAsync(cancellation);
 
     internal override ValueTask<DbTransaction> SnapshotAsync(DbConnection connection, CancellationToken cancellation) =>
         connection.BeginTransactionAsync(System.Data.IsolationLevel.RepeatableRead, cancellation);
 
-    internal override IJournalSession OpenJournalSession() =>
-        new PostgresJournalSession(this, _journal.OpenConnection());
+    internal override IJournalSession OpenJournalSession()
+    {
+        var pools = Pools;
+        return new PostgresJournalSession(this, pools.OfJournal.OpenConnection(), pools.Abandoned);
+    }
 
     internal override Task OrderAsync(
         DbConnection connection,
@@ -207,12 +185,44 @@ internal sealed class PostgresDatabase : HubDatabase
         CancellationToken cancellation
     ) =>
         connection.ExecuteAsync(
-            new CommandDefinition(PostgresFacts.OrderSql, transaction: transaction, cancellationToken: cancellation)
+            new CommandDefinition(OrderSql, transaction: transaction, cancellationToken: cancellation)
         );
 
     internal override bool IsConflict(Exception error) => error is PostgresException { SqlState: ['2', '3', ..] };
 
+    private protected override async Task<T> UnlessLost<T>(Func<CancellationToken, Task<T>> work)
+    {
+        var abandoned = _pools.Abandoned;
+        try
+        {
+            return await work(abandoned).WaitAsync(abandoned);
+        }
+        catch (OperationCanceledException given) when (given.CancellationToken == abandoned)
+        {
+            throw PostgresPools.GivenUp();
+        }
+    }
+
+    private Task<IReadOnlyList<T>> Read<T>(Sql sql, bool firstOnly, CancellationToken cancellation) =>
+        _watch?.IsSilent == true
+            ? Task.FromException<IReadOnlyList<T>>(PostgresPools.GivenUp())
+            : _pools.Reader.Read<T>(sql, firstOnly, cancellation);
+
+    private void Follow(NpgsqlConnectionStringBuilder server)
+    {
+        (var old, _pools) = (_pools, new PostgresPools(server, _secondPoolSize));
+        _ = old.AbandonAsync();
+    }
+
     private static void GiveBack(DbConnection connection) => connection.Dispose();
 
     private protected override string InList => "= any($1)";
+
+    /// <summary>For Orleans, which keeps the source that it was given.</summary>
+    private sealed class CurrentSource(Func<NpgsqlDataSource> current, string connectionString) : DbDataSource
+    {
+        public override string ConnectionString => connectionString;
+
+        protected override DbConnection CreateDbConnection() => current().CreateConnection();
+    }
 }

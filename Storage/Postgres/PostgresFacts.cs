@@ -7,7 +7,7 @@ namespace Storage.Postgres;
 /// <summary>
 /// A group of batches as statements over arrays: frequent facts as columns, rare ones a statement each.
 /// </summary>
-internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection connection)
+internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection connection, BlockingCalls calls)
     : FactWriter(database),
         IDisposable
 {
@@ -15,10 +15,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
     /// Taken before anything whose order counts over all processes: changes of relations and the audit's chain. The
     /// lock's number is this program's own; it ends with the transaction.
     /// </summary>
-    internal const string OrderSql =
-        "select set_config('idle_in_transaction_session_timeout', '"
-        + PostgresDatabase.SilenceMost
-        + "', true), pg_advisory_xact_lock(7110010)";
+    internal const string OrderSql = "select pg_advisory_xact_lock(7110010)";
 
     private readonly Dictionary<RowStatement, PostgresColumns> _known = [];
     private readonly List<PostgresColumns> _rows = [];
@@ -111,7 +108,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
             return;
         }
 
-        _batch.ExecuteNonQuery();
+        calls.Run(_batch.ExecuteNonQuery);
         if (
             _known.Values.Any(static rows => rows.Missed)
             || _single.Exists(static single => single.MustChange && single.Command.RecordsAffected == 0)

@@ -5,12 +5,23 @@ namespace Storage.Postgres;
 
 /// <summary>
 /// The journal on PostgreSQL: a group costs two round trips whatever its size (heads and rows as arrays, commit).
-/// A server silent for <see cref="JournalLimits.CommandSeconds"/> counts as away.
+/// A server silent for <see cref="JournalLimits.CommandSeconds"/> counts as away, and so does one that was given up.
 /// </summary>
-internal sealed class PostgresJournalSession(PostgresDatabase database, NpgsqlConnection connection) : IJournalSession
+internal sealed class PostgresJournalSession : IJournalSession
 {
-    private readonly PostgresFacts _facts = new(database, connection);
+    private readonly NpgsqlConnection _connection;
+    private readonly CancellationToken _abandoned;
+    private readonly BlockingCalls _calls;
+    private readonly PostgresFacts _facts;
     private bool _begun;
+
+    public PostgresJournalSession(PostgresDatabase database, NpgsqlConnection connection, CancellationToken abandoned)
+    {
+        (_connection, _abandoned, _calls) = (connection, abandoned, new BlockingCalls(Close, abandoned));
+        _facts = new PostgresFacts(database, connection, _calls);
+    }
+
+    public bool IsAbandoned => _abandoned.IsCancellationRequested;
 
     /// <summary>Sent with the first rows, which saves a round trip.</summary>
     public void Begin() => _begun = false;
@@ -57,19 +68,22 @@ internal sealed class PostgresJournalSession(PostgresDatabase database, NpgsqlCo
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => Fault.Away,
             PostgresException => Fault.Poison,
             NpgsqlException or TimeoutException or IOException => Fault.Away,
-            _ when connection.State != System.Data.ConnectionState.Open => Fault.Away,
+            _ when _connection.State != System.Data.ConnectionState.Open => Fault.Away,
             _ => Fault.Poison,
         };
 
-    public void Dispose()
+    public void Dispose() => _calls.Dispose();
+
+    private void Close()
     {
         _facts.Dispose();
-        connection.Dispose();
+        _connection.Dispose();
     }
 
-    private void Run(string sql)
-    {
-        using var command = new NpgsqlCommand(sql, connection) { CommandTimeout = JournalLimits.CommandSeconds };
-        command.ExecuteNonQuery();
-    }
+    private void Run(string sql) =>
+        _calls.Run(() =>
+        {
+            using var command = new NpgsqlCommand(sql, _connection) { CommandTimeout = JournalLimits.CommandSeconds };
+            return command.ExecuteNonQuery();
+        });
 }

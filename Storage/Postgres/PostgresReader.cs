@@ -6,7 +6,8 @@ namespace Storage.Postgres;
 
 /// <summary>Runs queries, each by itself or those of a <see cref="ReadRound"/> together.</summary>
 /// <param name="lookups">For rounds. It keeps its plans.</param>
-internal sealed class PostgresReader(NpgsqlDataSource general, NpgsqlDataSource lookups)
+/// <param name="abandoned">Answers all who wait with a fault.</param>
+internal sealed class PostgresReader(NpgsqlDataSource general, NpgsqlDataSource lookups, CancellationToken abandoned)
 {
     private readonly ConcurrentDictionary<QueryForm, PostgresQuery> _queries = new();
 
@@ -37,8 +38,12 @@ internal sealed class PostgresReader(NpgsqlDataSource general, NpgsqlDataSource 
         read.Answer();
     }
 
-    private static async Task RunAsync(NpgsqlDataSource source, List<PendingRead> reads)
+    private static void GiveUp(object? reads) =>
+        ((List<PendingRead>)reads!).ForEach(static read => read.Fail(PostgresPools.GivenUp()));
+
+    private async Task RunAsync(NpgsqlDataSource source, List<PendingRead> reads)
     {
+        using var watch = abandoned.UnsafeRegister(GiveUp, reads);
         var waiting = new Queue<PendingRead>(reads);
         try
         {

@@ -61,17 +61,14 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
             """;
 
-    public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        database.WriteAsync(
-            async (_, transaction) =>
-                await transaction.Query<GatheringData>(
-                    $"update gathering set fence = fence + 1 where id = {gathering} returning *"
-                )
-                    is [var row]
-                    ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt)
-                    : null,
+    public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
+        await database.Returning<GatheringData>(
+            $"update gathering set fence = fence + 1 where id = {gathering} returning *",
             cancellation
-        );
+        )
+            is [var row]
+            ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt)
+            : null;
 
     public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation)
     {
