@@ -29,6 +29,11 @@ public sealed class PostgresServer : IAsyncDisposable
 
     public string ConnectionString { get; }
 
+    /// <summary>The host of a server of one's own.</summary>
+    public string Folder => _folder!;
+
+    public string Socket => $"{Folder}/.s.PGSQL.{Port}";
+
     /// <summary>A server of one's own, for tests that stop it.</summary>
     public static async Task<PostgresServer> StartAsync()
     {
@@ -74,20 +79,31 @@ public sealed class PostgresServer : IAsyncDisposable
     public async Task<PostgresServer> StartStandbyAsync()
     {
         var standby = await WithoutDataAsync();
+        await standby.FollowAsync(this);
+        return standby;
+    }
+
+    /// <summary>Drops its own data and becomes the synchronous standby of another server of one's own.</summary>
+    public async Task FollowAsync(PostgresServer primary)
+    {
+        if (File.Exists(Path.Combine(Data, "postmaster.pid")))
+        {
+            await StopImmediatelyAsync();
+        }
+
+        await RunAsync("rm", "-rf", Data);
         await ToolAsync(
             "pg_basebackup",
-            $"--host={_folder}",
+            $"--host={primary.Folder}",
             $"--port={Port}",
             "--username=postgres",
-            $"--pgdata={standby.Data}",
+            $"--pgdata={Data}",
             "--write-recovery-conf",
             "--checkpoint=fast",
             "--no-sync"
         );
-        await standby.StartServerAsync();
-        await ExecuteAsync("alter system set synchronous_standby_names = '*'");
-        await ExecuteAsync("select pg_reload_conf()");
-        return standby;
+        await StartServerAsync();
+        await primary.WaitForStandbysAsync("*");
     }
 
     /// <summary>
@@ -102,7 +118,12 @@ public sealed class PostgresServer : IAsyncDisposable
         await ExecuteAsync("create extension pg_stat_statements", unpooled);
     }
 
-    public Task PromoteAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "-w", "promote");
+    /// <summary>Makes a standby the primary, which then has no standby to wait for.</summary>
+    public async Task PromoteAsync()
+    {
+        await WaitForStandbysAsync("");
+        await ToolAsync("pg_ctl", "--pgdata", Data, "-w", "promote");
+    }
 
     /// <summary>Kills the server as a power cut would: no checkpoint, connections cut.</summary>
     public Task StopImmediatelyAsync() => ToolAsync("pg_ctl", "--pgdata", Data, "--mode", "immediate", "-w", "stop");
@@ -158,6 +179,13 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private static string[] ChildrenOf(string parent) =>
         File.ReadAllText($"/proc/{parent}/task/{parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    private async Task WaitForStandbysAsync(string names)
+    {
+        var unpooled = $"{ConnectionString};Pooling=false";
+        await ExecuteAsync($"alter system set synchronous_standby_names = '{names}'", unpooled);
+        await ExecuteAsync("select pg_reload_conf()", unpooled);
+    }
 
     private async Task SignalAsync(string signal)
     {

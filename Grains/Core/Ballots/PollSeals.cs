@@ -3,7 +3,6 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Dapper;
 using Storage;
 using Storage.Journal;
 
@@ -115,7 +114,7 @@ internal abstract class PollSeals(HubDatabase database)
         return Convert.ToBase64String(seal);
     }
 
-    private static byte[]? Open(byte[] key, string text)
+    protected static byte[]? Open(byte[] key, string text)
     {
         var seal = Convert.FromBase64String(text);
         if (seal.Length < NonceBytes + TagBytes)
@@ -274,125 +273,4 @@ internal sealed class FilePollSeals : PollSeals
     }
 
     private string Place(string gathering, string poll) => Path.Combine(_folder, $"{gathering}.{poll}");
-}
-
-/// <summary>
-/// Keys in an unlogged table, replaced in the transaction of their seal: every hub process reads them, and the server writes them
-/// neither to its log nor to a base backup. A server that crashes forgets them; then the process that runs the poll still has its key.
-/// </summary>
-internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
-{
-    private const string KeepSql = """
-        insert into poll_key (gathering, poll, key) values ($1, $2, $3)
-            on conflict (gathering, poll) do update set key = excluded.key
-        """;
-
-    // A replaced row stays in its page until something is written over it; this rewrites the table and drops the old file.
-    private const string RewriteSql = "vacuum full poll_key";
-
-    // Whoever waits for the table's lock lets others wait behind it: better another time.
-    private const string PatienceSql = "set lock_timeout = 200";
-
-    /// <summary>Ballots wait while the table is rewritten, so a rush of them shares one rewrite.</summary>
-    private static readonly TimeSpan RewritePause = TimeSpan.FromSeconds(1);
-
-    private readonly ConcurrentDictionary<(string Gathering, string Poll), byte[]> _held = new();
-    private int _replaced;
-
-    public override async Task<byte[][]> Keys(string gathering, string poll)
-    {
-        if (
-            await Database.First<KeyRow>($"select key from poll_key where gathering = {gathering} and poll = {poll}") is
-            { } stored
-        )
-        {
-            return [_held[(gathering, poll)] = stored.Key];
-        }
-
-        return
-        [
-            .. new[]
-            {
-                _held.GetValueOrDefault((gathering, poll)),
-                Pending.GetValueOrDefault((gathering, poll)),
-            }.OfType<byte[]>(),
-        ];
-    }
-
-    protected override void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
-    {
-        var key = Pending[(gathering, poll)] =
-            keepsKey && _held.TryGetValue((gathering, poll), out var held) ? held : NewKey();
-        writer.Write(RowWrite.May(KeepSql, gathering, poll, key));
-        writer.Write(
-            Sql.Must(
-                $"""
-                insert into ballot_count (gathering, poll, counts) values ({gathering}, {poll}, {Seal(key, plain)})
-                on conflict (gathering, poll) do update set counts = excluded.counts
-                """
-            )
-        );
-    }
-
-    protected override void End(FactWriter writer, string gathering, string poll)
-    {
-        writer.Write(Sql.May($"delete from poll_key where gathering = {gathering} and poll = {poll}"));
-        base.End(writer, gathering, poll);
-    }
-
-    protected override void Replace(string gathering, string poll, byte[] key)
-    {
-        _held[(gathering, poll)] = key;
-        Scrub();
-    }
-
-    protected override void Destroy(string gathering, string poll)
-    {
-        _held.TryRemove((gathering, poll), out _);
-        Scrub();
-    }
-
-    // Nobody waits for it: what fails now is made good after the next ballot.
-    private void Scrub()
-    {
-        if (Interlocked.Increment(ref _replaced) == 1)
-        {
-            _ = Task.Run(RewriteWhileReplaced);
-        }
-    }
-
-    private async Task RewriteWhileReplaced()
-    {
-        for (var seen = Volatile.Read(ref _replaced); seen > 0; seen = Interlocked.Add(ref _replaced, -seen))
-        {
-            await Rewrite();
-            await Task.Delay(RewritePause, TimeProvider.System);
-        }
-    }
-
-    private async Task Rewrite()
-    {
-        try
-        {
-            using var lease = await Database.WriteAsync(CancellationToken.None);
-            await lease.Connection.ExecuteAsync(PatienceSql);
-            try
-            {
-                await lease.Connection.ExecuteAsync(RewriteSql);
-            }
-            finally
-            {
-                // Pooled connections keep their settings.
-                await lease.Connection.ExecuteAsync("reset lock_timeout");
-            }
-        }
-        catch (Exception error)
-            when (error is DbException or TimeoutException or ObjectDisposedException or InvalidOperationException)
-        {
-            // The key is replaced; only its trace in the file is still there.
-        }
-    }
-
-    [method: ExplicitConstructor]
-    private sealed record KeyRow(byte[] Key);
 }

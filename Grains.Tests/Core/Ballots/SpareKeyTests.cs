@@ -1,0 +1,71 @@
+using Grains.Core;
+using Grains.Gatherings;
+using Grains.Tests.Support;
+using Microsoft.Extensions.Logging.Abstractions;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Tests.Core;
+
+/// <summary>Each open database stands for a process. Emptying the table of keys is what a failover does.</summary>
+public sealed class SpareKeyTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>
+{
+    [Fact]
+    public async Task A_process_that_held_an_earlier_key_puts_nothing_back()
+    {
+        await using var second = await HubDatabase.OpenAsync(fixture.Options);
+        var row = await new Scene(second).GatheringAsync();
+        await CountAsync(fixture.Database, row, 1);
+        await CountAsync(second, row, 2);
+        await second.Execute($"delete from poll_key");
+
+        await new SpareKeys(fixture.Database).PutBackAll();
+        Assert.Equal(0, await KeysAsync(row));
+        Assert.Null(await StoredAsync(fixture.Database, row));
+
+        await new SpareKeys(second).PutBackAll();
+        Assert.Equal(1, await KeysAsync(row));
+        Assert.Equal(2, await StoredAsync(fixture.Database, row));
+    }
+
+    [Fact]
+    public async Task A_key_counts_as_lost_only_after_every_process_has_answered()
+    {
+        await using var second = await HubDatabase.OpenAsync(fixture.Options);
+        var row = await new Scene(second).GatheringAsync();
+        await CountAsync(fixture.Database, row, 7);
+        await second.Execute($"delete from poll_key");
+
+        new SpareKeys(second).AskOthers(static (_, _) => throw new TimeoutException());
+        await Assert.ThrowsAsync<TimeoutException>(() => StoredAsync(second, row));
+
+        new SpareKeys(second).AskOthers(new SpareKeys(fixture.Database).PutBack);
+        Assert.Equal(7, await StoredAsync(second, row));
+    }
+
+    [Fact]
+    public async Task No_key_comes_back_for_a_vote_that_another_process_has_closed()
+    {
+        await using var second = await HubDatabase.OpenAsync(fixture.Options);
+        var row = await new Scene(second).GatheringAsync();
+        await CountAsync(fixture.Database, row, 1);
+        await CountAsync(second, row, ballots: null);
+
+        await new SpareKeys(fixture.Database).PutBackAll();
+
+        Assert.Equal(0, await KeysAsync(row));
+    }
+
+    private static async Task CountAsync(HubDatabase process, GatheringRow row, int? ballots)
+    {
+        await using var journal = new JournalWriter(process, NullLogger<JournalWriter>.Instance);
+        var facts = Scene.Facts(row, 0) with { BallotCounts = [new("p-1", ballots is { } some ? [some] : null)] };
+        Assert.Equal(Commit.Done, await journal.AppendAsync(facts));
+    }
+
+    private static async Task<int?> StoredAsync(HubDatabase process, GatheringRow row) =>
+        (await new Scene(process).Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts?.Single();
+
+    private Task<long> KeysAsync(GatheringRow row) =>
+        fixture.Database.First<long>($"select count(*) from poll_key where gathering = {row.Charter.Id}");
+}

@@ -1,0 +1,22 @@
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>
+/// The keys of running secret votes that this process has in memory, for a PostgreSQL server that has forgotten them
+/// (ADR 9). On SQLite there is nothing to do.
+/// </summary>
+public sealed class SpareKeys(HubDatabase database)
+{
+    private readonly TablePollSeals? _seals = PollSeals.Of(database) as TablePollSeals;
+
+    /// <summary>
+    /// Names how the other processes are asked to <see cref="PutBack"/> a key. It has to throw unless all have answered,
+    /// because a key that nobody has voids its vote.
+    /// </summary>
+    public void AskOthers(Func<string, string, Task> ask) => _seals?.AskOthers = ask;
+
+    public Task PutBack(string owner, string seal) => _seals?.IsLacking(owner, seal) ?? Task.CompletedTask;
+
+    public Task PutBackAll() => _seals?.PutBackAll() ?? Task.CompletedTask;
+}
