@@ -49,9 +49,22 @@ public sealed class OverloadGateTests
 
         Assert.Equal(503, await AskAsync("/api/today", Task.CompletedTask));
         Assert.Equal(200, await AskAsync("/api/gatherings/g-1/log", Task.CompletedTask));
+        Assert.Equal(503, await KnockAsync("/api/today", "a=b; hub-session=any"));
+        Assert.Equal(200, await KnockAsync("/api/today", "a=b"));
+        Assert.Equal(200, await KnockAsync("/api/sign-in", "hub-session=expired"));
+        Assert.Equal(200, await KnockAsync("/api/gatherings/g-1/log", "hub-session=any"));
         slow.SetResult();
         Assert.All(await Task.WhenAll(rush), static status => Assert.Equal(200, status));
         Assert.Equal(200, await AskAsync("/api/today", Task.CompletedTask));
+        Assert.Equal(200, await KnockAsync("/api/today", "hub-session=any"));
+
+        async Task<int> KnockAsync(string path, string cookie)
+        {
+            var context = new DefaultHttpContext { RequestServices = services };
+            (context.Request.Path, context.Request.Headers.Cookie) = (path, cookie);
+            await gate.ShedAsync(context, static _ => Task.CompletedTask);
+            return context.Response.StatusCode;
+        }
 
         async Task<int> AskAsync(string path, Task work)
         {

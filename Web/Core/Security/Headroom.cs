@@ -1,13 +1,13 @@
 namespace Web.Core;
 
 /// <summary>
-/// Tells whether the process has left a quarter of its processor time unused lately. Without that, packets queue in the
+/// Tells whether the process has left a tenth of its processor time unused lately. Without that, packets queue in the
 /// sockets, where nothing can put a gathering first.
 /// </summary>
 /// <param name="processor">The processor time that the process has used so far.</param>
 public sealed class Headroom(TimeProvider time, Func<TimeSpan> processor, int cores)
 {
-    private const double Share = 0.75;
+    private const double Share = 0.9;
 
     /// <summary>Milliseconds for each core: overuse that is tolerated, and the most that is remembered.</summary>
     private const double Tolerated = 5,

@@ -24,6 +24,7 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     /// <summary>An upload, an export or a provider's answer gives its place up after this, and runs on.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
 
+    private const string MemberCookie = "hub-session";
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly SemaphoreSlim _places = new(RunningPerCore * headroom.Cores);
@@ -38,19 +39,30 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     private bool IsFlooded =>
         _isBehind && Volatile.Read(ref _refusedBeyond) > 0 && Volatile.Read(ref _waiting) >= LongQueue / 2;
 
+    private bool IsFull => _isBehind && Volatile.Read(ref _waiting) >= LongQueue;
+
+    /// <summary>
+    /// Stands before routing and the session, which are most of what a refusal costs. A cookie is enough to be refused here.
+    /// </summary>
+    public Task ShedAsync(HttpContext context, RequestDelegate next) =>
+        IsFull
+        && !IsForGathering(context.Request.Path)
+        && !context.Request.Path.StartsWithSegments("/api/sign-in")
+        && $"{context.Request.Headers.Cookie}".Contains($"{MemberCookie}=", StringComparison.Ordinal)
+            ? RefuseAsync(context)
+            : next(context);
+
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (Passes(context))
+        if (context.User.FindFirst(Caller.MemberClaim) is null || IsForGathering(context.Request.Path))
         {
             await next(context);
             return;
         }
 
-        if (_isBehind && Volatile.Read(ref _waiting) >= LongQueue)
+        if (IsFull)
         {
-            meter.TurnedAway("overload");
-            CountRefusals(1);
-            await Answers.Write(context, Rulebook.Busy, retryAfter: LongWait);
+            await RefuseAsync(context);
             return;
         }
 
@@ -94,16 +106,19 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     }
 
     /// <summary>A summons leads to its room through <c>/api/me</c> and the live connection alone.</summary>
-    private static bool Passes(HttpContext context) =>
-        context.Request.Path is var path
-        && (
-            context.User.FindFirst(Caller.MemberClaim) is null
-            || !path.StartsWithSegments("/api")
-            || path == "/api/me"
-            || path.StartsWithSegments("/api/gatherings")
-            || path.StartsWithSegments("/api/breakouts")
-            || path.StartsWithSegments("/api/hall")
-        );
+    private static bool IsForGathering(PathString path) =>
+        !path.StartsWithSegments("/api")
+        || path == "/api/me"
+        || path.StartsWithSegments("/api/gatherings")
+        || path.StartsWithSegments("/api/breakouts")
+        || path.StartsWithSegments("/api/hall");
+
+    private Task RefuseAsync(HttpContext context)
+    {
+        meter.TurnedAway("overload");
+        CountRefusals(1);
+        return Answers.Write(context, Rulebook.Busy, retryAfter: LongWait);
+    }
 
     // A count that is lost between two threads does no harm.
     private void CountRefusals(int more) =>
