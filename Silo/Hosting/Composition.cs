@@ -1,6 +1,7 @@
 using Grains;
 using Grains.Core;
 using Grains.Gatherings;
+using Silo.Cluster;
 using Silo.Settings;
 using Storage;
 using Web.Admin;
@@ -32,9 +33,16 @@ internal static class Composition
                 Url = settings.Url,
                 Proxies = settings.Proxies,
                 MetricsToken = settings.MetricsToken,
+                IsInCluster = settings.IsInCluster,
             }
         );
         OtlpExport.Add(builder);
+        if (settings.IsInCluster)
+        {
+            builder.Services.AddSingleton<SpareKeys>();
+            builder.Services.AddHostedService<CutOffWatch>();
+        }
+
         if (settings.Roles.HasFlag(Roles.Silo))
         {
             builder.Services.AddHostedService(static services =>

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Web.Admin;
 using Web.Core;
 using Web.Hosting;
+using Web.Live;
 
 namespace Silo.Hosting;
 
@@ -86,6 +87,7 @@ internal sealed class HttpsHost(RunSettings settings)
     {
         // The live socket is an upgrade of HTTP/1.1.
         listen.Protocols = HttpProtocols.Http1;
+        TlsShortcut.Offer(listen);
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
             {

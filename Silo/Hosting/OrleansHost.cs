@@ -5,6 +5,7 @@ using Orleans.Configuration;
 using Orleans.Dashboard;
 using Orleans.Serialization.Configuration;
 using Orleans.Storage;
+using Silo.Cluster;
 using Silo.Commands;
 using Storage;
 
@@ -13,20 +14,12 @@ namespace Silo.Hosting;
 /// <summary>
 /// Runs the grains: a silo with or without the web node beside it, or the web node alone as a client. A hub of one process
 /// opens no port for it, so that nobody else can call a grain. With <see cref="ClusterSettings.Join"/>, silos and clients
-/// meet in PostgreSQL and let in nobody without the cluster's certificate. A silo that dies is declared dead after three
-/// missed probes of a second each.
+/// meet in PostgreSQL and let in nobody without the cluster's certificate.
 /// </summary>
 internal static class OrleansHost
 {
     private const string Postgres = "Npgsql",
         Sqlite = "System.Data.SQLite";
-    private static readonly TimeSpan Probe = TimeSpan.FromSeconds(1);
-
-    /// <summary>A pause of the garbage collector or of a busy machine must not end a silo that lives.</summary>
-    private const int ProbesMissed = 3;
-
-    /// <summary>One accusation is enough in a cluster of two or three, where a second accuser may not exist.</summary>
-    private const int VotesForDeath = 1;
 
     /// <summary>
     /// A call into a silo that died waits this long; every command may be sent again, so a short wait costs nothing.
@@ -38,7 +31,6 @@ internal static class OrleansHost
     /// and Orleans would make it for a million.
     /// </summary>
     private const int GrainsRemembered = 100_000;
-    private static readonly TimeSpan TableRefresh = TimeSpan.FromSeconds(10);
 
     /// <summary>A web node's second try must not meet a silo that the others have given up.</summary>
     private static readonly TimeSpan GatewayRefresh = TimeSpan.FromSeconds(1);
@@ -46,7 +38,7 @@ internal static class OrleansHost
     /// <exception cref="CommandException">The settings cannot work together.</exception>
     public static void Check(RunSettings settings)
     {
-        if ((settings.Cluster.Join || settings.Roles == Roles.Web) && string.IsNullOrWhiteSpace(settings.Database))
+        if (settings.IsInCluster && string.IsNullOrWhiteSpace(settings.Database))
         {
             throw new CommandException(
                 ExitCode.BadOption,
@@ -150,15 +142,7 @@ internal static class OrleansHost
             cluster.GatewayPort,
             listenOnAnyHostAddress: !IPAddress.IsLoopback(cluster.Advertise)
         );
-        silo.Configure<ClusterMembershipOptions>(static options =>
-        {
-            // By itself it would wait four times as long for a silo that has spoken lately and then stands still.
-            (options.ProbeTimeout, options.MinProbeTimeout, options.MaxProbeTimeout) = (Probe, Probe, Probe);
-            options.NumMissedProbesLimit = ProbesMissed;
-            options.NumVotesForDeathDeclaration = VotesForDeath;
-            options.TableRefreshTimeout = TableRefresh;
-            options.ExtendProbeTimeoutDuringDegradation = false;
-        });
+        FailureDetection.Add(silo);
     }
 
     private static void NameIt(ClusterOptions options, ClusterSettings cluster) =>

@@ -24,6 +24,8 @@ internal sealed record RunSettings(
     ClusterSettings Cluster
 )
 {
+    public bool IsInCluster => Cluster.Join || Roles == Roles.Web;
+
     /// <summary>Nobody meets in the demo tenant.</summary>
     public bool Quiet { get; init; }
 

@@ -18,8 +18,17 @@ public static class HealthRoutes
     public static void MapHealth(this IEndpointRouteBuilder endpoints)
     {
         endpoints.MapGet("/health/live", static () => Answers.Ok(new LiveView("live"))).AllowAnonymous();
+        endpoints.MapGet("/health/open", Open).AllowAnonymous();
         endpoints.MapGet("/health/ready", Ready).AllowAnonymous();
     }
+
+    /// <summary>Fails only where another node would serve better. If the database is away for all, pages should say so.</summary>
+    private static IResult Open(HubReadiness readiness) =>
+        Results.Json(
+            new LiveView(readiness.Ready ? "open" : "closed"),
+            ApiJson.Options,
+            statusCode: readiness.Ready ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable
+        );
 
     private static async Task<IResult> Ready(HubDatabase database, StoreCheck store, HubReadiness readiness)
     {

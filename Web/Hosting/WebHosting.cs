@@ -48,7 +48,7 @@ public static class WebHosting
         services.AddSingleton(static provider =>
             CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
         );
-        services.AddHubLive(live => live.Node = settings.Node);
+        services.AddHubLive(live => (live.Node, live.IsInCluster) = (settings.Node, settings.IsInCluster));
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton(static provider => new OverloadGate(
@@ -129,6 +129,7 @@ public static class WebHosting
 
         app.UseMiddleware<SchemeGate>();
         app.UseMiddleware<SecurityHeaders>();
+        app.Use(app.ApplicationServices.GetRequiredService<OverloadGate>().ShedAsync);
         // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());
         app.UseMiddleware<Faults>();

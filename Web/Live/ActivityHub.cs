@@ -25,6 +25,7 @@ public sealed partial class ActivityHub(
     ReadingReports reading,
     ReflectionWatches reflections,
     InboxService inbox,
+    LiveOptions options,
     TimeProvider time
 ) : Hub
 {
@@ -36,7 +37,11 @@ public sealed partial class ActivityHub(
         var me = Me();
         var actor = await actors.Of(me);
         var missed = ask?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
-        return new Welcome(actor, time.GetUtcNow(), missed, await board.For(actor)) { Calm = connections.IsCalm };
+        return new Welcome(actor, time.GetUtcNow(), missed, await board.For(actor))
+        {
+            Calm = connections.IsCalm,
+            HasPulse = options.IsInCluster,
+        };
     }
 
     public Task<IHubAnswer> Join(string? gathering, string? epoch, long? lastSeq) =>

@@ -11,6 +11,9 @@ public sealed class LiveOptions
     /// </summary>
     public string Node { get; internal set; } = $"w-{Guid.NewGuid():N}";
 
+    /// <summary>There may be other nodes to go to, so clients are given the means to notice soon that this one is silent.</summary>
+    public bool IsInCluster { get; internal set; }
+
     /// <summary>
     /// How long a person's standing (category, node, offices) is believed after it was read. Default 1 minute. A change
     /// of rights ends it sooner. 0 reads it at every command.
@@ -63,6 +66,12 @@ public sealed class LiveOptions
     /// a security policy ends a process for asking.
     /// </summary>
     public bool IoUring { get; set; } = true;
+
+    /// <summary>
+    /// Whether new WebSockets are compressed, where the browser offers it. Default true. Switch it off behind a proxy that
+    /// passes the offer on but not the compressed frames, as IIS with ARR does.
+    /// </summary>
+    public bool Compression { get; set; } = true;
 
     /// <summary>
     /// How long a stopping node waits for those whom it sends away to go by themselves. Default 2 s; at most 10.

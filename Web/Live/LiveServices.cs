@@ -22,6 +22,9 @@ public static class LiveServices
     public static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan SilenceMost = TimeSpan.FromSeconds(30);
 
+    /// <summary>In a cluster no connection is left without a message for longer.</summary>
+    public static readonly TimeSpan Pulse = TimeSpan.FromSeconds(2);
+
     /// <summary>A socket that asks for nothing is closed after this; also between two requests.</summary>
     public static readonly TimeSpan SilentMost = TimeSpan.FromSeconds(12);
 

@@ -50,6 +50,9 @@ public sealed class WebSettings
     /// </summary>
     public TimeSpan SessionTrust { get; set; } = TimeSpan.FromSeconds(3);
 
+    /// <summary>Other processes may serve the same hub.</summary>
+    public bool IsInCluster { get; set; }
+
     /// <summary>Set by the demo where it has mapped the route of its sign-in buttons. It opens nothing by itself.</summary>
     public bool IsDemo { get; set; }
 

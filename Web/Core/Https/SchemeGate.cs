@@ -49,7 +49,7 @@ public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHt
 
     /// <summary>Probes and payment providers follow no redirect, and a proxy that has encrypted would be led in a circle.</summary>
     private bool StaysPlain(HttpRequest request) =>
-        request.Path.Value is "/health/live" or "/health/ready"
+        request.Path.Value is "/health/live" or "/health/open" or "/health/ready"
         || (HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments(CallbackPaths.Payments))
         || request.IsHttps
         || (settings.Url?.Scheme == Uri.UriSchemeHttps && request.Headers["X-Forwarded-Proto"] == Uri.UriSchemeHttps);

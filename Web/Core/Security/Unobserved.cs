@@ -14,7 +14,8 @@ public sealed class Unobserved(RequestDelegate next)
     public const string Page = "/box";
 
     // A browser that has the hub's service worker asks for its script whenever it opens any page of the hub.
-    private static readonly string[] Reporters = [Page, "/api/box", "/sw.js"];
+    // A proxy asks whether the node is open before each request, a reporter's too.
+    private static readonly string[] Reporters = [Page, "/api/box", "/sw.js", "/health/open"];
     private static readonly string[] Readers = ["/api/sealed", "/org/sealed"];
 
     public static bool Covers(HttpRequest request) => IsAmong(Reporters, request) || IsAmong(Readers, request);

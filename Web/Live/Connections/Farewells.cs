@@ -11,6 +11,9 @@ public static class Farewells
     private const int MostMilliseconds = 10_000;
     private const int DrainMostMilliseconds = 5_000;
 
+    /// <summary>For those who have waited for seconds already.</summary>
+    public static int Soon() => RandomNumberGenerator.GetInt32(1, 2 * LeastMilliseconds);
+
     /// <summary>0: do not return by itself.</summary>
     public static int ReturnAfter(ByeCode code) =>
         code.Code switch

@@ -190,13 +190,22 @@ public sealed partial class HubConnections(
         }
     }
 
+    /// <summary>Sends everybody on to the other nodes, which are waiting for them.</summary>
+    public void SendOn()
+    {
+        foreach (var live in Each)
+        {
+            Farewell(live, ByeCode.Draining, FarewellMilliseconds, Farewells.Soon());
+        }
+    }
+
     /// <summary>Says why; the client goes by itself, or is cut after so many milliseconds.</summary>
-    public void Farewell(LiveConnection live, ByeCode code, long within = FarewellMilliseconds)
+    public void Farewell(LiveConnection live, ByeCode code, long within = FarewellMilliseconds, int? returnAfter = null)
     {
         if (live.TryCutAt(time.Milliseconds() + within))
         {
             _leaving[live] = true;
-            live.Push(Events.Bye(code, Farewells.ReturnAfter(code)));
+            live.Push(Events.Bye(code, returnAfter ?? Farewells.ReturnAfter(code)));
         }
     }
 

@@ -51,6 +51,9 @@ public abstract class LiveTransport
 
     /// <summary>As in <see cref="LiveConnection.Scopes"/>.</summary>
     public TokenScope[]? Scopes { get; init; }
+
+    /// <summary>The client hears something every <see cref="LiveServices.Pulse"/>. It needs a beat each second.</summary>
+    public bool PingsOften { get; init; }
     public OutboundFrames Frames { get; }
 
     /// <summary>When the client last sent anything, as <see cref="Environment.TickCount64"/>.</summary>
@@ -81,7 +84,10 @@ public abstract class LiveTransport
     public virtual void Beat(int seconds = 1)
     {
         _silent = Frames.TakeSpoke() ? seconds - 1 : _silent + seconds;
-        if (Frames.Begun && _silent >= LiveServices.KeepAlive.TotalSeconds)
+        if (
+            Frames.Begun
+            && _silent >= (PingsOften ? LiveServices.Pulse.TotalSeconds - 1 : LiveServices.KeepAlive.TotalSeconds)
+        )
         {
             _silent = 0;
             Frames.Ping();

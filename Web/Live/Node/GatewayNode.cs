@@ -72,7 +72,7 @@ public sealed class GatewayNode(
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
             reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
-            if (turn % (TurnsASecond * LiveSockets.BeatSeconds) == 0)
+            if (turn % (TurnsASecond * sockets.BeatSeconds) == 0)
             {
                 Try("beat", sockets.Beat);
             }

@@ -21,6 +21,7 @@ public sealed class LivePolls(
     IGrainFactory grains,
     SocketAdmission admission,
     IHostApplicationLifetime lifetime,
+    LiveOptions options,
     LiveMeter meter
 ) : IPollHost
 {
@@ -182,6 +183,7 @@ public sealed class LivePolls(
         {
             Caller = (offer.Caller.Member, offer.Caller.Session),
             Scopes = offer.Caller.Scopes,
+            PingsOften = options.IsInCluster,
         };
         // The connection must not keep this request's context alive.
         using (ExecutionContext.SuppressFlow())

@@ -27,7 +27,13 @@ public sealed class CommandGate(
     /// </summary>
     public static readonly TimeSpan AttemptMost = TimeSpan.FromSeconds(5);
 
-    private const int Attempts = 3;
+    /// <summary>
+    /// The attempts after the first. A web node may have sent one through the dead silo again, because it hears of the
+    /// death last.
+    /// </summary>
+    public static readonly TimeSpan RetryMost = TimeSpan.FromSeconds(2);
+
+    private static readonly TimeSpan[] Attempts = [AttemptMost, RetryMost, RetryMost, AttemptMost];
 
     private readonly Lock _gate = new();
     private Queue<Waiter> _waiting = new();
@@ -108,11 +114,11 @@ public sealed class CommandGate(
             : null;
         var commands = Array.ConvertAll(batch, static w => w.Command);
         string? faultId = null;
-        for (var attempt = 0; attempt < Attempts; attempt++)
+        foreach (var patience in Attempts)
         {
             try
             {
-                var answers = await submit(node, commands).WaitAsync(AttemptMost);
+                var answers = await submit(node, commands).WaitAsync(patience);
                 if (
                     answers.Length == 0
                     || Array.Exists(answers, static a => a.Refusal?.Rule != Rulebook.Overtaken.Rule)

@@ -223,7 +223,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             await _services
                 .Grains.Room(_gathering)
                 .Subscribe(_services.Node, _listener)
-                .WaitAsync(CommandGate.AttemptMost)
+                .WaitAsync(before == 0 ? CommandGate.AttemptMost : CommandGate.RetryMost)
             is not { } snapshot
         )
         {

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Web.Core;
+using Web.Hosting;
 
 namespace Web.Live;
 
@@ -10,7 +11,12 @@ namespace Web.Live;
 /// Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at
 /// first by the address, then by the session.
 /// </summary>
-public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admission, LiveMeter meter)
+public sealed class AdmissionGate(
+    RequestDelegate next,
+    SocketAdmission admission,
+    HubReadiness readiness,
+    LiveMeter meter
+)
 {
     public async Task InvokeAsync(HttpContext context)
     {
@@ -22,7 +28,11 @@ public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admissio
         }
 
         var address = Throttle.AddressOf(context);
-        if (!admission.TryKnock(address))
+        if (readiness.IsCutOff)
+        {
+            await TurnAway(context, "cut-off");
+        }
+        else if (!admission.TryKnock(address))
         {
             await TurnAway(context, "rate");
         }

@@ -19,7 +19,7 @@ namespace Web.Live;
 public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
 {
     /// <summary>A beat fetches every connection from memory, which is much of what a silent one costs.</summary>
-    public const int BeatSeconds = 3;
+    public int BeatSeconds => options.IsInCluster ? 1 : 3;
 
     /// <summary>How long a client may take to answer the close.</summary>
     private static readonly TimeSpan CloseMost = TimeSpan.FromSeconds(1);
@@ -51,7 +51,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         var scopes = context.Features.Get<ApiToken>()?.Scopes;
         // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
         context.Response.Headers.Clear();
-        var deflates = PerMessageDeflate.Agree(context);
+        var deflates = options.Compression && PerMessageDeflate.Agree(context);
         // This WebSocket belongs to the request and is never used. Disposing of it would cut the connection.
         _ = await context.WebSockets.AcceptWebSocketAsync(Plain);
         handover.To(transport => ServeAsync(transport, caller, scopes, deflates));
@@ -104,6 +104,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         {
             Caller = caller,
             Scopes = scopes,
+            PingsOften = options.IsInCluster,
         };
         _all[connection.ConnectionId] = connection;
         var reading = connection.ReadAsync();

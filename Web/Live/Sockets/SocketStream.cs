@@ -1,3 +1,4 @@
+using System.Net.Security;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
@@ -32,11 +33,13 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     public static SocketStream Over(ConnectionContext connection, bool batches) =>
         new(
             connection.Transport.Input.AsStream(leaveOpen: true),
-            DirectWire(connection.Features, batches) ?? connection.Transport.Output.AsStream(leaveOpen: true)
+            DirectWire(connection.Features, batches)
+                ?? TlsShortcut.Take(connection.Features, batches)
+                ?? connection.Transport.Output.AsStream(leaveOpen: true)
         );
 
     /// <summary>
-    /// Past the server, which goes on reading and closes the socket. Null where it encrypts: then it has to write too.
+    /// Past the server, which goes on reading and closes the socket. Null where it encrypts: see <see cref="TlsShortcut"/>.
     /// </summary>
     public static SocketWire? DirectWire(IFeatureCollection connection, bool batches = true) =>
         connection.Get<ITlsConnectionFeature>() is null
@@ -87,7 +90,8 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
 
     protected override void Dispose(bool disposing)
     {
-        if (disposing)
+        // The server ends its own TLS.
+        if (disposing && wire is not SslStream)
         {
             wire.Dispose();
         }

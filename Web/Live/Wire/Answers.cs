@@ -203,6 +203,9 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
     /// <summary>What the page read a moment before it connected still holds.</summary>
     public bool Calm { get; init; }
 
+    /// <summary>The node keeps to <see cref="LiveServices.Pulse"/>.</summary>
+    public bool HasPulse { get; init; }
+
     public void WriteTo(Utf8JsonWriter writer)
     {
         if (Actor is null)
@@ -216,6 +219,11 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
         if (Calm)
         {
             writer.WriteBoolean("calm"u8, true);
+        }
+
+        if (HasPulse)
+        {
+            writer.WriteNumber("pulseMs"u8, (int)LiveServices.Pulse.TotalMilliseconds);
         }
 
         writer.WriteStartArray("points"u8);

@@ -123,6 +123,7 @@ const words: typeof zh = {
       'New connections a second and core (0: no limit) ⚠ Without a limit, everybody waits together after a restart.',
     'Live:ConnectionsPerAddress':
       'Connections from one address (0: no limit) ⚠ A whole company may share one address. Too few keep members out.',
+    'Live:Compression': 'Compress new live connections. Switch it off behind IIS with ARR',
     'Live:IoUring': 'Send to new connections in batches through io_uring, where Linux allows it',
     'Live:WholeRoomMost':
       'People up to whom every message is shown live (0: no limit) ⚠ Too many slow the server and every phone in a large meeting.',

@@ -118,6 +118,7 @@ export default {
     'Live:HandshakesPerCore': '每核每秒接入的连接数（0 为不限） ⚠ 不限时，重启后所有人同时涌入，都要等待。',
     'Live:ConnectionsPerAddress':
       '同一 IP 的连接上限（0 为不限） ⚠ 全单位常共用一个出口 IP，太小会挡住党员。',
+    'Live:Compression': '压缩新的实时连接；在 IIS（ARR）之后请关闭',
     'Live:IoUring': '在 Linux 允许时，通过 io_uring 向新连接批量发送',
     'Live:WholeRoomMost': '实时显示全部消息的人数上限（0 为不限） ⚠ 太大时，大型会议会拖慢服务器和手机。',
     'Live:ShownASecond': '超过该人数后每秒显示的消息数 ⚠ 为 0 则不实时显示消息。',

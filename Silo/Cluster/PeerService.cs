@@ -1,0 +1,37 @@
+using Grains.Core;
+using Orleans.Runtime;
+using Orleans.Runtime.Services;
+using Orleans.Services;
+using Storage;
+
+namespace Silo.Cluster;
+
+/// <summary>What one silo asks of another process, whichever grains that holds.</summary>
+[Alias("peer")]
+internal interface IPeerService : IGrainService
+{
+    [Alias("reach")]
+    Task<Reach> DatabaseReach();
+
+    /// <inheritdoc cref="SpareKeys.PutBack"/>
+    [Alias("put-back")]
+    Task PutKeyBack(string owner, string seal);
+}
+
+internal sealed class PeerService(
+    GrainId id,
+    Orleans.Runtime.Silo silo,
+    ILoggerFactory loggers,
+    HubDatabase database,
+    SpareKeys keys
+) : GrainService(id, silo, loggers), IPeerService
+{
+    public Task<Reach> DatabaseReach() => Task.FromResult(database.Reach);
+
+    public Task PutKeyBack(string owner, string seal) => keys.PutBack(owner, seal);
+}
+
+internal sealed class PeerClient(IServiceProvider services) : GrainServiceClient<IPeerService>(services)
+{
+    public IPeerService At(SiloAddress silo) => GetGrainService(silo);
+}
