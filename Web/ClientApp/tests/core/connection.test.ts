@@ -116,8 +116,34 @@ describe('backoff', () => {
   it('grows, is jittered and has a ceiling', () => {
     expect(backoff(1, undefined, () => 0)).toBe(500)
     expect(backoff(1, undefined, () => 1)).toBe(1_000)
+    expect(backoff(45, undefined, () => 1)).toBe(5_000)
     expect(backoff(50, undefined, () => 1)).toBe(30_000)
     expect(backoff(3, 1_234, () => 1)).toBe(1_234)
+  })
+})
+
+describe('the answer to Hello', () => {
+  afterEach(() => vi.restoreAllMocks())
+
+  it('tells the wire of a pulse', async () => {
+    vi.spyOn(FakeWire.prototype, 'invoke').mockResolvedValue({ points: [], pulseMs: 2_000 } as never)
+    const { connection, wires } = setUp()
+    connection.start()
+    const told = ((wires[0] as Wire).expect = vi.fn())
+    await new Promise<void>((up) => connection.onUp(up))
+    expect(told).toHaveBeenCalledExactlyOnceWith(2_000)
+  })
+
+  it('is asked for again where the hub was busy', async () => {
+    vi.useFakeTimers()
+    vi.spyOn(FakeWire.prototype, 'invoke').mockResolvedValueOnce({ refusal: { rule: 'hub.busy' } } as never)
+    const { connection } = setUp()
+    connection.start()
+    await vi.advanceTimersByTimeAsync(999)
+    expect(connection.status).toBe('offline')
+    await vi.advanceTimersByTimeAsync(1)
+    expect(connection.status).toBe('live')
+    vi.useRealTimers()
   })
 })
 

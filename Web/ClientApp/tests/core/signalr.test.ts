@@ -65,6 +65,32 @@ describe('the wire', () => {
     expect(heard).toHaveBeenCalledExactlyOnceWith(7)
   })
 
+  it('ends after five silent seconds where the hub has a pulse, and after thirty elsewhere', async () => {
+    const [alone, clustered] = [await started(), await started()]
+    clustered.wire.expect!(2_000)
+    vi.advanceTimersByTime(4_999)
+    clustered.socket.say({ type: 6 })
+    vi.advanceTimersByTime(4_999)
+    expect(clustered.closed).not.toHaveBeenCalled()
+    vi.advanceTimersByTime(1)
+    expect(clustered.closed).toHaveBeenCalledOnce()
+    vi.advanceTimersByTime(20_000)
+    expect(alone.closed).not.toHaveBeenCalled()
+    vi.advanceTimersByTime(1)
+    expect(alone.closed).toHaveBeenCalledOnce()
+  })
+
+  it('waits for a snapshot that takes long over a slow network', async () => {
+    const { wire, socket, closed } = await started()
+    wire.expect!(2_000)
+    const joining = wire.invoke('Join', 'g')
+    vi.advanceTimersByTime(29_000)
+    socket.say({ type: 3, invocationId: '1', result: 'seated' })
+    expect(await joining).toBe('seated')
+    vi.advanceTimersByTime(5_000)
+    expect(closed).toHaveBeenCalledOnce()
+  })
+
   it('reports the error of a handler', async () => {
     const { wire, socket } = await started()
     const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined)

@@ -53,6 +53,28 @@ describe('RoomSession', () => {
     }
   })
 
+  it('asks again for a seat while the hub is busy, and shows no refusal', async () => {
+    vi.useFakeTimers()
+    const server = new ServerRoom()
+    const seated = { ok: true, epoch: server.epoch, head: server.head, snapshot: server.snapshot('m-1') }
+    const busy = { ok: false, refusal: { rule: 'hub.busy', zh: '', en: '' } }
+    const invoke = vi.fn().mockResolvedValueOnce(busy).mockResolvedValueOnce(busy).mockResolvedValue(seated)
+    const ignore = () => undefined
+    const session = new RoomSession(
+      'g',
+      'm-1',
+      { invoke } as unknown as LiveConnection,
+      ignore,
+      ignore,
+      ignore,
+    )
+    await session.join()
+    expect([session.phase, session.refusal]).toEqual(['joining', undefined])
+    await vi.advanceTimersByTimeAsync(4_000)
+    vi.useRealTimers()
+    expect([session.phase, invoke.mock.calls.length]).toEqual(['live', 3])
+  })
+
   it('takes a seat again when a room that was over is reopened', async () => {
     const server = new ServerRoom()
     const invoke = vi.fn<() => Promise<Joined>>(async () => ({

@@ -1,5 +1,7 @@
 const FIRST_MS = 500
 const LONGEST_MS = 30_000
+/** For about three minutes, in which most hubs are back, nobody waits longer than this. */
+const [EAGER_ATTEMPTS, EAGER_MS] = [45, 5_000]
 
 /**
  * How long to wait before the next attempt. Full jitter: after a restart every client comes back at a moment of
@@ -7,6 +9,6 @@ const LONGEST_MS = 30_000
  */
 export function backoff(attempt: number, asked: number | undefined, random: () => number): number {
   if (asked !== undefined) return asked
-  const ceiling = Math.min(LONGEST_MS, FIRST_MS * 2 ** attempt)
+  const ceiling = Math.min(attempt > EAGER_ATTEMPTS ? LONGEST_MS : EAGER_MS, FIRST_MS * 2 ** attempt)
   return Math.round(ceiling / 2 + (random() * ceiling) / 2)
 }

@@ -18,6 +18,8 @@ export interface Wire {
   send(method: string, ...args: unknown[]): void
   on(event: string, handler: (argument: never) => void): void
   onclose(handler: () => void): void
+  /** The hub speaks at least this often, so silence soon means that another node is needed. */
+  expect?(pulseMs: number): void
 }
 
 export interface ConnectionOptions {
@@ -180,6 +182,9 @@ export class LiveConnection {
       await wire.start()
       const hello = (await wire.invoke('Hello', this.options.hello())) as Hello
       if (generation !== this.generation) return void wire.stop()
+      // A busy hub answers with a refusal.
+      if ('refusal' in hello) throw unreachableError()
+      if (hello.pulseMs) wire.expect?.(hello.pulseMs)
       this.attempt = 0
       this.calm = hello.calm ?? false
       this.upAt = Date.now()

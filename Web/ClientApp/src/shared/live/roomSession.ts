@@ -1,4 +1,4 @@
-import { refusalOf, reportBug } from '@/shared/api/refusal'
+import { isTransient, refusalOf, reportBug } from '@/shared/api/refusal'
 import { readGathering, readLog } from '@/shared/api/gatherings'
 import { LIMITS, type Frame, type Joined, type Refusal, type Replayed, type Seat } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
@@ -8,12 +8,13 @@ import { RoomLog } from './roomLog'
 
 export type Phase = 'joining' | 'catchingUp' | 'live' | 'refused' | 'closed'
 
-const REJOIN_MS = 5_000
+/** And up to as much again, so that a room's people don't all ask at once. */
+const REJOIN_MS = 1_000
 const PAGE = 200
 
 /**
  * One room on one screen: joins, keeps the log gap-free, joins again after every reconnect and leaves at the end.
- * A join that fails is tried again; one that is refused stays refused and says why.
+ * A join that fails or finds the hub busy is tried again; one that is refused stays refused and says why.
  */
 export class RoomSession {
   readonly log: RoomLog
@@ -86,6 +87,7 @@ export class RoomSession {
         resume ? last : null,
       )
       if (this.gone) return
+      if (answer.refusal && isTransient(answer.refusal)) return this.rejoinLater()
       if (!answer.ok) return await this.refused(answer.refusal ?? undefined)
       this.seat = answer.you
       this.log.joined(answer, isChat(this.id))
@@ -198,7 +200,7 @@ export class RoomSession {
   private rejoinLater(): void {
     if (this.gone) return
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => void this.join(), REJOIN_MS)
+    this.timer = setTimeout(() => void this.join(), REJOIN_MS * (1 + Math.random()))
     this.onChange()
   }
 

@@ -8,6 +8,10 @@ const END = '\u001e'
 const [INVOCATION, COMPLETION, PING, CLOSE] = [1, 3, 6, 7]
 const PING_MS = 15_000
 const SILENCE_MS = 30_000
+/** Where the hub has a pulse, so many missed beats end the connection. */
+const PULSES = 2.5
+/** Over a slow network their answers take long, and nothing else gets through meanwhile. */
+const LARGE = /^(Join|Watch|Replay)$/
 /** The answer to the handshake has no id. It is awaited like that of a call. */
 const HANDSHAKE = ''
 
@@ -34,6 +38,13 @@ export function connect(open: OpenChannel): Wire & { ended: () => boolean } {
   let sentAt = 0
   let ping: ReturnType<typeof setTimeout> | undefined
   let silence = setTimeout(end, SILENCE_MS)
+  let patience = SILENCE_MS
+  let large = 0
+
+  function listen(): void {
+    clearTimeout(silence)
+    if (!ended) silence = setTimeout(end, large ? SILENCE_MS : patience)
+  }
 
   function send(message: object): void {
     channel.send(toJson(message) + END)
@@ -70,8 +81,7 @@ export function connect(open: OpenChannel): Wire & { ended: () => boolean } {
 
   function receive(data: string | ArrayBuffer): void {
     if (ended) return
-    clearTimeout(silence)
-    silence = setTimeout(end, SILENCE_MS)
+    listen()
     // In a hidden tab, a timer that only timers have set runs once a minute: too seldom for the hub.
     pingLater()
     if (typeof data !== 'string') return handlers.get('sound')?.(data as never)
@@ -92,7 +102,17 @@ export function connect(open: OpenChannel): Wire & { ended: () => boolean } {
       if (ended) throw unreachableError()
       const invocationId = String(++lastId)
       send({ type: INVOCATION, invocationId, target, arguments: args })
-      return answerTo(invocationId)
+      if (!LARGE.test(target)) return answerTo(invocationId)
+      large++
+      listen()
+      return answerTo(invocationId).finally(() => {
+        large--
+        listen()
+      })
+    },
+    expect(pulseMs) {
+      patience = pulseMs * PULSES
+      listen()
     },
     send: (target, ...args) => ended || send({ type: INVOCATION, target, arguments: args }),
     on: (event, handler) => void handlers.set(event, handler),

@@ -1,11 +1,20 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import type { Workbox } from 'workbox-window'
 
 let worker: Workbox | undefined
 const waiting = ref(false)
 
+const route = useRoute()
+
 async function register() {
+  // A new worker fetches hundreds of files. Thousands who have just tapped a summons must not all do that now.
+  if (!navigator.serviceWorker.controller && location.pathname.startsWith('/room/'))
+    await new Promise((resolve) => {
+      setTimeout(resolve, 60_000 * (1 + 9 * Math.random()))
+      watch(route, () => route.path.startsWith('/room/') || resolve(0))
+    })
   // Under the self-made certificate a browser refuses the worker, and reports an error.
   if (location.protocol === 'https:' && !navigator.serviceWorker.controller) {
     const { httpsKnown, isSelfMade } = await import('@/shared/pages/https')

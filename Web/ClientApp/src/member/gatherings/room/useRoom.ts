@@ -9,6 +9,7 @@ import { RoomSession } from '@/shared/live/roomSession'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
+import { deliver } from '../votes/deliver'
 import { useScreenOn } from './useScreenOn'
 
 export const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
@@ -122,7 +123,7 @@ function openRoom(id: string, watching: boolean) {
 
   async function vote(form: PollForm, ballot: string, choices: number[]) {
     try {
-      await run('Vote', form.id, ballot, choices)
+      await deliver(() => run('Vote', form.id, ballot, choices))
     } catch (error) {
       // Another device of mine was first: what counts is there.
       if (refusalOf(error).rule !== 'poll.voted') throw error

@@ -1,6 +1,7 @@
 import { isTransient, refusalOf, UNREACHABLE } from '@/shared/api/refusal'
 
-const PAUSES_MS = [1000, 1000, 2000, 2000, 4000]
+/** Together longer than a cluster takes to get over a fault. */
+const PAUSES_MS = [1000, 2000, 2000, 4000, 6000]
 
 /** Sends a ballot again while the hub is busy or the connection is coming back. Its id makes it count once. */
 export async function deliver<T>(send: () => Promise<T>): Promise<T> {

@@ -10,6 +10,7 @@ export interface Hello {
   node: string
   serverAt: number
   calm?: boolean
+  pulseMs?: number
   points: PointsPush[]
   live: Brief[]
 }
