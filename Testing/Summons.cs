@@ -11,15 +11,16 @@ public static class Summons
         string token,
         CancellationToken cancellation,
         string node = Provision.Node,
-        bool subtree = false
+        bool subtree = false,
+        string? voice = null
     )
     {
         var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
-        using var http = new HttpClient();
+        using var http = new HttpClient(LoopbackTls.Handler());
         using var request = new HttpRequestMessage(HttpMethod.Post, $"{url}/api/gatherings")
         {
             Content = new StringContent(
-                $$"""{"id":"{{id}}","node":"{{node}}","subtree":{{(subtree ? "true" : "false")}},"type":"flash","topic":"压测","minutes":240}""",
+                $$"""{"id":"{{id}}","node":"{{node}}","subtree":{{(subtree ? "true" : "false")}},"type":"flash","topic":"压测","minutes":240{{(voice is null ? "" : $",\"voice\":\"{voice}\"")}}}""",
                 Encoding.UTF8,
                 "application/json"
             ),

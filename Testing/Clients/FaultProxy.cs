@@ -38,6 +38,9 @@ public sealed class FaultProxy : IAsyncDisposable
 
     /// <param name="target">Loopback port to pass everything on to.</param>
     public FaultProxy(int target)
+        : this(new IPEndPoint(IPAddress.Loopback, target)) { }
+
+    public FaultProxy(EndPoint target)
     {
         Target = target;
         _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
@@ -47,8 +50,11 @@ public sealed class FaultProxy : IAsyncDisposable
 
     public string Url => $"http://127.0.0.1:{((IPEndPoint)_listener.LocalEndPoint!).Port}";
 
-    /// <summary>The port that new connections are passed on to.</summary>
-    public int Target { get; set; }
+    /// <summary>Where new connections are passed on to.</summary>
+    public EndPoint Target { get; set; }
+
+    /// <summary>While the wire is half open, not even the end of a connection passes.</summary>
+    public bool HidesEnds { get; init; }
 
     /// <summary>Pairs that are open now.</summary>
     public int Open => _pairs.Count;
@@ -92,7 +98,7 @@ public sealed class FaultProxy : IAsyncDisposable
         {
             try
             {
-                var pair = new Pair(await _listener.AcceptAsync(_stop.Token));
+                var pair = new Pair(await _listener.AcceptAsync(_stop.Token), Target.AddressFamily);
                 var carrying = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 _pairs[pair] = carrying.Task;
                 _ = CarryAsync(pair, carrying);
@@ -109,8 +115,10 @@ public sealed class FaultProxy : IAsyncDisposable
     {
         try
         {
-            await pair.Far.ConnectAsync(IPAddress.Loopback, Target, _stop.Token);
+            await pair.Far.ConnectAsync(Target, _stop.Token);
             await Task.WhenAny(PumpAsync(pair.Near, pair.Far), PumpAsync(pair.Far, pair.Near));
+            // Over a silent wire neither side hears that the other has given up.
+            await (HidesEnds ? SilenceEndsAsync() : Task.CompletedTask);
         }
         catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException or SocketException)
         {
@@ -130,21 +138,25 @@ public sealed class FaultProxy : IAsyncDisposable
             int got;
             while ((got = await from.ReceiveAsync(buffer, SocketFlags.None, _stop.Token)) > 0)
             {
-                while (_wire == Wire.HalfOpen)
-                {
-                    var change = _change.Task;
-                    if (_wire == Wire.HalfOpen)
-                    {
-                        await change.WaitAsync(_stop.Token);
-                    }
-                }
-
+                await SilenceEndsAsync();
                 await PassAsync(to, buffer.AsMemory(0, got));
             }
         }
         catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException or SocketException)
         {
             // Either side is gone, and so is the pair.
+        }
+    }
+
+    private async Task SilenceEndsAsync()
+    {
+        while (_wire == Wire.HalfOpen)
+        {
+            var change = _change.Task;
+            if (_wire == Wire.HalfOpen)
+            {
+                await change.WaitAsync(_stop.Token);
+            }
         }
     }
 
@@ -162,10 +174,10 @@ public sealed class FaultProxy : IAsyncDisposable
         }
     }
 
-    private sealed class Pair(Socket near)
+    private sealed class Pair(Socket near, AddressFamily far)
     {
         public Socket Near { get; } = Quick(near);
-        public Socket Far { get; } = Quick(new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp));
+        public Socket Far { get; } = Quick(new Socket(far, SocketType.Stream, ProtocolType.Unspecified));
 
         public void Reset()
         {
@@ -186,7 +198,11 @@ public sealed class FaultProxy : IAsyncDisposable
 
         private static Socket Quick(Socket socket)
         {
-            socket.NoDelay = true;
+            if (socket.AddressFamily != AddressFamily.Unix)
+            {
+                socket.NoDelay = true;
+            }
+
             return socket;
         }
     }

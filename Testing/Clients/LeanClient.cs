@@ -18,6 +18,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     private const byte Separator = 0x1E;
     private readonly ConcurrentDictionary<int, TaskCompletionSource<(bool Ok, long Number)>> _calls = new();
     private readonly SemaphoreSlim _sending = new(1);
+    private readonly TaskCompletionSource<long> _firstSound = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private WebSocket _socket = new ClientWebSocket();
     private Skipped _skipped = new();
     private byte[] _buffer = new byte[4 * 1024];
@@ -63,6 +64,9 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Bytes of packets that came after <c>Listen</c>. It confirms them as a page does.</summary>
     public long SoundBytes { get; private set; }
+
+    /// <summary>When the first of them came, as a timestamp of <see cref="Stopwatch"/>.</summary>
+    public Task<long> FirstSound => _firstSound.Task;
     public Task Reading { get; private set; } = Task.CompletedTask;
 
     public async Task ConnectAsync(string url, string? token, CancellationToken cancellation)
@@ -174,7 +178,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
         await socket.ConnectAsync(
             new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"),
-            Via,
+            Via ?? LoopbackTls.Shared,
             cancellation
         );
     }
@@ -257,6 +261,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     private Task HearAsync(int bytes)
     {
+        _firstSound.TrySetResult(SoundBytes == 0 ? Stopwatch.GetTimestamp() : 0);
         SoundBytes += bytes;
         if ((_unconfirmed += bytes) < _confirmAt)
         {

@@ -32,7 +32,11 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
 
     public async Task ConnectAsync(string url, string? token, CancellationToken cancellation)
     {
-        await _socket.ConnectAsync(new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + path), cancellation);
+        await _socket.ConnectAsync(
+            new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + path),
+            LoopbackTls.Shared,
+            cancellation
+        );
         _ = ReadAsync();
     }
 

@@ -25,7 +25,8 @@ public sealed class SocketConnectionFactory(string? cookie, string origin) : ICo
             socket.Options.SetRequestHeader("Cookie", cookie);
         }
 
-        await socket.ConnectAsync(((UriEndPoint)endpoint).Uri, cancellationToken);
+        var uri = ((UriEndPoint)endpoint).Uri;
+        await socket.ConnectAsync(uri, uri.Scheme == Uri.UriSchemeWss ? LoopbackTls.Shared : null, cancellationToken);
         return new SocketConnection(socket);
     }
 

@@ -6,7 +6,11 @@ namespace Testing;
 
 /// <summary>Where a survivor lives and how it behaves.</summary>
 /// <param name="Pause">Time between two posts, drawn anew each time.</param>
-public sealed record Habitat(string Url, string Gathering, Acknowledged Acknowledged, Func<TimeSpan> Pause);
+public sealed record Habitat(string Url, string Gathering, Acknowledged Acknowledged, Func<TimeSpan> Pause)
+{
+    /// <summary>It keeps to <see cref="PageHabits"/>, instead of trying again at once and waiting long for an answer.</summary>
+    public bool IsPage { get; init; }
+}
 
 /// <summary>
 /// A member that posts now and then, keeps the room's log, and after a break comes back with its position and posts
@@ -14,6 +18,7 @@ public sealed record Habitat(string Url, string Gathering, Acknowledged Acknowle
 /// </summary>
 public sealed class Survivor(Habitat home, string token, int index)
 {
+    private const string Unreachable = "client.unreachable";
     private static readonly TimeSpan AnswerMost = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private readonly List<int> _seen = [];
@@ -24,6 +29,8 @@ public sealed class Survivor(Habitat home, string token, int index)
     private TaskCompletionSource? _healing;
     private volatile bool _finished;
     private int _posted;
+    private int _attempt;
+    private TimeSpan? _returnAfter;
     private string _url = home.Url;
 
     /// <summary>Head of the last snapshot: what came before is not in this log.</summary>
@@ -38,6 +45,8 @@ public sealed class Survivor(Habitat home, string token, int index)
             }
         }
     }
+
+    public Waits Waits { get; } = new();
 
     /// <summary>Snapshots taken; the first is the entrance.</summary>
     public long Snapshots => _log.Snapshots;
@@ -84,18 +93,43 @@ public sealed class Survivor(Habitat home, string token, int index)
             {
                 await EnterAsync(patience);
                 // Somewhere in the middle of a pause: a crowd that comes back goes on at its rate.
-                var pause = home.Pause() * Random.Shared.NextDouble();
+                var pause = home.IsPage ? TimeSpan.Zero : home.Pause() * Random.Shared.NextDouble();
                 while (!_finished && await WaitAsync(pause, patience))
                 {
-                    await PostAsync();
-                    pause = home.Pause();
+                    pause = await PostAsync() || !home.IsPage ? home.Pause() : PageHabits.Resend;
+                }
+
+                if (home.IsPage && !_finished)
+                {
+                    throw new IOException("The connection broke.");
                 }
             }
             catch (Exception) when (!patience.IsCancellationRequested)
             {
                 // The hub is away: again in a moment, with the position held and the same client id.
-                await Task.Delay(Random.Shared.Next(50, 500), patience);
+                var pause = home.IsPage
+                    ? _returnAfter ?? PageHabits.Backoff(++_attempt)
+                    : TimeSpan.FromMilliseconds(Random.Shared.Next(50, 500));
+                _returnAfter = null;
+                await Task.Delay(pause, patience);
             }
+        }
+    }
+
+    /// <summary>Whether a page would try again after this outcome of <see cref="TryAsync"/>.</summary>
+    public static bool Passes(string? rule) =>
+        rule is Unreachable or "gathering.not-inside" || rule?.StartsWith("hub.", StringComparison.Ordinal) == true;
+
+    /// <summary>Calls a method on the connection that it has now. Null: done; otherwise the rule of the refusal.</summary>
+    public async Task<string?> TryAsync(string method, params object?[] arguments)
+    {
+        try
+        {
+            return RuleOf(await _hub!.Ask(method, arguments).WaitAsync(AnswerMost));
+        }
+        catch (Exception)
+        {
+            return Unreachable;
         }
     }
 
@@ -128,6 +162,9 @@ public sealed class Survivor(Habitat home, string token, int index)
 
     private static TaskCompletionSource Fresh() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private static string? RuleOf(JsonElement answer) =>
+        answer.TryGetProperty("refusal", out var refusal) ? refusal.GetProperty("rule").GetString() : null;
+
     private static int HashOf(JsonElement entry) =>
         Hash(entry.TryGetProperty("text", out var text) ? text.GetString() : null);
 
@@ -142,7 +179,7 @@ public sealed class Survivor(Habitat home, string token, int index)
         return !broken.IsCompleted;
     }
 
-    private async Task PostAsync()
+    private async Task<bool> PostAsync()
     {
         var (text, started) = ($"{index}/{_posted}", Stopwatch.GetTimestamp());
         var ack = await _hub!
@@ -152,15 +189,19 @@ public sealed class Survivor(Habitat home, string token, int index)
         if (ack.GetProperty("ok").GetBoolean())
         {
             home.Acknowledged.Add(ack.GetProperty("seq").GetInt64(), text);
+            Waits.Acknowledged(ack.GetProperty("seq").GetInt64());
+            Waits.Received(Last);
             _posted++;
-            return;
+            return true;
         }
 
         home.Acknowledged.Refuse();
-        if (ack.GetProperty("refusal").GetProperty("rule").GetString() == "gathering.not-inside")
+        if (RuleOf(ack) == "gathering.not-inside" && !home.IsPage)
         {
             Break();
         }
+
+        return false;
     }
 
     private async Task EnterAsync(CancellationToken patience)
@@ -173,10 +214,9 @@ public sealed class Survivor(Habitat home, string token, int index)
             }
         }
 
-        if (_hub is not null)
-        {
-            await _hub.DisposeAsync();
-        }
+        // A page does not wait for a dead connection to close.
+        var closing = _hub?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+        await (home.IsPage ? Task.CompletedTask : closing);
 
         var broken = Fresh();
         Volatile.Write(ref _broken, broken);
@@ -200,9 +240,14 @@ public sealed class Survivor(Habitat home, string token, int index)
         });
         try
         {
-            await hub.StartAsync(patience);
-            var answer = await hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position)
-                .WaitAsync(AnswerMost, patience);
+            await (home.IsPage ? GreetAsync(hub, patience) : hub.StartAsync(patience));
+            var answer = await JoinAsync();
+            while (home.IsPage && Passes(RuleOf(answer)))
+            {
+                await Task.Delay(PageHabits.Rejoin(), patience);
+                answer = await JoinAsync();
+            }
+
             if (!answer.GetProperty("ok").GetBoolean())
             {
                 throw new IOException("The room is not open now.");
@@ -214,6 +259,25 @@ public sealed class Survivor(Habitat home, string token, int index)
         finally
         {
             joined.SetResult();
+        }
+
+        Task<JsonElement> JoinAsync() =>
+            hub.Ask("Join", home.Gathering, _log.Epoch, _log.Position).WaitAsync(AnswerMost, patience);
+    }
+
+    private async Task GreetAsync(HubConnection hub, CancellationToken patience)
+    {
+        hub.On<JsonElement>("bye", bye =>
+        {
+            _returnAfter = TimeSpan.FromMilliseconds(bye.GetProperty("returnAfterMs").GetInt32());
+            _ = hub.StopAsync(patience);
+        });
+        await hub.StartAsync(patience).WaitAsync(PageHabits.FirstAnswer, patience);
+        var hello = await hub.Ask("Hello", new { }).WaitAsync(AnswerMost, patience);
+        _attempt = RuleOf(hello) is null ? 0 : throw new IOException("The hub is busy.");
+        if (hello.TryGetProperty("pulseMs", out var pulse))
+        {
+            hub.ServerTimeout = PageHabits.Silence(pulse.GetInt32());
         }
     }
 
@@ -238,6 +302,8 @@ public sealed class Survivor(Habitat home, string token, int index)
                 From = _log.Last;
             }
         }
+
+        Waits.Received(Last);
     }
 
     private void Take(JsonElement frame, TaskCompletionSource broken)
@@ -248,6 +314,7 @@ public sealed class Survivor(Habitat home, string token, int index)
             next = _log.Frame(frame);
         }
 
+        Waits.Received(Last);
         if (next == Next.Replay)
         {
             _ = HealAsync(broken);
@@ -289,6 +356,8 @@ public sealed class Survivor(Habitat home, string token, int index)
             {
                 more = _log.Replayed(page);
             }
+
+            Waits.Received(Last);
         }
     }
 }
