@@ -20,6 +20,7 @@ using Bench.Posts;
 using Bench.Province;
 using Bench.Reconnect;
 using Bench.Releases;
+using Bench.Rush;
 using Bench.Screen;
 using Bench.Scroll;
 using Bench.Search;
@@ -53,6 +54,7 @@ return await new RootCommand("bench: load for the hub")
     ConnectionsCommand.Create(),
     ReconnectCommand.Create(),
     SummonCommand.Create(),
+    RushCommand.Create(),
     ScrollCommand.Create(),
     SoakCommand.Create(),
     FaultsCommand.Create(),

@@ -17,7 +17,8 @@ public sealed record FanoutPlan(
     string? Cookies,
     string? Gathering,
     string? Hub,
-    bool Polling = false
+    bool Polling = false,
+    bool Tls = false
 );
 
 /// <summary><c>fanout</c>: many members in one room, a steady stream of posts, every delivery counted.</summary>
@@ -53,6 +54,7 @@ internal static class FanoutCommand
         {
             Description = "the hub's members have no WebSocket; not with --nodes",
         };
+        var tls = new Option<bool>("--tls") { Description = "the hub and its peers encrypt; not with --nodes" };
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("fanout", "measure one room")
         {
@@ -69,6 +71,7 @@ internal static class FanoutCommand
             nodes,
             smaller,
             polling,
+            tls,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -84,7 +87,8 @@ internal static class FanoutCommand
                     parsed.GetValue(cookies),
                     parsed.GetValue(gathering),
                     parsed.GetValue(hub),
-                    parsed.GetValue(polling)
+                    parsed.GetValue(polling),
+                    parsed.GetValue(tls)
                 );
                 return parsed.GetValue(nodes) is [_, ..] counts
                     ? NodesRun.RunAsync(plan, counts, parsed.GetValue(smaller), cancellation)

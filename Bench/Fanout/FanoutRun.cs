@@ -29,7 +29,7 @@ internal static class FanoutRun
             others
         );
         Report.Show(
-            $"{report.Members} members, {report.Rate} posts/s, {report.Seconds} s; lifted: {report.Lifted}",
+            $"{report.Members} members, {report.Rate} posts/s, {report.Seconds} s{(plan.Tls ? ", TLS" : "")}; lifted: {report.Lifted}",
             [
                 (plan.Polling ? "hub, long polling" : "hub", hub),
                 .. others.Select(static other => (other.Key, other.Value)),
@@ -41,7 +41,7 @@ internal static class FanoutRun
 
     private static async Task<FanoutFigures> OwnHubAsync(FanoutPlan plan, CancellationToken cancellation)
     {
-        await using var hub = await BenchHub.StartAsync(plan.Members, plan.Hub);
+        await using var hub = await BenchHub.StartAsync(plan.Members, plan.Hub, plan.Tls ? BenchTls.Settings : []);
         var gathering = await hub.OpenAsync(cancellation);
         return await new Load(plan, hub.Url, hub.Tokens, gathering, hub.Process, tally => new LeanClient(tally)
         {
@@ -71,7 +71,7 @@ internal static class FanoutRun
 
     private static async Task<FanoutFigures> PeerAsync(FanoutPlan plan, Peer peer, CancellationToken cancellation)
     {
-        await using var server = await peer.StartAsync(cancellation);
+        await using var server = await peer.StartAsync(plan.Tls, cancellation);
         PlainMember.Restart();
         var warmed = plan with { Warmup = Math.Min(plan.Warmup, peer.WarmupMost) };
         return await new Load(warmed, server.Url, [], "g-bench", server, tally =>

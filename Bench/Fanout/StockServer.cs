@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -60,16 +62,28 @@ internal static class StockServer
 {
     public static Command Create()
     {
-        var command = new Command("stock-server", "serve a plain SignalR hub") { Hidden = true };
-        command.SetAction(static (_, cancellation) => ServeAsync(cancellation));
+        var tls = new Argument<string[]>("certificate and key");
+        var command = new Command("stock-server", "serve a plain SignalR hub") { Hidden = true, Arguments = { tls } };
+        command.SetAction((parsed, cancellation) => ServeAsync(parsed.GetValue(tls) ?? [], cancellation));
         return command;
     }
 
-    private static async Task ServeAsync(CancellationToken cancellation)
+    private static async Task ServeAsync(string[] tls, CancellationToken cancellation)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen =>
+            {
+                if (tls is [var certificate, var key])
+                {
+                    listen.UseHttps(
+                        new HttpsConnectionAdapterOptions
+                        {
+                            ServerCertificate = X509Certificate2.CreateFromPemFile(certificate, key),
+                        }
+                    );
+                }
+            }));
         builder.Services.AddSignalR();
         await using var app = builder.Build();
         app.MapHub<StockHub>("/hub");

@@ -11,14 +11,17 @@ internal sealed class Crowd : IAsyncDisposable
     private readonly CancellationTokenSource _stop;
     private readonly Task _living;
 
-    private Crowd(IStage stage, string? url, int members, int rate, CancellationToken cancellation)
+    private Crowd(IStage stage, string? url, int members, int rate, bool isPage, CancellationToken cancellation)
     {
         _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         // Each posts at its own random moments; together they post at the rate.
         var mean = TimeSpan.FromSeconds((double)members / rate);
         var home = new Habitat(url ?? stage.UrlOf(0), stage.Gathering, Acknowledged, () =>
             mean * (Random.Shared.NextDouble() + 0.5)
-        );
+        )
+        {
+            IsPage = isPage,
+        };
         _members = [.. stage.Tokens.Take(members).Select((token, i) => new Survivor(home, token, i))];
         for (var i = 0; i < members; i++)
         {
@@ -37,10 +40,11 @@ internal sealed class Crowd : IAsyncDisposable
         int members,
         int rate,
         CancellationToken cancellation,
-        string? url = null
+        string? url = null,
+        bool isPage = false
     )
     {
-        var crowd = new Crowd(stage, url, members, rate, cancellation);
+        var crowd = new Crowd(stage, url, members, rate, isPage, cancellation);
         await crowd.AllInsideAsync(cancellation);
         return crowd;
     }

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Bench.Faults;
 
-/// <summary>R31: for a minute, pages are asked for three times as fast as the node can serve them, beside a gathering.</summary>
+/// <summary>R31: for a minute, pages are asked for three times as fast as the node can serve them, over TLS and beside a gathering.</summary>
 internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken cancellation)
 {
     private const int Inside = 500;
@@ -21,8 +21,22 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
 
     public static async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
     {
-        await using var stage = await Stage.SetAsync(plan, Members, postgres: false, cancellation);
-        using var http = new HttpClient(new SocketsHttpHandler { UseCookies = false, MaxConnectionsPerServer = 4_000 });
+        var (certificate, key) = BenchTls.Files;
+        var settings = new Dictionary<string, string>(Stage.Lifted)
+        {
+            ["HUB__Tls__Certificate"] = certificate,
+            ["HUB__Tls__Key"] = key,
+        };
+        await using var stage = await Stage.SetAsync(
+            plan,
+            Members,
+            postgres: false,
+            cancellation,
+            environment: settings
+        );
+        var handler = LoopbackTls.Handler();
+        handler.MaxConnectionsPerServer = 4_000;
+        using var http = new HttpClient(handler);
         return await new Overloaded(stage, http, cancellation).PlayAsync(say);
     }
 
@@ -45,7 +59,7 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
             "R31",
             $"{3 * capacity} pages/s for {Seconds} s",
             back,
-            $"p95: joining {join} ms, posting {post} ms, busy {_refusals.Percentile(0.95)} ms; {served} pages/s served, {after} afterwards; {_failed} failed",
+            $"p95: joining {join} ms, posting {post} ms, busy {_refusals.Percentile(0.95)} ms; {served} pages/s served ({100 * served / capacity} % of its capacity), {after} afterwards; {_failed} failed",
             join < LimitMs && post < LimitMs && _failed == 0 && after > capacity / 2
         );
     }

@@ -36,6 +36,7 @@ public static class Scenarios
         new("R30", "kill -9 the web node of a speaker, then that of a listener", Cluster.VoiceNodeKilled.RunAsync),
         new("R31", "three times the pages that a node can serve, beside a gathering", Overloaded.RunAsync),
         new("R32", "PostgreSQL fails over to a synchronous standby", DatabaseFailsOver.RunAsync),
+        .. Proxied.ProxiedFaults.All,
         new("UPGRADE", "a cluster goes from an older build to this one under load", Cluster.RollingUpgrade.RunAsync),
     ];
 

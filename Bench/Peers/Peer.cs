@@ -31,7 +31,7 @@ internal abstract class Peer
 
     /// <summary>Starts it on core 0.</summary>
     /// <exception cref="InvalidOperationException">It is not installed here; the message says what to do.</exception>
-    public abstract Task<ServerProcess> StartAsync(CancellationToken cancellation);
+    public abstract Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation);
 
     public abstract IRoomMember Member(Tally tally, string url);
 
@@ -42,8 +42,11 @@ internal abstract class Peer
 
         public override int WarmupMost => int.MaxValue;
 
-        public override Task<ServerProcess> StartAsync(CancellationToken cancellation) =>
-            ServerProcess.StartAsync(Assembly.GetExecutingAssembly().Location, ["stock-server"]);
+        public override Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation) =>
+            ServerProcess.StartAsync(
+                Assembly.GetExecutingAssembly().Location,
+                ["stock-server", .. BenchTls.Arguments(tls)]
+            );
 
         public override IRoomMember Member(Tally tally, string url) => new LeanClient(tally);
     }
@@ -59,7 +62,7 @@ internal abstract class Peer
 
         public override string Name => "nginx + nchan";
 
-        public override async Task<ServerProcess> StartAsync(CancellationToken cancellation)
+        public override async Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation)
         {
             if (!File.Exists(Module))
             {
@@ -68,6 +71,7 @@ internal abstract class Peer
 
             var folder = Directory.CreateTempSubdirectory("hub-bench-nchan-").FullName;
             var port = FreePort.Find();
+            var (certificate, key) = BenchTls.Files;
             var config = Path.Combine(folder, "nginx.conf");
             await File.WriteAllTextAsync(
                 config,
@@ -80,7 +84,8 @@ internal abstract class Peer
                   access_log off; client_body_temp_path {{folder}}/body; proxy_temp_path {{folder}}/proxy;
                   fastcgi_temp_path {{folder}}/fastcgi; uwsgi_temp_path {{folder}}/uwsgi; scgi_temp_path {{folder}}/scgi;
                   server {
-                    listen 127.0.0.1:{{port}} backlog=4096;
+                    listen 127.0.0.1:{{port}} backlog=4096 {{(tls ? "ssl" : "")}};
+                    ssl_certificate {{certificate}}; ssl_certificate_key {{key}}; ssl_protocols TLSv1.3;
                     location = /pub { nchan_publisher; nchan_channel_id room; nchan_message_buffer_length 500; nchan_message_timeout 60s; }
                     location = /sub { nchan_subscriber websocket; nchan_channel_id room; nchan_subscriber_first_message newest; nchan_websocket_ping_interval 15s; }
                   }
@@ -91,7 +96,7 @@ internal abstract class Peer
             return await ServerProcess.StartAsync(
                 "nginx",
                 ["-p", folder, "-c", config],
-                $"http://127.0.0.1:{port}",
+                $"{(tls ? "https" : "http")}://127.0.0.1:{port}",
                 cancellation
             );
         }
@@ -100,7 +105,7 @@ internal abstract class Peer
             new PlainMember(
                 tally,
                 "/sub",
-                _publish ??= new HttpClient { BaseAddress = new Uri(url), Timeout = AnswerMost }
+                _publish ??= new HttpClient(LoopbackTls.Handler()) { BaseAddress = new Uri(url), Timeout = AnswerMost }
             );
     }
 
@@ -109,7 +114,7 @@ internal abstract class Peer
     {
         public override string Name => "node ws";
 
-        public override async Task<ServerProcess> StartAsync(CancellationToken cancellation)
+        public override async Task<ServerProcess> StartAsync(bool tls, CancellationToken cancellation)
         {
             var folder = Path.Combine(Repository.Root(), "Bench", "Peers", "ws");
             if (!Directory.Exists(Path.Combine(folder, "node_modules")))
@@ -124,7 +129,12 @@ internal abstract class Peer
                 await install.WaitForExitAsync(cancellation);
             }
 
-            return await ServerProcess.StartAsync("node", [Path.Combine(folder, "server.mjs")], null, cancellation);
+            return await ServerProcess.StartAsync(
+                "node",
+                [Path.Combine(folder, "server.mjs"), .. BenchTls.Arguments(tls)],
+                null,
+                cancellation
+            );
         }
 
         public override IRoomMember Member(Tally tally, string url) => new PlainMember(tally, "/");

@@ -33,7 +33,7 @@ internal sealed class ScreenRun(ScreenPlan plan, BenchHub hub, IPage presenter, 
         [
             $"{VoiceRun.InlineSockets}=0",
             $"Live__UplinkMegabits={plan.Uplink}",
-            .. VoiceRun.TlsSettings(),
+            .. BenchTls.Settings,
         ];
         await using var hub = await BenchHub.StartAsync(plan.Viewers + 1, plan.Hub, settings);
         var browser = await Chromium.SpeakingAsync();

@@ -8,11 +8,6 @@ internal sealed class Audience : IDisposable
 {
     private const int ConnectingAtOnce = 48;
 
-#pragma warning disable CA5359 // The run's own hub on loopback has a certificate that vouches for itself.
-    private readonly HttpMessageInvoker _via = new(
-        new SocketsHttpHandler { SslOptions = { RemoteCertificateValidationCallback = static (_, _, _, _) => true } }
-    );
-#pragma warning restore CA5359
     private readonly LeanClient[] _clients;
     private readonly string _room;
     private long[] _heardBefore = [];
@@ -21,7 +16,7 @@ internal sealed class Audience : IDisposable
     private Audience(int count, string room)
     {
         _room = room;
-        _clients = [.. Enumerable.Range(0, count).Select(_ => new LeanClient(Tally) { Via = _via })];
+        _clients = [.. Enumerable.Range(0, count).Select(_ => new LeanClient(Tally))];
     }
 
     public Tally Tally { get; } = new();
@@ -76,9 +71,5 @@ internal sealed class Audience : IDisposable
         return heard.Average() / heard.Max();
     }
 
-    public void Dispose()
-    {
-        Array.ForEach(_clients, static client => client.Dispose());
-        _via.Dispose();
-    }
+    public void Dispose() => Array.ForEach(_clients, static client => client.Dispose());
 }

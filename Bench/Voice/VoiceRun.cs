@@ -17,7 +17,7 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
     {
         // The protocol clients read on the thread that polls their sockets, which halves their cost. The hub runs as ever.
         Environment.SetEnvironmentVariable(InlineSockets, "1");
-        string[] settings = [$"{InlineSockets}=0", .. plan.Tls ? TlsSettings() : []];
+        string[] settings = [$"{InlineSockets}=0", .. plan.Tls ? BenchTls.Settings : []];
         await using var hub = await BenchHub.StartAsync(plan.Listeners + 1, plan.Hub, settings);
         using var way = new LossyProxy(hub.Url, TimeSpan.FromMilliseconds(plan.RoundTripMs));
         // The proxy runs in this process, and so waits for the protocol clients.
@@ -107,14 +107,6 @@ internal sealed class VoiceRun(VoicePlan plan, BenchHub hub, LossyProxy way, IPa
     }
 
     internal static double Now() => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
-
-    internal static string[] TlsSettings()
-    {
-        var folder = Directory.CreateDirectory(Path.Combine(Repository.Root(), "artifacts", "voice")).FullName;
-        var (certificate, key) = (Path.Combine(folder, "hub.pem"), Path.Combine(folder, "hub.key"));
-        TestCertificates.Write(certificate, key, "localhost", DateTimeOffset.UtcNow.AddMonths(6));
-        return [$"HUB__Tls__Certificate={certificate}", $"HUB__Tls__Key={key}"];
-    }
 
     internal static async Task<IBrowserContext> VisitAsync(
         IBrowser browser,

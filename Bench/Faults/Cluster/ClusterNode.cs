@@ -4,7 +4,7 @@ namespace Bench.Faults.Cluster;
 internal sealed class ClusterNode(
     string hub,
     string folder,
-    string database,
+    string? database,
     string roles,
     IReadOnlyDictionary<string, string> settings
 ) : IAsyncDisposable
@@ -12,7 +12,15 @@ internal sealed class ClusterNode(
     private readonly int[] _ports = [FreePort.Find(), FreePort.Find(), FreePort.Find()];
     private ServerProcess? _process;
 
-    public string Url => $"http://127.0.0.1:{_ports[0]}";
+    public string Address { get; init; } = "127.0.0.1";
+
+    /// <summary>The network namespace in which it runs.</summary>
+    public string? Space { get; init; }
+
+    /// <summary>A file of settings. It names the database, if that is not given here.</summary>
+    public string? Config { get; init; }
+
+    public string Url => $"http://{Address}:{_ports[0]}";
     public int SiloPort => _ports[1];
     public int GatewayPort => _ports[2];
     public bool IsSilo => roles.Contains("silo", StringComparison.Ordinal);
@@ -40,11 +48,26 @@ internal sealed class ClusterNode(
                 "--data",
                 folder,
                 "--log",
-                "Critical",
+                Environment.GetEnvironmentVariable("HUB__Log") ?? "Critical",
+                .. Config is null ? Array.Empty<string>() : ["--config", Config],
             ],
-            new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database },
+            database is null ? settings : new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database },
+            Space,
             anywhere: true
         );
+
+    /// <summary>At its next start the others find it at a new address, as they do a new pod.</summary>
+    public void MoveClusterPorts() => (_ports[1], _ports[2]) = (FreePort.Find(), FreePort.Find());
+
+    /// <summary>Waits until it takes visitors.</summary>
+    public async Task OpensAsync(CancellationToken patience)
+    {
+        using var http = new HttpClient();
+        while (!(await http.GetAsync($"{Url}/health/ready", patience)).IsSuccessStatusCode)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(250), patience);
+        }
+    }
 
     public async Task KillAsync()
     {
@@ -58,7 +81,12 @@ internal sealed class ClusterNode(
     public async Task ThawAsync(CancellationToken patience)
     {
         await _process!.ThawAsync();
-        await _process.EndsAsync(patience);
+        await EndsAsync(patience);
+    }
+
+    public async Task EndsAsync(CancellationToken patience)
+    {
+        await _process!.EndsAsync(patience);
         await _process.DisposeAsync();
     }
 

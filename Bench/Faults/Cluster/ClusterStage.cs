@@ -110,17 +110,26 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         HostAsync(grains => grains.GetGrain<IGatheringGrain>(Gathering), cancellation);
 
     /// <summary>The process in which another grain lives now.</summary>
-    public async Task<ClusterNode> HostAsync(Func<IGrainFactory, IAddressable> grain, CancellationToken cancellation)
+    public Task<ClusterNode> HostAsync(Func<IGrainFactory, IAddressable> grain, CancellationToken cancellation) =>
+        HostAsync(Storage, Nodes, grain, cancellation);
+
+    /// <summary>The same in any cluster.</summary>
+    public static async Task<ClusterNode> HostAsync(
+        StorageOptions storage,
+        IReadOnlyList<ClusterNode> nodes,
+        Func<IGrainFactory, IAddressable> grain,
+        CancellationToken cancellation
+    )
     {
-        await using var database = await HubDatabase.OpenAsync(Storage, cancellation);
+        await using var database = await HubDatabase.OpenAsync(storage, cancellation);
         var seal = await ClusterSeal.OpenAsync(database, cancellation);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.UseOrleansClient(client =>
             client
                 .UseStaticClustering([
-                    .. Nodes
+                    .. nodes
                         .Where(static n => n.IsSilo)
-                        .Select(static n => new IPEndPoint(IPAddress.Loopback, n.GatewayPort)),
+                        .Select(static n => new IPEndPoint(IPAddress.Parse(n.Address), n.GatewayPort)),
                 ])
                 .UseTls(seal.Apply)
                 .Configure<ClusterOptions>(static options => (options.ClusterId, options.ServiceId) = (Name, Name))
@@ -131,7 +140,7 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
         var address = await grains.GetGrain<IManagementGrain>(0).GetActivationAddress(grain(grains), cancellation)
             ?? throw new InvalidOperationException("The grain lives nowhere.");
         await host.StopAsync(cancellation);
-        return Nodes.Single(n => n.IsSilo && n.SiloPort == address.Endpoint.Port);
+        return nodes.Single(n => n.IsSilo && n.SiloPort == address.Endpoint.Port);
     }
 
     public async ValueTask DisposeAsync()

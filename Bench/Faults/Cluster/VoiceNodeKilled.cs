@@ -29,7 +29,7 @@ internal static class VoiceNodeKilled
         foreach (var (node, way) in webs.Zip([speakersWay, listenersWay]))
         {
             var killedAt = VoiceRun.Now();
-            way.Target = new Uri(webs[2].Url).Port;
+            way.Target = new System.Net.IPEndPoint(System.Net.IPAddress.Loopback, new Uri(webs[2].Url).Port);
             await node.KillAsync();
             var deadAt = VoiceRun.Now();
             await Task.Delay(Listening, cancellation);

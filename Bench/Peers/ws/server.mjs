@@ -1,9 +1,15 @@
 // A room as one writes it with ws: every message is encoded once and sent to each socket. Nothing is stored.
+import { readFileSync } from 'node:fs'
+import http from 'node:http'
+import https from 'node:https'
 import { WebSocketServer } from 'ws'
 
 let seq = 0
-const server = new WebSocketServer({ host: '127.0.0.1', port: 0, perMessageDeflate: false }, () =>
-  console.log(`listening on http://127.0.0.1:${server.address().port}`),
+const [cert, key] = process.argv.slice(2).map((file) => readFileSync(file))
+const listener = cert ? https.createServer({ cert, key }) : http.createServer()
+const server = new WebSocketServer({ server: listener, perMessageDeflate: false })
+listener.listen(0, '127.0.0.1', () =>
+  console.log(`listening on ${cert ? 'https' : 'http'}://127.0.0.1:${listener.address().port}`),
 )
 server.on('connection', (socket) => {
   socket.on('error', () => {})

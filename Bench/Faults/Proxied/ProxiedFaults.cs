@@ -1,0 +1,109 @@
+namespace Bench.Faults.Proxied;
+
+/// <summary>
+/// R33 to R39: faults of the set-up in <c>deploy/</c>, three times in a row, under members who keep to the page's times and
+/// cast secret ballots. What counts is the longest that any member waits for a message of their own to come back.
+/// </summary>
+internal sealed record ProxiedFaults(string Name, string[] Roles, params (string What, Func<Round, Task> Play)[] Faults)
+{
+    private const int MembersMost = 100;
+    private const int RoundsMost = 3;
+
+    /// <summary>Longer than a node takes to find out that it is alone.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan RoundMost = TimeSpan.FromMinutes(4);
+    private static readonly string[] Two = ["silo,web", "silo,web"];
+
+    public static Scenario[] All =>
+        [
+            new ProxiedFaults("R33", Two, ("the primary dies", static it => it.KillPrimaryAsync())).Scenario,
+            new ProxiedFaults("R34", Two, ("all nodes die and move", static it => it.KillAllAsync()))
+            {
+                WaitMost = 15,
+            }.Scenario,
+            new ProxiedFaults("R35", Two, ("a node freezes", static it => it.FreezeHostAsync())).Scenario,
+            new ProxiedFaults(
+                "R36",
+                Two,
+                ("a node's link goes silent", static it => it.SilenceHostsLinkAsync())
+            ).Scenario,
+            new ProxiedFaults("R37", Two, ("the primary goes silent", static it => it.FreezePrimaryAsync())).Scenario,
+            new ProxiedFaults(
+                "R38",
+                [.. Two, "silo,web"],
+                ("one of three is cut off", static it => it.PartitionAsync())
+            )
+            {
+                IsMeshed = true,
+            }.Scenario,
+            new ProxiedFaults(
+                "R39",
+                ["silo", "silo", "web", "web"],
+                ("a silo freezes", static it => it.FreezeHostAsync()),
+                ("a web node freezes", static it => it.FreezeWebAsync()),
+                ("a silo's link goes silent", static it => it.SilenceHostsLinkAsync()),
+                ("a web node's link goes silent", static it => it.SilenceWebsLinkAsync()),
+                ("the primary goes silent", static it => it.FreezePrimaryAsync())
+            ).Scenario,
+        ];
+
+    /// <summary>In seconds.</summary>
+    private double WaitMost { get; init; } = 10;
+
+    private bool IsMeshed { get; init; }
+
+    private string What => string.Join("; ", Faults.Select(static fault => fault.What));
+
+    private Scenario Scenario => new(Name, $"behind the sample proxy: {What}", RunAsync);
+
+    private async Task<Finding> RunAsync(FaultPlan plan, Action<string> say, CancellationToken cancellation)
+    {
+        var (members, rounds) = (Math.Min(plan.Members, MembersMost), Math.Min(plan.Rounds, RoundsMost));
+        await using var stage = new ProxiedStage();
+        await stage.SetAsync(plan.Hub, Roles, members, IsMeshed);
+        // Everybody posts about once a second, so a wait is at most that much longer than the fault.
+        await using var crowd = await Crowd.EnterAsync(stage, members, rate: members, cancellation, isPage: true);
+        var (longest, spoilt, retapped) = (0.0, 0, 0);
+        foreach (var (nth, (what, play)) in Faults.SelectMany(fault => Enumerable.Repeat(fault, rounds)).Index())
+        {
+            using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            patience.CancelAfter(RoundMost);
+            var vote = new SecretVote(stage, crowd, $"vote-{nth}");
+            var wait = await PlayAsync(plan, stage, crowd, vote, play, patience.Token);
+            var isExact = await vote.CloseAsync(patience.Token);
+            (longest, spoilt, retapped) = (
+                Math.Max(longest, wait),
+                spoilt + (isExact ? 0 : 1),
+                retapped + vote.Retapped
+            );
+            say($"{what}: the longest wait was {wait:F1} s, and the vote is {(isExact ? "exact" : "SPOILT")}");
+        }
+
+        return (await crowd.ReckonAsync(stage, cancellation)).Find(
+            Name,
+            $"{What}; {rounds} times, {string.Join(" + ", Roles)}, {members} members",
+            longest,
+            $"{spoilt} of {rounds * Faults.Length} votes spoilt; {retapped} ballots needed a second tap",
+            longest <= WaitMost && spoilt == 0
+        );
+    }
+
+    private static async Task<double> PlayAsync(
+        FaultPlan plan,
+        ProxiedStage stage,
+        Crowd crowd,
+        SecretVote vote,
+        Func<Round, Task> play,
+        CancellationToken cancellation
+    )
+    {
+        await Task.Delay(Settling, cancellation);
+        var waits = Array.ConvertAll(crowd.Members, static member => member.Waits);
+        var host = await stage.HostAsync(cancellation);
+        await vote.OpenAsync(cancellation);
+        await Task.Delay(SecretVote.Lead, cancellation);
+        await play(new Round(stage, host, plan, () => Array.ForEach(waits, static it => it.Begin()), cancellation));
+        await Task.WhenAll(waits.Select(static it => it.Next)).WaitAsync(cancellation);
+        return waits.Max(static it => it.Longest.TotalSeconds);
+    }
+}
