@@ -2,8 +2,10 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Web;
 using Grains.Dues;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -16,6 +18,11 @@ namespace Demo.Simulate;
 internal static class FakeAlipay
 {
     private const string FaceToFace = "alipay.trade.precreate";
+    private static readonly Encoding Gbk = CodePagesEncodingProvider.Instance.GetEncoding("GBK")!;
+    private static readonly JsonSerializerOptions Unescaped = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     /// <summary>alipay/alipay-sdk-java-all, AlipayTradeWapPayModel.java; alipay/ai, webpay-interface-contract.md.</summary>
     private static readonly Fields ProductCodes = new()
@@ -35,17 +42,22 @@ internal static class FakeAlipay
             var form = FieldsOf(request.Query.Concat(await request.ReadFormAsync()));
             // alipay/alipay-sdk-nodejs-all, alipay.ts: the header trace_id, and error_response in place of the answer.
             request.HttpContext.Response.Headers["trace_id"] = Guid.NewGuid().ToString("N");
+            // dedemao/alipay, issue 7: GBK unless Content-Type names a charset. smartwalle/alipay, 257: at times even then.
+            var encoding =
+                bank.IsOn(PaymentFault.Gbk) || request.GetTypedHeaders().ContentType?.Encoding is null
+                    ? Gbk
+                    : Encoding.UTF8;
             if (GatewayError(bank, form) is { } error)
             {
-                return Results.Json(new { error_response = error });
+                return Json(JsonSerializer.Serialize(new { error_response = error }, Unescaped), encoding);
             }
 
             var answer = await Answer(bank, request, form, bills);
             answer.TryAdd("code", "10000");
-            var json = JsonSerializer.Serialize(answer);
-            return Results.Text(
-                $$"""{"{{form["method"].Replace('.', '_')}}_response":{{json}},"sign":"{{bank.Sign(json)}}"}""",
-                "application/json"
+            var json = JsonSerializer.Serialize(answer, Unescaped);
+            return Json(
+                $$"""{"{{form["method"].Replace('.', '_')}}_response":{{json}},"sign":"{{bank.Sign(encoding.GetBytes(json))}}"}""",
+                encoding
             );
         });
     }
@@ -76,17 +88,32 @@ internal static class FakeAlipay
 
     public static HttpContent Callback(PaymentsPlayed bank, PlayedOrder order, string spoiler)
     {
+        var encoding = bank.IsOn(PaymentFault.Gbk) ? Gbk : Encoding.UTF8;
         var form = new Fields(Trade(order, "gmt_payment"))
         {
+            ["charset"] = NameOf(encoding),
+            ["subject"] = "党费",
             ["app_id"] = order.Merchant,
             ["seller_id"] = order.Merchant,
             ["notify_type"] = "trade_status_sync",
             ["notify_time"] = $"{bank.Now:yyyy-MM-dd HH:mm:ss}",
         };
-        return new FormUrlEncodedContent(
-            new Fields(form) { ["sign"] = bank.Sign(Sorted(form) + spoiler), ["sign_type"] = "RSA2" }
+        var signed = new Fields(form)
+        {
+            ["sign"] = bank.Sign(encoding.GetBytes(Sorted(form) + spoiler)),
+            ["sign_type"] = "RSA2",
+        };
+        return new StringContent(
+            string.Join('&', signed.Select(field => $"{field.Key}={HttpUtility.UrlEncode(field.Value, encoding)}")),
+            encoding,
+            "application/x-www-form-urlencoded"
         );
     }
+
+    private static IResult Json(string json, Encoding encoding) =>
+        Results.Bytes(encoding.GetBytes(json), $"application/json;charset={NameOf(encoding)}");
+
+    private static string NameOf(Encoding encoding) => encoding == Gbk ? "GBK" : "utf-8";
 
     /// <summary>What is refused before the call is looked at. These answers carry no signature.</summary>
     private static Fields? GatewayError(PaymentsPlayed bank, Fields form) =>
@@ -187,10 +214,9 @@ internal static class FakeAlipay
 
     private static byte[] Bill(List<(string Order, ProviderLine Line)> lines)
     {
-        var gbk = CodePagesEncodingProvider.Instance.GetEncoding(936)!;
         using var bytes = new MemoryStream();
-        using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create, leaveOpen: true, gbk))
-        using (var csv = new StreamWriter(zip.CreateEntry("模拟_业务明细.csv").Open(), gbk))
+        using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create, leaveOpen: true, Gbk))
+        using (var csv = new StreamWriter(zip.CreateEntry("模拟_业务明细.csv").Open(), Gbk))
         {
             csv.WriteLine("#支付宝业务明细查询\n商户订单号,业务类型,商家实收（元）,退款批次号/请求号,服务费（元）");
             foreach (var (order, (id, fen, fee)) in lines)
@@ -221,7 +247,12 @@ internal static class FakeAlipay
         };
 
     private static Fields Error(string subCode, string code = "40004") =>
-        new() { ["code"] = code, ["sub_code"] = subCode };
+        new()
+        {
+            ["code"] = code,
+            ["sub_code"] = subCode,
+            ["sub_msg"] = "业务处理失败",
+        };
 
     private static string Sorted(Fields form) =>
         string.Join('&', form.Keys.Order(StringComparer.Ordinal).Select(key => $"{key}={form[key]}"));

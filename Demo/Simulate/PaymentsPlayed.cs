@@ -146,9 +146,12 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
     }
 
     public string Sign(string text, bool withCertificate = false) =>
+        Sign(Encoding.UTF8.GetBytes(text), withCertificate);
+
+    public string Sign(byte[] bytes, bool withCertificate = false) =>
         Convert.ToBase64String(
             (withCertificate ? Certificate.GetRSAPrivateKey()! : _providerKey.Value).SignData(
-                Encoding.UTF8.GetBytes(text),
+                bytes,
                 HashAlgorithmName.SHA256,
                 RSASignaturePadding.Pkcs1
             )

@@ -58,6 +58,9 @@ internal enum PaymentFault
 
     /// <summary>The payer's card is frozen at 微信支付, or the trade is too old at 支付宝, until the faults are set again.</summary>
     RefundImpossible,
+
+    /// <summary>支付宝 answers and notifies in GBK although UTF-8 was asked for, until the faults are set again.</summary>
+    Gbk,
 }
 
 /// <summary>An order as the provider keeps it.</summary>

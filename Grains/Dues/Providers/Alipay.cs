@@ -3,7 +3,6 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Microsoft.AspNetCore.WebUtilities;
 using static Grains.Dues.ProviderLink;
 
 namespace Grains.Dues;
@@ -101,10 +100,14 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
 
     public Trade ReadCallback(ProviderMessage callback)
     {
-        var form = QueryHelpers
-            .ParseQuery(callback.Text)
-            .ToDictionary(static field => field.Key, static field => field.Value.ToString());
-        link.Verify(Canonical(form.Where(static field => field.Key is not ("sign" or "sign_type"))), form["sign"]);
+        var raw = AlipayText.RawFields(callback.Body);
+        var signed = AlipayText.BytesOf(Canonical(raw.Where(static field => field.Key is not ("sign" or "sign_type"))));
+        link.Verify(signed, raw["sign"]);
+        var encoding = AlipayText.EncodingOf(signed);
+        var form = raw.ToDictionary(
+            static field => field.Key,
+            field => encoding.GetString(AlipayText.BytesOf(field.Value))
+        );
         link.RequireFresh(TimeOf(form["notify_time"]));
         Require(form["app_id"] == merchant.App && form["seller_id"] == merchant.Id, PaymentErrors.OtherMerchant);
         return TradeOf(name => form.GetValueOrDefault(name, ""), "gmt_payment");
@@ -203,13 +206,15 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
 
     private async Task<Answer> Send(string method, object content, params KeyValuePair<string, string>[] more)
     {
-        var message = await link.Send(
-            "/gateway.do?charset=utf-8",
-            new FormUrlEncodedContent(Signed(method, content, more))
-        );
+        using var form = new FormUrlEncodedContent(Signed(method, content, more));
+        // Without it, the gateway falls back to GBK.
+        form.Headers.ContentType!.CharSet = "utf-8";
+        var message = await link.Send("/gateway.do?charset=utf-8", form);
         var traceId = message.Header("trace_id");
         Require(message.Status == 200, PaymentErrors.OfStatus(message.Status), traceId);
-        var json = JsonElement.Parse(message.Body);
+        // In GBK a character can end in the byte of a backslash, so the signed part is found in the text.
+        var encoding = AlipayText.EncodingOf(message.Body);
+        var json = JsonElement.Parse(encoding.GetString(message.Body));
         var isOwn = json.TryGetProperty($"{method.Replace('.', '_')}_response", out var body);
         var answer = new Answer(isOwn ? body : json.GetProperty("error_response"), traceId);
         // The gateway does not sign all of its refusals. Such a one is reported, and nothing is concluded from it.
@@ -218,7 +223,13 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
             answer.Succeeded();
         }
 
-        link.Verify(answer.Json.GetRawText(), json.Field("sign"), requestId: traceId);
+        var (signed, sign) = (answer.Json.GetRawText(), json.Field("sign"));
+        if (link.Keys.Verify(encoding.GetBytes(signed), sign) is not null)
+        {
+            // 支付宝's own SDK verifies the text in the charset of the request, whichever the answer came in.
+            link.Verify(signed, sign, requestId: traceId);
+        }
+
         return answer;
     }
 

@@ -41,17 +41,15 @@ internal sealed class MerchantKeys(Merchant merchant)
 
     /// <param name="serial">The key that the provider says it used. A certificate with another serial is not tried.</param>
     /// <returns>Null if the provider has signed the text.</returns>
-    public ProviderError? Verify(string text, string? signature, string? serial = null)
+    public ProviderError? Verify(string text, string? signature, string? serial = null) =>
+        Verify(Encoding.UTF8.GetBytes(text), signature, serial);
+
+    public ProviderError? Verify(byte[] signed, string? signature, string? serial = null)
     {
         var named = Theirs.Where(key => serial is null || key.Serial is null || IsSame(key.Serial, serial)).ToList();
         var bytes = Base64.IsValid(signature ?? "") ? Convert.FromBase64String(signature ?? "") : [];
         return named.Exists(key =>
-                key.Key.VerifyData(
-                    Encoding.UTF8.GetBytes(text),
-                    bytes,
-                    HashAlgorithmName.SHA256,
-                    RSASignaturePadding.Pkcs1
-                )
+                key.Key.VerifyData(signed, bytes, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)
             )
                 ? null
             : named.Count == 0 ? PaymentErrors.UnknownKey

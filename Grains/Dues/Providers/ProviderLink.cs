@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 
 namespace Grains.Dues;
@@ -129,9 +130,12 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
         );
     }
 
-    public void Verify(string text, string? signature, string? serial = null, string? requestId = null)
+    public void Verify(string text, string? signature, string? serial = null, string? requestId = null) =>
+        Verify(Encoding.UTF8.GetBytes(text), signature, serial, requestId);
+
+    public void Verify(byte[] signed, string? signature, string? serial = null, string? requestId = null)
     {
-        if (Keys.Verify(text, signature, serial) is { } error)
+        if (Keys.Verify(signed, signature, serial) is { } error)
         {
             throw new ProviderException(error, requestId);
         }

@@ -246,6 +246,20 @@ public sealed class CashierTests(PayingHub paying) : PayingSuite(paying), IClass
     }
 
     [Fact]
+    public async Task Alipay_is_understood_when_it_refuses_answers_and_notifies_in_GBK()
+    {
+        using var payer = await MemberOnAsync("phoneBrowser");
+        Bank.SetFaults([PaymentFault.Gbk, PaymentFault.NotContracted]);
+        (await payer.AskAsync("alipay")).Expect(HttpStatusCode.Conflict, "dues.merchant");
+
+        Bank.SetFaults([PaymentFault.Gbk]);
+        var checkout = await payer.OrderAsync("alipay");
+        Assert.Equal(Payer.Admitted, await payer.OpenAsync(checkout));
+        Assert.True(await Bank.CallBack(await Bank.Pay(checkout.Text("id")!)));
+        Assert.Single((await OwnAsync()).Receipts);
+    }
+
+    [Fact]
     public async Task An_open_order_of_the_last_release_is_still_settled_and_refunded()
     {
         using var payer = await MemberOnAsync(null);
