@@ -30,7 +30,10 @@ internal sealed class FakeAliyunSms(Simulator phones)
         [WithLink] = "你有一条 ${time} 的提醒：${link}",
     };
 
+    private static readonly string[] Carriers = ["mobile", "unicom", "telecom"];
+
     private readonly HashSet<string> _nonces = [];
+    private readonly Dictionary<(string Id, string Phone, string Day), bool> _delivered = [];
 
     public void Map(WebApplication app) =>
         app.MapPost(Path, (HttpRequest request) => phones.Take(() => CheckCaller(request) ?? Serve(request)));
@@ -73,6 +76,11 @@ internal sealed class FakeAliyunSms(Simulator phones)
             return Answer("isp.RAM_PERMISSION_DENY");
         }
 
+        if (action == "QuerySendDetails")
+        {
+            return Receipt(request.Query);
+        }
+
         if (action != "GetSmsTemplate" && request.Query["SignName"] != Sign)
         {
             return Answer("isv.SMS_SIGNATURE_ILLEGAL");
@@ -80,7 +88,16 @@ internal sealed class FakeAliyunSms(Simulator phones)
 
         return action switch
         {
-            "GetSmsSign" => Json(new { Code = "OK", SignStatus = 1 }),
+            "GetSmsSign" => Json(
+                new
+                {
+                    Code = "OK",
+                    SignStatus = 1,
+                    SignIspRegisterDetailList = Carriers
+                        .Select(it => new { OperatorCode = it, RegisterStatus = StatusAt(it) })
+                        .ToList(),
+                }
+            ),
             _ when template is null => Answer("isv.SMS_TEMPLATE_ILLEGAL"),
             "GetSmsTemplate" => Json(
                 new
@@ -90,11 +107,35 @@ internal sealed class FakeAliyunSms(Simulator phones)
                     TemplateContent = template,
                 }
             ),
-            _ => Answer(Send($"{request.Query["PhoneNumbers"]}", template, $"{request.Query["TemplateParam"]}")),
+            _ => Send($"{request.Query["PhoneNumbers"]}", template, $"{request.Query["TemplateParam"]}"),
         };
     }
 
-    private string Send(string phone, string template, string parameters)
+    private int StatusAt(string carrier) => phones.Of(Way.Sms).Carriers?.GetValueOrDefault(carrier, 3) ?? 3;
+
+    /// <summary>SendStatus 1 waits for the carrier, 2 has failed and 3 was delivered.</summary>
+    private IResult Receipt(IQueryCollection query)
+    {
+        var isKnown = _delivered.TryGetValue(
+            ($"{query["BizId"]}", $"{query["PhoneNumber"]}", $"{query["SendDate"]}"),
+            out var isDelivered
+        );
+        var (status, code) =
+            phones.Of(Way.Sms).Undecided ? (1, "")
+            : isDelivered ? (3, "DELIVERED")
+            : (2, "UNDELIV");
+        object[] details = isKnown ? [new { SendStatus = status, ErrCode = code }] : [];
+        return Json(
+            new
+            {
+                Code = "OK",
+                RequestId = phones.NextRequestId(),
+                SmsSendDetailDTOs = new { SmsSendDetailDTO = details },
+            }
+        );
+    }
+
+    private IResult Send(string phone, string template, string parameters)
     {
         var faults = phones.Of(Way.Sms);
         var values = JsonSerializer.Deserialize<Dictionary<string, string>>(parameters)!;
@@ -105,12 +146,27 @@ internal sealed class FakeAliyunSms(Simulator phones)
             : values.Values.Any(static value => value.Contains("://")) ? "isv.PARAM_NOT_SUPPORT_URL"
             : text.Contains("${") ? "isv.TEMPLATE_MISSING_PARAMETERS"
             : faults.CodeFor(phone);
-        if (refusal is null)
+        if (refusal is not null)
+        {
+            return Answer(refusal);
+        }
+
+        // Every phone here is with 中国移动.
+        var (id, isDelivered) = ($"{_delivered.Count}^0", StatusAt("mobile") is 1 or 3);
+        _delivered[(id, phone, $"{phones.Now.ToOffset(TimeSpan.FromHours(8)):yyyyMMdd}")] = isDelivered;
+        if (isDelivered)
         {
             phones.Ring(Way.Sms, phone, $"【{Sign}】{text}", "");
         }
 
-        return refusal ?? "OK";
+        return Json(
+            new
+            {
+                Code = "OK",
+                BizId = id,
+                RequestId = phones.NextRequestId(),
+            }
+        );
     }
 
     /// <param name="text">A refused signature quotes the whole request, with the phone number and the values.</param>

@@ -17,8 +17,9 @@ namespace Demo.Simulate;
 /// <param name="Stops">The directory ends after 500 entries.</param>
 /// <param name="Refuses">The error code that a message to each of these people gets. <c>*</c> is everybody.</param>
 /// <param name="Lacks">Permissions that the app has not been given, and <c>bot</c> for 飞书's bot ability.</param>
-/// <param name="Undecided">钉钉 shows messages, and never reports on them.</param>
+/// <param name="Undecided">钉钉 shows messages, and never reports on them. Nor do the carriers behind 阿里云.</param>
 /// <param name="Domain">The 可信域名 in 企业微信; null: whichever the hub has.</param>
+/// <param name="Carriers">阿里云's RegisterStatus of the 签名 at <c>mobile</c>, <c>unicom</c> and <c>telecom</c>; 3 by default.</param>
 internal sealed record ProviderFaults(
     bool Expired = false,
     bool Busy = false,
@@ -34,7 +35,8 @@ internal sealed record ProviderFaults(
     Dictionary<string, string>? Refuses = null,
     string[]? Lacks = null,
     bool Undecided = false,
-    string? Domain = null
+    string? Domain = null,
+    Dictionary<string, int>? Carriers = null
 )
 {
     public string? CodeFor(string person) => Refuses?.GetValueOrDefault(person) ?? Refuses?.GetValueOrDefault("*");

@@ -102,7 +102,7 @@ public sealed class Alarms(
     /// <summary>Sends the operator a message as any member would get it.</summary>
     public async Task<Trial> Try(Operator by, Way way) =>
         (await AddressesOf(by.Id)).FirstOrDefault(it => it.Channel == way) is { } to
-            ? await Send(to, Usual)
+            ? await Send(to, Usual, awaitsReceipt: true)
             : new Trial(Miss.Refused, null);
 
     /// <summary>The same to the browser that the operator is using. Alarms do not go there.</summary>
@@ -212,14 +212,19 @@ public sealed class Alarms(
         return false;
     }
 
-    private async Task<Trial> Send(OperatorAddress to, string text)
+    private async Task<Trial> Send(OperatorAddress to, string text, bool awaitsReceipt = false)
     {
         var now = clock.Now();
         var time = calendar.TimeOf(now);
         if (to.Channel == Way.Sms)
         {
             var (outcome, error) = sms.IsOn
-                ? await sms.Send(Ids.New("alarm/"), to.Address, SmsText.Summons(time, new Uri(hub.Value.Url, Page)))
+                ? await sms.Send(
+                    Ids.New("alarm/"),
+                    to.Address,
+                    SmsText.Summons(time, new Uri(hub.Value.Url, Page)),
+                    awaitsReceipt
+                )
                 : new SmsResult(null);
             return new Trial(
                 outcome switch

@@ -12,20 +12,47 @@ internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) 
 {
     private const string Algorithm = "ACS3-HMAC-SHA256";
     private const string Approved = "1";
+    private static readonly TimeSpan China = TimeSpan.FromHours(8);
     private static readonly HttpClient Http = ProviderCalls.Create();
 
-    public Task Send(string id, string phone, SmsText text) =>
-        Call(
+    public async Task<string?> Send(string id, string phone, SmsText text)
+    {
+        var answer = await Call(
             "SendSms",
             ("PhoneNumbers", phone),
             ("SignName", options.Sign),
             ("TemplateCode", text.Template(options)),
             ("TemplateParam", new JsonObject { [text.Name] = text.ShortValue }.ToJsonString())
         );
+        return answer["BizId"]?.ToString();
+    }
+
+    public async Task<SmsResult?> Receipt(string id, string phone, DateTimeOffset sentAt)
+    {
+        var answer = await Call(
+            "QuerySendDetails",
+            ("BizId", id),
+            ("PhoneNumber", phone),
+            ("SendDate", sentAt.ToOffset(China).ToString("yyyyMMdd", CultureInfo.InvariantCulture)),
+            ("CurrentPage", "1"),
+            ("PageSize", "1")
+        );
+        var detail = answer["SmsSendDetailDTOs"]?["SmsSendDetailDTO"]?.AsArray().FirstOrDefault();
+        return $"{detail?["SendStatus"]}" switch
+        {
+            "3" => new SmsResult(Outcome.Sent),
+            "2" => new SmsResult(
+                Outcome.Refused,
+                SmsErrors.Undelivered($"{detail!["ErrCode"]}", $"{answer["RequestId"]}")
+            ),
+            _ => null,
+        };
+    }
 
     public async Task<Tried> Examine()
     {
-        if ($"{(await Call("GetSmsSign", ("SignName", options.Sign)))["SignStatus"]}" != Approved)
+        var sign = await Call("GetSmsSign", ("SignName", options.Sign));
+        if ($"{sign["SignStatus"]}" != Approved)
         {
             return new Tried("the signature in Sms:Sign is not approved");
         }
@@ -46,7 +73,7 @@ internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) 
             }
         }
 
-        return Tried.Well;
+        return AliyunCarriers.Judge(sign);
     }
 
     private async Task<JsonNode> Call(string action, params (string Name, string Value)[] parameters)

@@ -10,7 +10,7 @@ internal sealed class GatewaySms(SmsOptions options, TimeProvider clock) : ISmsS
 {
     private static readonly HttpClient Http = ProviderCalls.Create(statusOnly: true);
 
-    public async Task Send(string id, string phone, SmsText text)
+    public async Task<string?> Send(string id, string phone, SmsText text)
     {
         object values = text.IsCode ? new { code = text.Value } : new { time = text.Value, link = text.Link };
         var body = JsonSerializer.Serialize(
@@ -38,6 +38,8 @@ internal sealed class GatewaySms(SmsOptions options, TimeProvider clock) : ISmsS
         {
             throw SmsErrors.OfStatus((int)answer.StatusCode);
         }
+
+        return null;
     }
 
     /// <summary>A gateway has no call that sends nothing.</summary>

@@ -23,7 +23,11 @@ public sealed record SmsText(string Name, string Value, Uri? Link = null)
 /// <summary>One provider's way of taking an SMS. Each method throws <see cref="SmsRefusedException"/> for a refusal.</summary>
 internal interface ISmsSender
 {
-    Task Send(string id, string phone, SmsText text);
+    /// <summary>Answers the id under which <see cref="Receipt"/> finds the SMS; null where Hub reads no receipts.</summary>
+    Task<string?> Send(string id, string phone, SmsText text);
+
+    /// <summary>What the carrier says of an SMS; null while it has not said anything.</summary>
+    Task<SmsResult?> Receipt(string id, string phone, DateTimeOffset sentAt) => Task.FromResult<SmsResult?>(null);
 
     /// <summary>Asks about the key, the 签名 and the templates, and sends nothing.</summary>
     Task<Tried> Examine();

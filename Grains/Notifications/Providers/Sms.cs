@@ -75,16 +75,19 @@ public sealed partial class Sms(
             ? Task.FromResult(new SmsResult(null, pause.Error))
             : Send(id, phone, text);
 
-    public async Task<SmsResult> Send(string id, string phone, SmsText text)
+    /// <param name="awaitsReceipt">For a trial: a provider also takes what the carrier then drops.</param>
+    public async Task<SmsResult> Send(string id, string phone, SmsText text, bool awaitsReceipt = false)
     {
         if (await hold.IsOn())
         {
             return new SmsResult(null);
         }
 
+        var sender = ISmsSender.For(Settings, clock);
+        string? receipt;
         try
         {
-            await ISmsSender.For(Settings, clock).Send(id, phone, text);
+            receipt = await sender.Send(id, phone, text);
         }
         catch (SmsRefusedException refused)
         {
@@ -99,7 +102,9 @@ public sealed partial class Sms(
         }
 
         await errors.Works(Use);
-        return new SmsResult(Outcome.Sent);
+        return awaitsReceipt && receipt is not null
+            ? await SmsReceipts.Await(sender, receipt, phone, clock)
+            : new SmsResult(Outcome.Sent);
     }
 
     private Outcome? OutcomeOf(SmsRefusedException refused, SmsText text)

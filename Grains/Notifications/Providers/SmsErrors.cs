@@ -11,6 +11,12 @@ internal static class SmsErrors
         "The key lacks the permission for this SMS call, or may not be used from the hub's address."
     );
 
+    public static readonly ProviderError NoReceipt = Of(
+        Passing,
+        "运营商还没有回执。如果没有收到，请到对方后台查看发送记录。",
+        "The carrier has sent no receipt yet. If nothing arrives, look it up in the provider's console."
+    );
+
     private static readonly ProviderError Key = Of(
         Lasting,
         "对方不认可 Sms:KeyId 或 Sms:Secret，请与对方后台核对。",
@@ -52,6 +58,26 @@ internal static class SmsErrors
         "个别号码有误、已退订，或收到的短信太多。其他人不受影响。",
         "A number is wrong, has opted out, or has had too many messages. Nobody else is affected."
     );
+
+    /// <summary>The provider took the SMS, and the carrier did not deliver it.</summary>
+    public static ProviderError Undelivered(string code, string requestId) =>
+        new(
+            Individual,
+            code,
+            "运营商没有送达。请核对号码，并用 hub check 查看签名的报备情况。",
+            "The carrier did not deliver it. Check the number, and the signature's registration with hub check.",
+            requestId
+        );
+
+    /// <summary>The SMS was sent, and asking for its receipt failed.</summary>
+    public static ProviderError ReceiptUnread(ProviderError cause) =>
+        new(
+            Passing,
+            cause.Code,
+            "读不到运营商的回执。密钥需要有查询发送记录的权限。",
+            "The carrier's receipt could not be read. The key needs the permission to look up what was sent.",
+            cause.RequestId
+        );
 
     /// <summary>From its list 国内消息API错误码.</summary>
     public static ProviderError? OfAliyun(string code) =>

@@ -17,7 +17,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
     private const int Mainland = 0;
     private static readonly HttpClient Http = ProviderCalls.Create();
 
-    public async Task Send(string id, string phone, SmsText text)
+    public async Task<string?> Send(string id, string phone, SmsText text)
     {
         var answer = await Call(
             "SendSms",
@@ -36,6 +36,8 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
         {
             throw Refused(code, answer);
         }
+
+        return null;
     }
 
     public async Task<Tried> Examine()

@@ -71,6 +71,25 @@ public sealed class ProviderCheckTests : IAsyncLifetime, IDisposable
         string line
     ) => Assert.Matches(line, await CheckAsync([.. SimulatedProviders.Sms(provider, _providers.Url), setting]));
 
+    [Theory]
+    [InlineData(3, 1, "ok +Sms")]
+    [InlineData(3, -1, @"warn +Sms .*with 中国电信 \(under way\)")]
+    [InlineData(0, 0, @"FAIL +Sms .*中国移动 \(failed\), 中国电信 \(failed\)")]
+    [InlineData(2, -1, @"FAIL +Sms .*中国移动 \(lapsed")]
+    [InlineData(3, -2, @"FAIL +Sms .*with 中国电信 \(not applied for\)")]
+    public async Task Check_names_the_carriers_that_have_not_registered_an_approved_signature(
+        int mobile,
+        int telecom,
+        string line
+    )
+    {
+        _providers.Simulator.Faults = new ProviderFaults(
+            Carriers: new() { ["mobile"] = mobile, ["telecom"] = telecom }
+        );
+
+        Assert.Matches(line, await CheckAsync(SimulatedProviders.Sms("Aliyun", _providers.Url)));
+    }
+
     private async Task<string> CheckAsync(string[] settings)
     {
         var run = CheckTests.Usual(_folder["data"]) with { Url = new Uri("https://hub.example.cn") };
