@@ -110,12 +110,15 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         using var member = await hub.Server.SignInAsync(Tenant.Member);
         using var stranger = hub.Server.Anonymous();
         var throttle = hub.Server.Services.GetRequiredService<SignInThrottle>();
-        var places = Enumerable.Range(0, SignInThrottle.PlacesMost).Select(_ => throttle.Place("10.0.0.1")).ToList();
-        Assert.All(places, static place => Assert.True(place.IsAcquired));
+        var flood = Enumerable
+            .Range(0, SignInThrottle.PlacesMost + SignInThrottle.LineMost)
+            .Select(_ => throttle.PlaceAsync("10.0.0.1", device: null, default))
+            .ToList();
+        Assert.Equal(SignInThrottle.PlacesMost, flood.Count(static place => place.IsCompleted));
         Assert.Equal(
             "1",
             (await Try(stranger, Tenant.Spare, "10.0.0.1"))
-                .Expect(HttpStatusCode.TooManyRequests, "sign-in.too-many")
+                .Expect(HttpStatusCode.ServiceUnavailable, "hub.busy")
                 .Header("Retry-After")
         );
         (await Try(stranger, Tenant.Spare, "10.0.0.2")).Expect(HttpStatusCode.Unauthorized);
@@ -128,8 +131,30 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
         } while (turns[^1].IsCompleted);
         (await Try(member, Tenant.Member, "10.0.0.1", Person.Password)).Expect(HttpStatusCode.OK);
         Assert.False(turns[^1].IsCompleted);
-        places[0].Dispose();
-        Assert.True(throttle.Place("10.0.0.1").IsAcquired);
+        (await flood[0]).Dispose();
+        Assert.Null((await flood[SignInThrottle.PlacesMost].WaitAsync(Timing.Hang)).Refusal);
+        Assert.False(flood[SignInThrottle.PlacesMost + 1].IsCompleted);
+    }
+
+    [Fact]
+    public async Task An_attempt_that_has_stood_in_line_too_long_is_told_to_come_again_and_is_not_counted()
+    {
+        var clock = new FakeClock();
+        using var throttle = new SignInThrottle(
+            new WebSettings { SignInsPerAddress = SignInThrottle.PlacesMost + 1 },
+            clock
+        );
+        var places = await Task.WhenAll(Enumerable.Range(0, SignInThrottle.PlacesMost).Select(_ => PlaceAsync()));
+        var late = PlaceAsync();
+
+        clock.Advance(SignInThrottle.Patience);
+
+        Assert.Equal("hub.busy", (await late).Refusal?.Rule);
+        Array.ForEach(places, static place => place.Dispose());
+        Assert.Null((await PlaceAsync()).Refusal);
+        Assert.Equal("sign-in.too-many", (await PlaceAsync()).Refusal?.Rule);
+
+        Task<SignInPlace> PlaceAsync() => throttle.PlaceAsync("10.0.0.1", device: null, default).WaitAsync(Timing.Hang);
     }
 
     [Fact]
@@ -203,7 +228,7 @@ public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassF
 
         public static async Task<Hub> StartAsync(Action<WebSettings> configure)
         {
-            var server = new HubServer();
+            var server = new HubServer { Adjust = PatientSignIns.Add };
             configure(server.Settings);
             await server.InitializeAsync();
             return new Hub(server);

@@ -110,6 +110,38 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task People_who_wait_behind_one_address_do_not_use_up_its_requests_and_false_tickets_do()
+    {
+        const int Limit = 3;
+        string[] tickets = [await ClaimAsync("卢博", "13900000001"), await ClaimAsync("卢青", "13900000002")];
+        hub.Settings.RequestsPerMinute = Limit;
+        try
+        {
+            foreach (var ticket in tickets.SelectMany(static it => Enumerable.Repeat(it, Limit)))
+            {
+                Assert.Equal("waiting", await StateAsync(ticket));
+            }
+
+            (await _phone.GetAsync("/api/setup")).Expect(HttpStatusCode.OK);
+            Assert.Contains("request.too-many", await FloodAsync(_ => tickets[0]));
+            Assert.Contains("request.too-many", await FloodAsync(static nth => $"false {nth}"));
+        }
+        finally
+        {
+            hub.Settings.RequestsPerMinute = 0;
+        }
+
+        Task<string?[]> FloodAsync(Func<int, string> ticket) =>
+            Task.WhenAll(
+                Enumerable
+                    .Range(0, 40)
+                    .Select(async nth =>
+                        (await _phone.SendAsync("/api/join/claim/status", new { ticket = ticket(nth) })).Rule
+                    )
+            );
+    }
+
+    [Fact]
     public async Task Two_claims_to_one_person_are_a_conflict_until_one_is_turned_down()
     {
         var member = await _branch.AddAsync("卢博");

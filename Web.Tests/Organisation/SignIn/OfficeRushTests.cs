@@ -7,15 +7,16 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Storage;
 using Web.Core;
+using Web.Organisation;
 using Web.Tests.Notifications;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;
 
-/// <summary>Sign-ins through a messenger from one address, with the limits that a hub has by default.</summary>
+/// <summary>Sign-ins from one address, with the limits that a hub has by default.</summary>
 public sealed class OfficeRushTests : IAsyncLifetime
 {
-    private readonly HubServer _hub = new();
+    private readonly HubServer _hub = new() { Adjust = PatientSignIns.Add };
     private readonly SimulatedProviders _providers = new();
 
     public async Task InitializeAsync()
@@ -42,15 +43,7 @@ public sealed class OfficeRushTests : IAsyncLifetime
     [Trait("Category", "Slow")]
     public async Task Two_thousand_people_behind_one_address_tap_a_summons_and_all_get_in()
     {
-        Person[] people =
-        [
-            .. Enumerable
-                .Range(2_000, 2_000)
-                .Select(static nth => new Person($"p{nth}", nth, Tenant.Branch, Category.Full, Relation.Registered)),
-        ];
-        await _hub
-            .Services.GetRequiredService<RosterWriter>()
-            .ImportAsync(new RosterPlan([], [.. people.Select(Tenant.RowOf)], []));
+        var people = await HireAsync(2_000);
         await _hub
             .Services.GetRequiredService<HubDatabase>()
             .Execute($"insert into contact (channel, address, member) select 'WeCom', id, id from member");
@@ -67,6 +60,42 @@ public sealed class OfficeRushTests : IAsyncLifetime
         });
 
         Assert.Empty(outside);
+    }
+
+    [Fact]
+    public async Task Two_hundred_people_behind_one_address_type_their_passwords_at_once_and_nobody_is_refused()
+    {
+        var people = await HireAsync(200);
+
+        await Task.WhenAll(
+            people.Select(
+                async (person, nth) =>
+                {
+                    using var phone = _hub.Anonymous();
+                    (await phone.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
+                    (await phone.GetAsync("/api/setup")).Expect(HttpStatusCode.OK);
+                    (await phone.GetAsync("/api/sign-in/providers")).Expect(HttpStatusCode.OK);
+                    if (nth % 4 == 0)
+                    {
+                        (await GuessAsync(phone, person)).Expect(HttpStatusCode.Unauthorized, "sign-in.wrong");
+                    }
+
+                    await phone.SignInAsync(person.Number, Person.Password);
+                    (await phone.GetAsync("/api/today")).Expect(HttpStatusCode.OK);
+                }
+            )
+        );
+    }
+
+    [Fact]
+    public async Task S12_standing_in_line_gives_a_guesser_no_more_guesses()
+    {
+        using var guesser = _hub.Anonymous();
+
+        var replies = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => GuessAsync(guesser, Tenant.Member)));
+
+        Assert.Equal(SignInThrottle.Free, replies.Count(static reply => reply.Rule == "sign-in.wrong"));
+        Assert.Equal(200 - SignInThrottle.Free, replies.Count(static reply => reply.Rule == "sign-in.too-many"));
     }
 
     [Fact]
@@ -90,5 +119,22 @@ public sealed class OfficeRushTests : IAsyncLifetime
         }
 
         Assert.InRange(_providers.Simulator.Calls.Count(static call => call == "/cgi-bin/auth/getuserinfo"), 3, 29);
+    }
+
+    private static Task<Reply> GuessAsync(HubCaller caller, Person person) =>
+        caller.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"wrong"}""");
+
+    private async Task<Person[]> HireAsync(int count)
+    {
+        Person[] people =
+        [
+            .. Enumerable
+                .Range(2_000, count)
+                .Select(static nth => new Person($"p{nth}", nth, Tenant.Branch, Category.Full, Relation.Registered)),
+        ];
+        await _hub
+            .Services.GetRequiredService<RosterWriter>()
+            .ImportAsync(new RosterPlan([], [.. people.Select(Tenant.RowOf)], []));
+        return people;
     }
 }

@@ -100,14 +100,13 @@ public sealed class OperatorDesk(
 
         var (address, name) = (Throttle.AddressOf(context), $"operator {asked.Name.Trim().ToLowerInvariant()}");
         var account = await accounts.Find(asked.Name, context.RequestAborted);
-        using var place = throttle.Place(address);
-        if (
-            (
-                throttle.Count(address)
-                ?? (place.IsAcquired ? throttle.Try(name, address, account?.Hash ?? "") : SignInThrottle.PlaceWait)
-            ) is
-            { } wait
-        )
+        using var place = await throttle.PlaceAsync(address, device: null, context.RequestAborted);
+        if (place.Refused is { } crowded)
+        {
+            return (crowded, null);
+        }
+
+        if (throttle.Try(name, address, account?.Hash ?? "") is { } wait)
         {
             return (Answers.Refused(AccountRefusals.SignInTooMany, wait), null);
         }

@@ -55,11 +55,10 @@ public sealed class ResetRoutes : IRoutes
             return Answers.Refused(Rulebook.PhoneShape);
         }
 
-        var address = Throttle.AddressOf(context);
-        using var place = throttle.Place(address);
-        if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
+        using var place = await throttle.PlaceAsync(Throttle.AddressOf(context), device: null, cancellation);
+        if (place.Refused is { } crowded)
         {
-            return Answers.Refused(AccountRefusals.SignInTooMany, wait);
+            return crowded;
         }
 
         using var turn = await throttle.TurnAsync(known: false, cancellation);

@@ -20,7 +20,7 @@ public sealed class JoinRoutes : IRoutes
         api.MapPost("/join/slip/accept", Accept).AllowAnonymous();
         api.MapPost("/join/group", Group).AllowAnonymous();
         api.MapPost("/join/claim", Claim).AllowAnonymous();
-        api.MapPost("/join/claim/status", Status).AllowAnonymous();
+        api.MapPost("/join/claim/status", Status).AllowAnonymous().DisableRateLimiting();
         api.MapPost("/join/claim/enter", Enter).AllowAnonymous();
     }
 
@@ -98,8 +98,27 @@ public sealed class JoinRoutes : IRoutes
             : Answers.Found(await claims.Find(ticket));
     }
 
-    private static async Task<Answer<OwnClaim>> Status(TicketRequest asked, Claims claims) =>
-        Answers.Found(await claims.Find(asked.Ticket ?? ""));
+    /// <summary>
+    /// A hall full of people may wait behind one address and ask every few seconds, so each claim has a limit of its own.
+    /// </summary>
+    private static async Task<Answer<OwnClaim>> Status(
+        TicketRequest asked,
+        HttpContext context,
+        Claims claims,
+        Throttle throttle
+    )
+    {
+        var address = Throttle.AddressOf(context);
+        if (throttle.IsSpent(address))
+        {
+            return Answers.Refused(Rulebook.TooMany);
+        }
+
+        var claim = await claims.Find(asked.Ticket ?? "");
+        return throttle.Allows(claim is null ? address : $"claim {asked.Ticket}")
+            ? Answers.Found(claim)
+            : Answers.Refused(Rulebook.TooMany);
+    }
 
     private static async Task<Answer<MeView>> Enter(
         TicketRequest asked,

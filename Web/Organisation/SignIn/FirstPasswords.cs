@@ -17,11 +17,10 @@ public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, S
         Func<PasswordPolicy, string, Refusal?> advise
     )
     {
-        var address = Throttle.AddressOf(context);
-        using var place = throttle.Place(address);
-        if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
+        using var place = await throttle.PlaceAsync(Throttle.AddressOf(context), device: null, context.RequestAborted);
+        if (place.Refused is { } refused)
         {
-            return (Answers.Refused(AccountRefusals.SignInTooMany, wait), "");
+            return (refused, "");
         }
 
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);

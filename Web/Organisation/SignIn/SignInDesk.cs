@@ -38,11 +38,6 @@ public sealed class SignInDesk(
     )
     {
         var address = Throttle.AddressOf(context);
-        if (throttle.Count(address) is { } busy)
-        {
-            return new SignInOutcome(AccountRefusals.SignInTooMany, busy);
-        }
-
         var row = await (
             number.Length == RegistrationNumber.Length
                 ? accounts.Find(number, cancellation)
@@ -53,10 +48,10 @@ public sealed class SignInDesk(
         var hash = row?.Hash ?? "";
         var known = KnownDevice.Read(context.Request, hash.Length > 0 ? hash : passwords.Nobody);
         var source = known ?? address;
-        using var place = throttle.Place(source);
-        if (!place.IsAcquired)
+        using var place = await throttle.PlaceAsync(address, known, cancellation);
+        if (place.Refusal is not null)
         {
-            return new SignInOutcome(AccountRefusals.SignInTooMany, SignInThrottle.PlaceWait);
+            return new SignInOutcome(place.Refusal, place.RetryAfter);
         }
 
         if (throttle.Try(number, source, hash) is { } wait)
@@ -64,13 +59,11 @@ public sealed class SignInDesk(
             return new SignInOutcome(AccountRefusals.SignInTooMany, wait);
         }
 
-        using var turn = await throttle.TurnAsync(known is not null, cancellation);
-        if (!turn.IsAcquired)
+        if (await VerifyAsync(hash, password, known is not null, cancellation) is not { } verdict)
         {
             return new SignInOutcome(Rulebook.Busy);
         }
 
-        var verdict = passwords.Check(hash, password);
         if (!verdict.Right)
         {
             return new SignInOutcome(AccountRefusals.SignInWrong);
@@ -169,6 +162,18 @@ public sealed class SignInDesk(
         return outcome is null || outcome.Refusal == AccountRefusals.SignInWrong
             ? new SignInOutcome(AccountRefusals.SignInAgain)
             : outcome;
+    }
+
+    /// <summary>Null where too many wait. The turn ends with the hash, so the next one runs while a session is stored.</summary>
+    private async Task<Passwords.Verdict?> VerifyAsync(
+        string hash,
+        string password,
+        bool isKnown,
+        CancellationToken cancellation
+    )
+    {
+        using var turn = await throttle.TurnAsync(isKnown, cancellation);
+        return turn.IsAcquired ? passwords.Check(hash, password) : null;
     }
 
     // Whoever has a second factor is asked for it on every way in: after a reset, and when the company vouches for them.

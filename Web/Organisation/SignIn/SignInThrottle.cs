@@ -1,4 +1,5 @@
 using System.Threading.RateLimiting;
+using Grains.Organisation;
 using Web.Core;
 
 namespace Web.Organisation;
@@ -7,7 +8,8 @@ namespace Web.Organisation;
 /// Slows guessing down and locks nobody out. Wrong passwords count for one number and where they come from: a device that
 /// the member has used before, else an address. So whoever guesses makes only themselves wait. A number that nobody has
 /// is counted alike. Besides, attempts are bounded by address, and so is how many passwords are verified at once, which
-/// leaves the processor to the rooms: an address has few places in that queue, and known devices have a queue of their own. State is this node's own and goes with it.
+/// leaves the processor to the rooms: an address has few places in that queue, for which its other attempts stand in
+/// line, and known devices have a queue of their own. State is this node's own and goes with it.
 /// </summary>
 public sealed class SignInThrottle : IDisposable
 {
@@ -30,8 +32,14 @@ public sealed class SignInThrottle : IDisposable
     /// <summary>Attempts that one device or address may have under way at once.</summary>
     public const int PlacesMost = 8;
 
-    /// <summary>By then some of them are decided.</summary>
-    public static readonly TimeSpan PlaceWait = TimeSpan.FromSeconds(1);
+    /// <summary>Attempts of one address that may stand in line for its places: a hall full of people.</summary>
+    public const int LineMost = 256;
+
+    /// <summary>Nobody stands in line for longer, so that no proxy gives up on the request. The page asks again.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    /// <summary>By then the line has moved.</summary>
+    private static readonly TimeSpan PlaceWait = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
     private const int Segments = 6;
 
@@ -53,6 +61,8 @@ public sealed class SignInThrottle : IDisposable
                 : RateLimitPartition.GetConcurrencyLimiter(source, static _ => new ConcurrencyLimiterOptions
                 {
                     PermitLimit = PlacesMost,
+                    QueueLimit = LineMost,
+                    QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
                 })
         );
     }
@@ -109,10 +119,21 @@ public sealed class SignInThrottle : IDisposable
     }
 
     /// <summary>
-    /// A place for one attempt of a device or address until it is decided; the lease is not acquired where all are
-    /// taken.
+    /// Waits for a place of the device or else of the address, and then counts the attempt. One that gets no place is
+    /// not counted, so a crowd does not use up its address by asking again.
     /// </summary>
-    public RateLimitLease Place(string source) => _places.AttemptAcquire(source);
+    /// <param name="device">The mark of a device that the member has used.</param>
+    public async Task<SignInPlace> PlaceAsync(string address, string? device, CancellationToken cancellation)
+    {
+        if (await StandInLineAsync(device ?? address, cancellation) is not { IsAcquired: true } lease)
+        {
+            return new SignInPlace(null, Rulebook.Busy, PlaceWait);
+        }
+
+        return Count(address) is { } wait
+            ? new SignInPlace(lease, AccountRefusals.SignInTooMany, wait)
+            : new SignInPlace(lease);
+    }
 
     /// <summary>Waits for a turn to verify a password; the lease is not acquired where too many wait.</summary>
     /// <param name="known">From a device that the member has used: it waits behind no stranger.</param>
@@ -125,6 +146,20 @@ public sealed class SignInThrottle : IDisposable
         _places.Dispose();
         _strangers.Dispose();
         _known.Dispose();
+    }
+
+    private async Task<RateLimitLease?> StandInLineAsync(string source, CancellationToken cancellation)
+    {
+        using var patience = new CancellationTokenSource(Patience, _clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
+        try
+        {
+            return await _places.AcquireAsync(source, 1, either.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 
     private static ConcurrencyLimiter Queue() =>

@@ -8,7 +8,6 @@ import { useEntry } from './useEntry'
 
 /** The ticket stays on the device, so that whoever scans again finds their claim instead of making a second one. */
 const TICKET = 'hub.claim'
-/** A whole branch may wait behind one address, whose requests are counted together. */
 const EVERY_MS = 4_000
 
 /** This device's claim. Once an officer has confirmed it, the member is signed in. */

@@ -20,6 +20,9 @@ const NUMBER_DIGITS = 19
 const MOBILE = /^(0086|86)?1[3-9]\d{9}$/
 /** Registration numbers from Hebei, Shanxi and Inner Mongolia begin like this too. */
 const MAYBE_MOBILE = /^(0086|86)?1[3-9]\d{0,9}$|^(0{1,2}|(00)?86?1?|1)$/
+/** After so many wrong passwords the hub makes this person wait, and the page says so. */
+const FREE_GUESSES = 5
+const REPEATS = 20
 const route = useRoute()
 const router = useRouter()
 const session = useSession()
@@ -36,6 +39,8 @@ const to = computed(() => ownPath(route.query.to))
 const missing = computed(() => NUMBER_DIGITS - digits.value.length)
 const grouped = (text: string) => (MAYBE_MOBILE.test(digits.value) ? text : spaced(text))
 let timer: ReturnType<typeof setInterval> | undefined
+let guesses = 0
+let repeats = 0
 
 function typed(event: Event) {
   const field = event.target as HTMLInputElement
@@ -55,17 +60,32 @@ function hold(seconds: number) {
   }, 1_000)
 }
 
+/** A crowd behind one address is no fault of this person's, so the page waits and asks again. */
+async function signIn(): Promise<void> {
+  try {
+    await session.signIn(digits.value, password.value, phone.value)
+  } catch (error) {
+    const { status, message, retryAfter = 1 } = error as RefusedError
+    if (!(status === 429 ? guesses < FREE_GUESSES : message === 'hub.busy') || repeats-- <= 0) throw error
+    // Leaving the page clears this timer.
+    await new Promise((resolve) => (timer = setTimeout(resolve, (retryAfter + Math.random()) * 1_000)))
+    return signIn()
+  }
+}
+
 async function submit() {
   if (busy.value) return
   busy.value = true
   refusal.value = undefined
+  repeats = REPEATS
   try {
-    await session.signIn(digits.value, password.value, phone.value)
+    await signIn()
     await router.replace(to.value)
   } catch (error) {
     if (refusalOf(error).rule === 'sign-in.second-step')
       return await router.push({ path: '/second-step', query: { to: to.value } })
     refusal.value = refusalOf(error)
+    if (refusal.value.rule === 'sign-in.wrong') guesses++
     password.value = ''
     if (error instanceof RefusedError && error.retryAfter) hold(error.retryAfter)
   } finally {
