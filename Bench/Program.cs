@@ -23,6 +23,7 @@ using Bench.Releases;
 using Bench.Screen;
 using Bench.Scroll;
 using Bench.Search;
+using Bench.SignIn;
 using Bench.Sizing;
 using Bench.Slots;
 using Bench.Soak;
@@ -52,6 +53,7 @@ return await new RootCommand("bench: load for the hub")
     PostsCommand.Create(),
     ConnectionsCommand.Create(),
     ReconnectCommand.Create(),
+    SignInCommand.Create(),
     SummonCommand.Create(),
     ScrollCommand.Create(),
     SoakCommand.Create(),
