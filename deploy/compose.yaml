@@ -1,70 +1,101 @@
-# A cluster on one machine: PostgreSQL, two silos, one web node. From the repository's root:
-#   dotnet publish Silo -c Release -t:PublishContainer
-#   POSTGRES_IMAGE=… HUB_PASSWORD=… docker compose -f deploy/compose.yaml up
-# Rolling restart: docker compose -f deploy/compose.yaml restart silo-1, and silo-2 once it is healthy.
+# Two hubs and PostgreSQL on one machine, for a proxy on that machine (deploy/nginx.conf, deploy/Caddyfile).
+# Build the image as deploy/Dockerfile says. Then, with a password of letters and digits:
+#   HUB_URL=https://hub.example.cn HUB_PASSWORD=… docker compose -f deploy/compose.yaml up -d
+# See docs/operations/containers.md.
 name: hub
 
 x-hub: &hub
-  image: hub
+  image: ${HUB_IMAGE:-hub:full}
   environment:
+    HUB__Url: ${HUB_URL:?the address at which people open the hub}
+    # What the machine sends to a published port comes from the network's gateway.
+    HUB__Proxies: 10.86.0.1
     HUB__Database: Host=postgres;Username=hub;Password=${HUB_PASSWORD:?a password for the database};Database=hub
     HUB__ClusterJoin: "true"
+    HUB__MetricsToken: ${HUB_METRICS_TOKEN:-}
   depends_on:
     postgres:
       condition: service_healthy
+  # A hub that the others have declared dead exits.
   restart: unless-stopped
-  read_only: true
-  # Uploads and exports stand there while they are made; what lasts is in PostgreSQL.
-  volumes:
-    - /data
   # The hub drains within ten seconds.
   stop_grace_period: 20s
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: [no-new-privileges:true]
+  # LibreOffice does not start without it.
+  tmpfs: [/tmp]
+  # Converters share what the hub leaves of 80 % of this.
+  mem_limit: 2g
+  ulimits:
+    # One for each open page.
+    nofile: 65536
+  healthcheck:
+    # The image has no curl.
+    test:
+      - CMD
+      - bash
+      - -c
+      - exec 3<>/dev/tcp/127.0.0.1/5080 && printf 'GET /health/ready HTTP/1.0\r\n\r\n' >&3 && grep -q '^HTTP/1.1 200' <&3
+    interval: 5s
+    timeout: 5s
+    # The first start after an upgrade brings the schema up to date.
+    start_period: 10m
 
 services:
   postgres:
-    image: ${POSTGRES_IMAGE:?a PostgreSQL 14 or newer image}
+    # Another major version cannot read this one's files, and from 18 on the image wants another mount.
+    image: ${POSTGRES_IMAGE:-postgres:17}
+    # 42 connections for each hub, and as many for a command beside them. No value of a confidential report is logged.
+    command: [postgres, -c, max_connections=150, -c, log_parameter_max_length=0]
     environment:
       POSTGRES_USER: hub
       POSTGRES_PASSWORD: ${HUB_PASSWORD:?a password for the database}
       POSTGRES_DB: hub
+    restart: unless-stopped
+    shm_size: 256m
     volumes:
       - database:/var/lib/postgresql/data
     healthcheck:
-      test: [CMD, pg_isready, -U, hub]
+      # By TCP, because the first start answers on the socket before the database is there.
+      test: [CMD, pg_isready, -h, 127.0.0.1, -U, hub]
       interval: 2s
       retries: 30
     networks:
       inside:
         ipv4_address: 10.86.0.10
 
-  silo-1:
+  hub-1:
     <<: *hub
-    command: [run, --roles, silo, --cluster-address, 10.86.0.11]
+    command: [run, --cluster-address, 10.86.0.11]
+    ports:
+      - 127.0.0.1:5080:5080
+    volumes:
+      - data-1:/data
     networks:
       inside:
         ipv4_address: 10.86.0.11
 
-  silo-2:
+  hub-2:
     <<: *hub
-    command: [run, --roles, silo, --cluster-address, 10.86.0.12]
+    command: [run, --cluster-address, 10.86.0.12]
+    ports:
+      - 127.0.0.1:5081:5080
+    volumes:
+      - data-2:/data
     networks:
       inside:
         ipv4_address: 10.86.0.12
-
-  # Only this one is reached from outside; put TLS in front of it (deploy/nginx.conf, deploy/Caddyfile).
-  web:
-    <<: *hub
-    command: [run, --roles, web]
-    ports:
-      - 127.0.0.1:5080:5080
-    networks:
-      - inside
 
 networks:
   inside:
     ipam:
       config:
         - subnet: 10.86.0.0/24
+          gateway: 10.86.0.1
 
 volumes:
   database:
+  # Uploads and exports stand there while they are made, and the folder verification.
+  data-1:
+  data-2:

@@ -1,14 +1,14 @@
-# Three hubs as one cluster, on a PostgreSQL server that you have. Put in your own image, address and network of the ingress, then:
+# Two hubs as one cluster, on a PostgreSQL server that you have, with max_connections=150 or more.
+# Put in your own image (deploy/Dockerfile), host name and network of the ingress controller, then:
 #   kubectl create secret generic hub --from-literal=database='Host=…;Username=hub;Password=…;Database=hub'
 #   kubectl apply -f kubernetes.yaml
-# The ingress has to pass WebSockets and bodies of 210 MB on to the service hub. It needs no sticky sessions.
-# It must not log the paths of confidential reports: see docs/install.md.
+# ingress.yaml lets people in. See docs/operations/containers.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: hub
 spec:
-  replicas: 3
+  replicas: 2
   # Clients of the last pod have settled before the next one goes.
   minReadySeconds: 10
   strategy:
@@ -24,9 +24,10 @@ spec:
       labels:
         app: hub
     spec:
-      # The hub drains within ten seconds.
+      # Five seconds of preStop, and the hub drains within ten.
       terminationGracePeriodSeconds: 20
       automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -57,6 +58,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            - name: HUB__MetricsToken
+              valueFrom:
+                secretKeyRef: { name: hub, key: metrics-token, optional: true }
           ports:
             - { name: http, containerPort: 5080 }
             - { name: silo, containerPort: 11111 }
@@ -72,8 +76,14 @@ spec:
             timeoutSeconds: 5
           readinessProbe:
             httpGet: { path: /health/ready, port: http }
-            periodSeconds: 5
-            timeoutSeconds: 5
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 2
+          # The ingress learns that a pod is going only after the pod does.
+          lifecycle:
+            preStop:
+              exec:
+                command: [sleep, "5"]
           resources:
             requests: { cpu: "1", memory: 1Gi }
             # Converters share what the hub leaves of 80 % of this.
@@ -85,10 +95,20 @@ spec:
               drop: [ALL]
           volumeMounts:
             - { name: data, mountPath: /data }
+            - { name: verification, mountPath: /data/verification, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
             - { name: secrets, mountPath: /secrets, readOnly: true }
       volumes:
         # Uploads and exports stand there while they are made; what lasts is in PostgreSQL.
         - name: data
+          emptyDir: {}
+        # The files by which 企业微信 and 微信 check who owns the domain.
+        - name: verification
+          configMap:
+            name: hub-verification
+            optional: true
+        # LibreOffice does not start without it.
+        - name: tmp
           emptyDir: {}
         - name: secrets
           secret:
@@ -103,6 +123,19 @@ spec:
     app: hub
   ports:
     - { name: http, port: 80, targetPort: http }
+---
+# For Prometheus, which asks each pod, and above all one that is not ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: hub-pods
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app: hub
+  ports:
+    - { name: http, port: 5080, targetPort: http }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

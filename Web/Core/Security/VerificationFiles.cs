@@ -11,7 +11,7 @@ namespace Web.Core;
 /// </summary>
 public static class VerificationFiles
 {
-    private const string Folder = "verification";
+    internal const string Folder = "verification";
 
     public static void MapVerificationFiles(this IEndpointRouteBuilder endpoints) =>
         endpoints.MapGet("/{provider}_verify_{code}.txt", Serve).AllowAnonymous().ExcludeFromDescription();
