@@ -49,6 +49,8 @@ public static class WebHosting
             CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
         );
         services.AddHubLive(live => live.Node = settings.Node);
+        services.AddSingleton<NodeGauges>();
+        services.AddHostedService(static provider => provider.GetRequiredService<NodeGauges>());
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton(static provider => new OverloadGate(

@@ -78,6 +78,34 @@ public sealed class MetricBoardTests : IDisposable
     }
 
     [Fact]
+    public void A_fault_keeps_its_status_after_the_routes_have_used_up_the_series()
+    {
+        var requests = _meter.CreateHistogram<double>("hub.test.requests");
+        for (var route = 0; route <= Recorded.SeriesMost; route++)
+        {
+            requests.Record(
+                1,
+                new("http.route", route),
+                new("http.response.status_code", route < Recorded.SeriesMost ? 200 : 500)
+            );
+        }
+
+        Assert.Contains(
+            "hub_test_requests_count{http_response_status_code=\"500\",overflow=\"true\"} 1\n",
+            Own(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_counter_is_told_as_0_before_it_has_counted()
+    {
+        _meter.CreateCounter<long>("hub.test.rare");
+
+        Assert.Contains("hub_test_rare_total 0\n", Own(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Meters_of_another_host_of_the_process_are_passed_over()
     {
         using var other = new ServiceCollection().AddMetrics().BuildServiceProvider();

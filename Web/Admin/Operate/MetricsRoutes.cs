@@ -21,23 +21,29 @@ public static class MetricsRoutes
 
     /// <summary>For a silo without web, which has no sessions: with the token only.</summary>
     public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) =>
-        endpoints.MapGet("/metrics", static (HttpContext context, WebSettings settings, MetricBoard board) =>
-            Knows(context, settings) ? Text(board) : Results.NotFound()
+        endpoints.MapGet(
+            "/metrics",
+            static async (HttpContext context, WebSettings settings, MetricBoard board, NodeGauges gauges) =>
+                Knows(context, settings) ? await TextAsync(board, gauges) : Results.NotFound()
         );
 
     private static async Task<IResult> Read(
         HttpContext context,
         WebSettings settings,
         MetricBoard board,
+        NodeGauges gauges,
         OperatorDoor door,
         CancellationToken cancellation
     ) =>
         Knows(context, settings) || await door.AskAsync(context, cancellation) is not { } refusal
-            ? Text(board)
+            ? await TextAsync(board, gauges)
             : Answers.Refused(refusal);
 
-    private static IResult Text(MetricBoard board) =>
-        Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
+    private static async Task<IResult> TextAsync(MetricBoard board, NodeGauges gauges)
+    {
+        await gauges.ProbeAsync();
+        return Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
+    }
 
     private static bool Knows(HttpContext context, WebSettings settings) =>
         settings.MetricsToken is { Length: > 0 } token

@@ -82,6 +82,9 @@ public sealed class Recorded
     public const int SeriesMost = 256;
     private const string Overflow = "overflow=\"true\"";
 
+    /// <summary>Stays on what overflows. The hub has more routes than series, and its faults come last.</summary>
+    private const string StatusTag = "http.response.status_code";
+
     // Milliseconds or plain numbers, and seconds where the unit says so.
     private static readonly double[] Wide =
     [
@@ -173,13 +176,33 @@ public sealed class Recorded
         }
     }
 
-    /// <summary>All series that hold something, in the order in which they came.</summary>
+    /// <summary>
+    /// All series that hold something, in the order in which they came. An own counter that has counted nothing has one
+    /// with 0, or a collector would miss its first rise.
+    /// </summary>
     public Series[] All()
     {
         lock (_gate)
         {
-            return _plainUsed ? [_plain, .. _series.Values] : [.. _series.Values];
+            var isZero =
+                _series.Count == 0
+                && (Keeping is Keeping.Counter or Keeping.Sum)
+                && Name.StartsWith(MetricBoard.OwnPrefix, StringComparison.Ordinal);
+            return _plainUsed || isZero ? [_plain, .. _series.Values] : [.. _series.Values];
         }
+    }
+
+    private static string OverflowOf(ReadOnlySpan<KeyValuePair<string, object?>> tags)
+    {
+        foreach (var tag in tags)
+        {
+            if (tag.Key == StatusTag)
+            {
+                return $"{PrometheusText.Labels([tag])},{Overflow}";
+            }
+        }
+
+        return Overflow;
     }
 
     private Series Of(ReadOnlySpan<KeyValuePair<string, object?>> tags)
@@ -204,7 +227,7 @@ public sealed class Recorded
             }
 
             var labels = PrometheusText.Labels(tags);
-            var key = _series.Count < SeriesMost || _series.ContainsKey(labels) ? labels : Overflow;
+            var key = _series.Count < SeriesMost || _series.ContainsKey(labels) ? labels : OverflowOf(tags);
             if (!_series.TryGetValue(key, out var series))
             {
                 _series.Add(key, series = new Series(key, Bounds));

@@ -1,0 +1,86 @@
+using System.Diagnostics.Metrics;
+using Grains.Admin;
+using Microsoft.Extensions.Hosting;
+using Storage;
+using Web.Core;
+
+namespace Web.Admin;
+
+/// <summary>What a node stands on: its database, disk, memory and certificate. Looked at only when a collector asks.</summary>
+public sealed class NodeGauges(
+    IMeterFactory meters,
+    HubDatabase database,
+    StoreCheck store,
+    OwnHttps https,
+    TimeProvider clock
+) : IHostedService
+{
+    private volatile bool _isWritable = true;
+
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        var meter = meters.Create("hub.node");
+        meter.CreateObservableGauge(
+            "hub.database.writable",
+            Writable,
+            description: "1 while the database takes writes"
+        );
+        meter.CreateObservableGauge("hub.disk.used.percent", DiskUsed, description: "Of the data folder's disk");
+        meter.CreateObservableGauge(
+            "hub.memory.limit",
+            static () => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes,
+            "By",
+            "The machine's memory, or the runtime's share of a container's"
+        );
+        meter.CreateObservableGauge(
+            "hub.certificate.remaining",
+            () => OfCertificate(served => served.ExpiresAt - clock.GetUtcNow()),
+            "s",
+            "Until the certificate that this node serves expires"
+        );
+        meter.CreateObservableGauge(
+            "hub.certificate.warning",
+            () => OfCertificate(WarningFor),
+            "s",
+            "With less than this remaining, somebody has to renew the certificate"
+        );
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>A gauge cannot wait for the database. A collector that does not call this first gets the previous answer.</summary>
+    public async Task ProbeAsync() => _isWritable = await store.CanStoreAsync();
+
+    /// <summary>A self-made certificate renews itself.</summary>
+    private static TimeSpan WarningFor(ServedCertificate served) =>
+        served.Source == CertificateSource.SelfMade
+            ? TimeSpan.Zero
+            : CertificateWatch.WarningFor(served.Own.NotAfter - served.Own.NotBefore);
+
+    private int Writable()
+    {
+        var isWritable = _isWritable;
+        ProbeAsync().Ignore();
+        return isWritable ? 1 : 0;
+    }
+
+    /// <summary>Whole percent, as <c>df</c> counts them. Bytes would show when a confidential report was stored (ADR 19).</summary>
+    private double DiskUsed()
+    {
+        try
+        {
+            var disk = new DriveInfo(database.Folder);
+            var used = disk.TotalSize - disk.TotalFreeSpace;
+            return Math.Ceiling(100.0 * used / (used + disk.AvailableFreeSpace));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // The other figures are still wanted.
+            return double.NaN;
+        }
+    }
+
+    private IEnumerable<Measurement<long>> OfCertificate(Func<ServedCertificate, TimeSpan> read) =>
+        https.Served is { } served ? [new Measurement<long>((long)read(served).TotalSeconds)] : [];
+}
