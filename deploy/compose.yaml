@@ -1,4 +1,4 @@
-# Two hubs and PostgreSQL on one machine, for a proxy on that machine (deploy/nginx.conf, deploy/Caddyfile).
+# Two hubs and PostgreSQL on one machine, for a proxy on that machine: deploy/nginx-cluster.conf, with the two ports below.
 # Build the image as deploy/Dockerfile says. Then, with a password of letters and digits:
 #   HUB_URL=https://hub.example.cn HUB_PASSWORD=… docker compose -f deploy/compose.yaml up -d
 # See docs/operations/containers.md.
