@@ -205,3 +205,45 @@ tests:
           - exp_labels: { severity: warning, job: hub, instance: bad }
             exp_annotations:
               summary: "The HTTPS certificate of bad has to be renewed."
+
+  - interval: 1m
+    input_series:
+      - { series: 'hub_backup_age_seconds{job="hub", instance="one"}', values: 90000x19 100000x20 }
+      - { series: 'hub_backup_age_seconds{job="hub", instance="other"}', values: 900000x40 }
+    alert_rule_test:
+      - { alertname: HubBackupOld, eval_time: 15m, exp_alerts: [] }
+      - alertname: HubBackupOld
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: hub }
+            exp_annotations:
+              summary: "The newest backup is over 26 hours old."
+
+  - interval: 1m
+    input_series:
+      - { series: 'hub_backup_age_seconds{job="hub", instance="one"}', values: 60x120 stale }
+    alert_rule_test:
+      - { alertname: HubBackupMissing, eval_time: 27h, exp_alerts: [] }
+      - alertname: HubBackupMissing
+        eval_time: 29h
+        exp_alerts:
+          - exp_labels: { severity: warning, job: hub }
+            exp_annotations:
+              summary: "No hub knows of a backup."
+
+  - interval: 1m
+    input_series:
+      - { series: 'hub_backup_failures_total{job="hub", instance="bad"}', values: 0x4 1x90 }
+      - { series: 'hub_backup_failures_total{job="hub", instance="new"}', values: _x5 1x90 }
+      - { series: 'hub_backup_failures_total{job="hub", instance="good"}', values: 0x95 }
+    alert_rule_test:
+      - { alertname: HubBackupFailed, eval_time: 80m, exp_alerts: [] }
+      - alertname: HubBackupFailed
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: hub, instance: bad }
+            exp_annotations:
+              summary: "A backup on bad failed. Its log says why."
+          - exp_labels: { severity: warning, job: hub, instance: new }
+            exp_annotations:
+              summary: "A backup on new failed. Its log says why."

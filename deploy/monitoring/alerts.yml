@@ -109,3 +109,27 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The HTTPS certificate of {{ $labels.instance }} has to be renewed."
+
+      # A day, and two hours for the backup itself. Any node may have made the newest.
+      - alert: HubBackupOld
+        expr: min by (job) (hub_backup_age_seconds{job="hub"}) > 26 * 3600
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The newest backup is over 26 hours old."
+
+      # Remove this rule if something else backs up the database.
+      - alert: HubBackupMissing
+        expr: absent(hub_backup_age_seconds{job="hub"})
+        for: 26h
+        labels: { severity: warning }
+        annotations:
+          summary: "No hub knows of a backup."
+
+      - alert: HubBackupFailed
+        expr: >-
+          increase(hub_backup_failures_total{job="hub"}[1h]) > 0
+          or (hub_backup_failures_total{job="hub"} > 0 unless hub_backup_failures_total{job="hub"} offset 1h)
+        labels: { severity: warning }
+        annotations:
+          summary: "A backup on {{ $labels.instance }} failed. Its log says why."
