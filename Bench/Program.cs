@@ -24,6 +24,7 @@ using Bench.Rush;
 using Bench.Screen;
 using Bench.Scroll;
 using Bench.Search;
+using Bench.SignIn;
 using Bench.Sizing;
 using Bench.Slots;
 using Bench.Soak;
@@ -53,6 +54,7 @@ return await new RootCommand("bench: load for the hub")
     PostsCommand.Create(),
     ConnectionsCommand.Create(),
     ReconnectCommand.Create(),
+    SignInCommand.Create(),
     SummonCommand.Create(),
     RushCommand.Create(),
     ScrollCommand.Create(),
