@@ -46,7 +46,7 @@ services:
   postgres:
     # Another major version cannot read this one's files, and from 18 on the image wants another mount.
     image: ${POSTGRES_IMAGE:-postgres:17}
-    # 42 connections for each hub, and as many for a command beside them. No value of a confidential report is logged.
+    # 43 connections for each hub, and as many for a command beside them. No value of a confidential report is logged.
     command: [postgres, -c, max_connections=150, -c, log_parameter_max_length=0]
     environment:
       POSTGRES_USER: hub
