@@ -16,6 +16,7 @@ public static class PrivateFiles
         "hub.lock",
         "hub.key",
         "restoring",
+        "daily-backups",
         "poll-keys",
         "media",
         "spool",

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Grains.Admin;
 using Grains.Core;
+using Silo.Settings;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
@@ -29,7 +30,7 @@ internal static class BackupCommand
         ["training_class.secret"] = "these classes have new check-in codes; nothing to do",
     };
 
-    public static Command Backup()
+    public static Command Backup(ServerSettings server)
     {
         var (file, data, database, key) = (
             new Argument<string>("FILE") { Description = "the backup to write" },
@@ -51,13 +52,14 @@ internal static class BackupCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(key),
                     Console.Out,
-                    cancellation
+                    cancellation,
+                    server
                 )
         );
         return command;
     }
 
-    public static Command Restore()
+    public static Command Restore(ServerSettings server)
     {
         var file = new Argument<string?>("FILE")
         {
@@ -97,7 +99,8 @@ internal static class BackupCommand
                     DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(key),
                     Console.Out,
-                    cancellation
+                    cancellation,
+                    server
                 )
         );
         return command;
@@ -108,7 +111,8 @@ internal static class BackupCommand
         StorageOptions options,
         string? keyFile,
         TextWriter output,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ServerSettings? server = null
     )
     {
         await using var database = await HubDatabase.OpenAsIsAsync(options, cancellation);
@@ -120,19 +124,12 @@ internal static class BackupCommand
             );
         }
 
-        var place = keyFile ?? Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        if (keyFile is null && !File.Exists(place))
-        {
-            BackupKey.New().Save(place);
-            await output.WriteLineAsync(
-                $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
-            );
-        }
-
+        var key = keyFile is not null
+            ? BackupKey.Read(keyFile)
+            : SettingLayers.Of<BackupOptions>(server).Key() ?? await OwnKeyAsync(options, output);
         var manifest = await Grains.Admin.Backup.WriteAsync(
             database,
-            file,
-            BackupKey.Read(place),
+            new BackupOrder(file, key),
             TimeProvider.System,
             cancellation
         );
@@ -146,18 +143,22 @@ internal static class BackupCommand
         StorageOptions options,
         string? keyFile,
         TextWriter output,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ServerSettings? server = null
     )
     {
         var own = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        var key = keyFile is not null || File.Exists(own) ? BackupKey.Read(keyFile ?? own) : null;
+        var set = SettingLayers.Of<BackupOptions>(server).Key();
+        var key = keyFile is not null
+            ? BackupKey.Read(keyFile)
+            : set ?? (File.Exists(own) ? BackupKey.Read(own) : null);
         RestoreReport report;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
             report = await Grains.Admin.Restore.RunAsync(file, options, key, TimeProvider.System, cancellation);
         }
 
-        if (!File.Exists(own))
+        if (set is null && !File.Exists(own))
         {
             key?.Save(own);
         }
@@ -224,10 +225,30 @@ internal static class BackupCommand
 
     internal static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:N1} MB");
 
+    private static async Task<BackupKey> OwnKeyAsync(StorageOptions options, TextWriter output)
+    {
+        var place = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
+        if (!File.Exists(place))
+        {
+            BackupKey.New().Save(place);
+            await output.WriteLineAsync(
+                $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
+            );
+            if (options.Postgres is not null)
+            {
+                await output.WriteLineAsync(
+                    "WARNING: in a pod or container this folder may vanish, and the key with it. Copy the key out now, and from then on name it in HUB__Backups__Secret__FILE"
+                );
+            }
+        }
+
+        return BackupKey.Read(place);
+    }
+
     private static Option<string?> KeyFile() =>
         new("--key-file")
         {
-            Description = "the key of the backup's secrets; default: hub.key in --data",
+            Description = "the key of the backup's secrets; default: Backups:Secret, or else hub.key in --data",
             HelpName = "FILE",
         };
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
 using Grains;
+using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -108,6 +109,16 @@ internal static class CheckCommand
             );
         }
 
+        // The providers' check names a setting that is wrong.
+        if (
+            facts is not null
+            && Valid<BackupOptions>(services) is { } options
+            && await BackupCheck.RunAsync(settings, options, cancellation) is { } backups
+        )
+        {
+            yield return backups;
+        }
+
         await foreach (var finding in providers.RunAsync())
         {
             yield return finding;
@@ -152,6 +163,19 @@ internal static class CheckCommand
                 Subject,
                 $"it agrees with that of {string.Join(", ", others.Select(static it => it.Other).Distinct())}"
             );
+    }
+
+    private static T? Valid<T>(ServiceProvider services)
+        where T : class
+    {
+        try
+        {
+            return services.GetRequiredService<IOptions<T>>().Value;
+        }
+        catch (OptionsValidationException)
+        {
+            return null;
+        }
     }
 
     /// <summary>The options and the providers as a hub would have them, without its database and its grains.</summary>

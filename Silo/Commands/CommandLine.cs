@@ -75,8 +75,9 @@ internal static class CommandLine
             OperatorCommand.Create(),
             CertificateCommand.Create(),
             SimulateCommand.Create(),
-            BackupCommand.Backup(),
-            BackupCommand.Restore(),
+            BackupCommand.Backup(settings),
+            BackupKeyCommand.Create(),
+            BackupCommand.Restore(settings),
             UpgradeCommand.Create(),
             RetentionCommand.Create(),
         };

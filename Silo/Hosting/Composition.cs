@@ -48,6 +48,7 @@ internal static class Composition
                 )
             );
             builder.Services.AddHostedService<RetentionClock>();
+            builder.Services.AddHostedService<BackupClock>();
         }
     }
 

@@ -3,6 +3,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Demo.Seed;
 using Demo.Simulate;
+using Grains.Admin;
 using Grains.Core;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Connections;
@@ -77,6 +78,7 @@ internal static class HubHost
         started = true;
         var address = AddressOf(app, settings);
         app.Services.GetRequiredService<FactorDuty>().IsOff = signIns.Count > 0;
+        app.Services.GetRequiredService<DailyBackups>().IsDemo = signIns.Count > 0;
         await PasskeyWarning.CheckAsync(app.Services, settings.Url);
         if (settings.Url is null)
         {

@@ -1,5 +1,6 @@
 using Grains.Core;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
 using Silo.Hosting;
 using Storage;
 
@@ -19,6 +20,21 @@ internal static class SettingLayers
             ? it.Value.Text.Split(',').Select((item, nth) => KeyValuePair.Create($"{it.Key}:{nth}", (string?)item))
             : [KeyValuePair.Create(it.Key, (string?)it.Value.Text)]
         select pair;
+
+    /// <summary>One section as the server sets it, for a command that runs no hub.</summary>
+    /// <exception cref="OptionsValidationException">A hub would not start with it.</exception>
+    public static T Of<T>(ServerSettings? server)
+        where T : class
+    {
+        var services = new ServiceCollection().AddSingleton<IConfiguration>(
+            new ConfigurationBuilder()
+                .AddInMemoryCollection(Values(server ?? new ServerSettings(), SettingHistory.Empty.Values()))
+                .Build()
+        );
+        services.AddSections(typeof(T).Assembly);
+        using var provider = services.BuildServiceProvider();
+        return provider.GetRequiredService<IOptions<T>>().Value;
+    }
 
     /// <summary>
     /// Puts the server's settings in the place of whatever the host would read by itself, which has no keys checked and

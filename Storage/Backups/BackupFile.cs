@@ -41,6 +41,9 @@ public enum BackupFault
     File,
     Key,
     NotEmpty,
+
+    /// <summary>What was just written did not read back.</summary>
+    Damaged,
 }
 
 /// <summary>

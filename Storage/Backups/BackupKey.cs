@@ -21,14 +21,19 @@ public sealed class BackupKey
 
     public static BackupKey New() => new(RandomNumberGenerator.GetBytes(KeyBytes));
 
+    /// <summary>Null where the text is no key.</summary>
+    public static BackupKey? Parse(string text)
+    {
+        var key = new byte[KeyBytes];
+        return Convert.TryFromBase64String(text, key, out var length) && length == KeyBytes ? new BackupKey(key) : null;
+    }
+
     /// <exception cref="BackupException">The file cannot be read, or holds no key.</exception>
     public static BackupKey Read(string path)
     {
         try
         {
-            return Convert.FromBase64String(File.ReadAllText(path)) is { Length: KeyBytes } key
-                ? new BackupKey(key)
-                : throw new FormatException();
+            return Parse(File.ReadAllText(path)) ?? throw new FormatException();
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatException)
         {
@@ -36,11 +41,14 @@ public sealed class BackupKey
         }
     }
 
+    /// <summary>As it stands in its file.</summary>
+    public string Text() => Convert.ToBase64String(_key);
+
     /// <summary>Never over another key: backups made with that one would lose their secrets.</summary>
     public void Save(string path)
     {
         using var file = new FileStream(path, PrivateFiles.New());
-        file.Write(Encoding.ASCII.GetBytes($"{Convert.ToBase64String(_key)}\n"));
+        file.Write(Encoding.ASCII.GetBytes($"{Text()}\n"));
         file.Flush(flushToDisk: true);
     }
 

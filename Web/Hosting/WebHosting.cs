@@ -49,6 +49,7 @@ public static class WebHosting
             CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
         );
         services.AddHubLive(live => live.Node = settings.Node);
+        services.AddHostedService<BackupMeter>();
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton(static provider => new OverloadGate(

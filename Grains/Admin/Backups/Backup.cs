@@ -9,6 +9,13 @@ using Storage.Journal;
 
 namespace Grains.Admin;
 
+/// <summary>A backup to write.</summary>
+public sealed record BackupOrder(string Path, BackupKey Key)
+{
+    /// <summary>The file is read back, and every hash in it checked, before it gets its name.</summary>
+    public bool Verifies { get; init; }
+}
+
 /// <summary>
 /// Writes the state of one moment into one file, while hubs go on serving. It never migrates: a backup comes before an
 /// upgrade.
@@ -18,12 +25,12 @@ public static class Backup
     /// <exception cref="BackupException">The file exists or cannot be written.</exception>
     public static async Task<BackupManifest> WriteAsync(
         HubDatabase database,
-        string path,
-        BackupKey key,
+        BackupOrder order,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
+        var path = order.Path;
         if (Path.Exists(path))
         {
             throw new BackupException(BackupFault.File, $"the file {path} exists already");
@@ -38,10 +45,15 @@ public static class Backup
             {
                 using (var file = new BackupFile(new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true)))
                 {
-                    manifest = await WriteAsync(database, file, key, clock, cancellation);
+                    manifest = await WriteAsync(database, file, order.Key, clock, cancellation);
                 }
 
                 stream.Flush(flushToDisk: true);
+            }
+
+            if (order.Verifies && await VerifyAsync(partial, cancellation) is null)
+            {
+                throw new BackupException(BackupFault.Damaged, $"the file {path} did not read back as it was written");
             }
 
             File.Move(partial, path);
@@ -59,6 +71,43 @@ public static class Backup
                 File.Delete(partial);
             }
         }
+    }
+
+    /// <summary>Reads a backup as a restore would before it writes. Null: it is missing or damaged.</summary>
+    internal static async Task<BackupManifest?> VerifyAsync(string path, CancellationToken cancellation)
+    {
+        try
+        {
+            return await Task.Run(Read, cancellation).WaitAsync(cancellation);
+        }
+        catch (Exception fault) when (fault is BackupException or NewerSchemaException)
+        {
+            return null;
+        }
+
+        BackupManifest Read()
+        {
+            using var file = BackupFile.Open(path, out var manifest);
+            return manifest;
+        }
+    }
+
+    /// <summary>What a process that was killed while it wrote this backup has left.</summary>
+    internal static void RemovePartials(string path) =>
+        Array.ForEach(
+            Directory.GetFiles(Path.GetDirectoryName(path)!, $"{Path.GetFileName(path)}.*.partial"),
+            File.Delete
+        );
+
+    /// <summary>The database and its media as they are stored. A backup is smaller: it is packed, and has no indexes.</summary>
+    internal static async Task<long> MaxBytesAsync(HubDatabase database, CancellationToken cancellation)
+    {
+        Sql sqlite = $"""
+            select (select page_count * page_size from pragma_page_count, pragma_page_size)
+                + (select coalesce(sum(bytes), 0) from (select max(m.bytes) as bytes from media m group by m.sha256))
+            """;
+        Sql postgres = $"select pg_database_size(current_database())";
+        return await database.First<long>(database.Product == "sqlite" ? sqlite : postgres, cancellation);
     }
 
     internal static Sql Record(BackupManifest manifest, string path, TimeSpan took) =>

@@ -3,16 +3,24 @@ using Storage;
 
 namespace Grains.Admin;
 
-/// <summary>A backup that <c>hub backup</c> has written.</summary>
+/// <summary>A backup that <c>hub backup</c> or the daily run has written.</summary>
 /// <param name="At">The moment whose state it holds.</param>
 /// <param name="File">Its name, without the folder.</param>
+/// <param name="Folder">Where a daily backup lies, which was read back there; absent for the others.</param>
 [method: ExplicitConstructor]
-public sealed record BackupLine(DateTimeOffset At, string File, long Bytes, long Seconds, string AuditHead);
+public sealed record BackupLine(
+    DateTimeOffset At,
+    string File,
+    long Bytes,
+    long Seconds,
+    string AuditHead,
+    string? Folder
+);
 
 /// <summary>Which backups were made, and whether an operator has to act.</summary>
 public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFeature, IWatch
 {
-    private const string Page = "/admin/backups";
+    internal const string Page = "/admin/backups";
 
     /// <summary>Operators are warned when the last backup is older.</summary>
     public static readonly TimeSpan Stale = TimeSpan.FromHours(48);
@@ -23,7 +31,10 @@ public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFea
 
     public Task<IReadOnlyList<BackupLine>> Latest(int count, CancellationToken cancellation = default) =>
         database.Query<BackupLine>(
-            $"select at, file, bytes, seconds, audit_head from backup order by at desc limit {count}",
+            $"""
+            select b.at, b.file, b.bytes, b.seconds, b.audit_head, f.folder
+            from backup b left join daily_backup_file f on f.at = b.at order by b.at desc limit {count}
+            """,
             cancellation
         );
 
@@ -52,8 +63,8 @@ public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFea
             troubles.Add(
                 new Trouble(
                     "backup",
-                    "还没有备份。请每天运行 hub backup。",
-                    "There is no backup yet. Run hub backup every day.",
+                    "还没有备份。请确认每日备份已开启，或每天运行 hub backup。",
+                    "There is no backup yet. See that daily backups are on, or run hub backup every day.",
                     Page,
                     Rings: now - installed > Stale
                 )
@@ -64,8 +75,8 @@ public sealed class BackupQueries(HubDatabase database, RestoreHold hold) : IFea
             troubles.Add(
                 new Trouble(
                     "backup",
-                    "最近一次备份已超过 48 小时。请检查每天运行的 hub backup。",
-                    "The last backup is over 48 hours old. Check the daily run of hub backup.",
+                    "最近一次备份已超过 48 小时。请检查每日备份，或每天运行的 hub backup。",
+                    "The last backup is over 48 hours old. Check the daily backups, or your own run of hub backup.",
                     Page
                 )
             );

@@ -27,6 +27,7 @@ public sealed class BackupRoutes : IRoutes
             "/backups",
             static async (
                 BackupQueries backups,
+                DailyBackups dailyBackups,
                 RestoreHold hold,
                 HubDatabase database,
                 TimeProvider clock,
@@ -34,9 +35,10 @@ public sealed class BackupRoutes : IRoutes
             ) =>
             {
                 var plan = await UpgradePlan.MakeAsync(database, cancellation);
+                var daily = await dailyBackups.Read(cancellation);
                 return Answers.Ok(
                     new BackupsView(
-                        await backups.Latest(Listed, cancellation),
+                        await backups.Latest(Math.Max(Listed, daily.Keep), cancellation),
                         clock.GetUtcNow() - plan.BackupAt > BackupQueries.Stale,
                         await hold.Read(cancellation),
                         Version,
@@ -44,7 +46,8 @@ public sealed class BackupRoutes : IRoutes
                         plan.Schema,
                         plan.Program,
                         plan.DatabaseBytes,
-                        plan.FreeBytes
+                        plan.FreeBytes,
+                        daily
                     )
                 );
             }
@@ -70,5 +73,6 @@ public sealed record BackupsView(
     long Schema,
     long Program,
     long DatabaseBytes,
-    long? FreeBytes
+    long? FreeBytes,
+    DailyBackupView Daily
 );

@@ -6,6 +6,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useI18n } from '@/shared/i18n'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import DailyBackups from './DailyBackups.vue'
 
 /** Backups and upgrades are done on the server. Here they are seen, and a restored hub is let loose. */
 const { t, count, date, clock } = useFormat()
@@ -50,6 +51,7 @@ const loss = (column: string) =>
         </ul>
       </template>
     </section>
+    <DailyBackups v-if="data" :daily="data.daily" />
     <section v-if="data" class="card stack">
       <h2>{{ t('backups.backups') }}</h2>
       <p v-if="!data.backups.length || data.stale" class="late">
@@ -61,11 +63,14 @@ const loss = (column: string) =>
             <b>{{ moment(it.at) }}</b>
             <span class="quiet">{{ size(it.bytes) }}</span>
           </p>
-          <p class="small quiet file">{{ it.file }}</p>
+          <p class="small quiet file">
+            {{ it.file }}
+            <span v-if="it.folder" class="tag pine">{{ t('backups.checked') }}</span>
+          </p>
         </li>
       </ul>
       <p>{{ t('backups.how') }} <code>hub backup FILE</code></p>
-      <p class="small quiet">{{ t('backups.key') }}</p>
+      <p class="small quiet">{{ t(data.daily.keyIsSetting ? 'backups.keySetting' : 'backups.key') }}</p>
     </section>
     <section v-if="data" class="card stack">
       <h2>{{ t('backups.upgrade') }}</h2>

@@ -1,0 +1,35 @@
+using Storage.Backups;
+
+namespace Grains.Admin;
+
+/// <summary>The backups that the hub makes by itself; from the configuration's section <c>Backups</c>.</summary>
+[Section("Backups", Applies.AtOnce)]
+public sealed class BackupOptions : IChannelSettings
+{
+    /// <summary>Null: on where <see cref="Folder"/> is set, and on a SQLite hub that began with daily backups.</summary>
+    public bool? Daily { get; set; }
+
+    /// <summary>Empty: <c>daily-backups</c> in the data folder, on SQLite only.</summary>
+    [Applies(Applies.OnServer)]
+    public string Folder { get; set; } = "";
+
+    /// <summary>In the hub's calendar. The default comes before retention's run.</summary>
+    public TimeOnly At { get; set; } = new(2, 0);
+
+    /// <summary>How many files stay.</summary>
+    [Between(1, 366)]
+    public int Keep { get; set; } = 7;
+
+    /// <summary>What a backup leaves free on its disk. The default is above the reserve at which uploads stop.</summary>
+    public int FreeMegabytes { get; set; } = 2048;
+
+    /// <summary>The key, as it stands in <c>hub.key</c>. Empty: that file, which daily backups use on SQLite only.</summary>
+    [Applies(Applies.OnServer)]
+    public string Secret { get; set; } = "";
+
+    /// <summary>Null where <see cref="Secret"/> names none.</summary>
+    public BackupKey? Key() => BackupKey.Parse(Secret);
+
+    IEnumerable<string> IChannelSettings.Faults(string name) =>
+        Secret.Length > 0 && Key() is null ? [$"{name}:Secret is not a key; make one with: hub backup-key"] : [];
+}

@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import type { DailyBackupView } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** What the hub does by itself each day, and why it could not. */
+defineProps<{ daily: DailyBackupView }>()
+const { t, say, date, clock } = useFormat()
+const moment = (at: number) => `${date(at)} ${clock(at)}`
+</script>
+
+<template>
+  <section class="card stack" data-testid="daily-backups">
+    <h2>{{ t('backups.daily') }}</h2>
+    <p :class="{ late: daily.state !== 'on' }">{{ t(`backups.states.${daily.state}`, { n: daily.keep }) }}</p>
+    <p v-if="daily.obstacle" class="path">{{ say(daily.obstacle) }}</p>
+    <div v-if="daily.failure" data-testid="backup-failure">
+      <p class="late">{{ t('backups.failed', { at: moment(daily.failure.at) }) }}</p>
+      <p class="path">{{ say(daily.failure) }}</p>
+    </div>
+    <dl v-if="daily.nextAt" class="list">
+      <div class="spread">
+        <dt class="quiet">{{ t('backups.next') }}</dt>
+        <dd>{{ daily.nextAt > Date.now() ? moment(daily.nextAt) : t('backups.due') }}</dd>
+      </div>
+      <div class="spread">
+        <dt class="quiet">{{ t('backups.folder') }}</dt>
+        <dd class="path">{{ daily.folder }}</dd>
+      </div>
+    </dl>
+    <p v-if="daily.state === 'on'" class="small quiet">{{ t('backups.copy') }}</p>
+    <p>
+      <RouterLink to="/admin/settings" class="button">{{ t('backups.settings') }}</RouterLink>
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.late {
+  color: var(--ochre);
+}
+.path {
+  overflow-wrap: anywhere;
+}
+dt {
+  flex: none;
+}
+</style>
