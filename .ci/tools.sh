@@ -43,13 +43,53 @@ missing_packages() {
   [[ ${#missing[@]} == 0 ]] || printf '%s\n' "${missing[@]}"
 }
 
+# Debian 12 has promtool in the package prometheus, which starts a server when it is installed. So it is only unpacked.
+install_promtool() {
+  command -v promtool "$artifacts/prometheus/usr/bin/promtool" >/dev/null && return
+  if ! command -v apt-get >/dev/null; then
+    say 'install promtool, which comes with Prometheus'
+    return 1
+  fi
+  say 'unpacking promtool into artifacts/prometheus'
+  local root=()
+  [[ $(id -u) == 0 ]] || root=(sudo)
+  mkdir -p "$artifacts/prometheus"
+  (
+    cd "$artifacts/prometheus" || exit
+    # From Debian 13 on it has a package of its own.
+    download() { apt-get -q download promtool || apt-get -q download prometheus; }
+    download || { "${root[@]}" apt-get -q update && download; } || exit
+    dpkg-deb --fsys-tarfile ./*.deb | tar -x ./usr/bin/promtool && rm ./*.deb
+  ) >>"$artifacts/tools.log" 2>&1 || tell_failed
+}
+
+# Debian has no SeaweedFS.
+install_seaweedfs() {
+  command -v weed "$artifacts/seaweedfs/bin/weed" >/dev/null && return
+  if ! command -v micromamba >/dev/null; then
+    say "installing SeaweedFS needs micromamba. Or put its program weed on the PATH"
+    return 1
+  fi
+  say 'installing seaweedfs into artifacts/seaweedfs'
+  mkdir -p "$artifacts"
+  rm -rf "$artifacts/seaweedfs"
+  micromamba create -y -q -p "$artifacts/seaweedfs" -c conda-forge seaweedfs=4.18 >>"$artifacts/tools.log" 2>&1 || tell_failed
+}
+
 install_tools() {
+  local status=0
+  rm -f "$artifacts/tools.log"
+  install_packages "$@" || status=1
+  install_promtool || status=1
+  install_seaweedfs || status=1
+  [[ $status != 0 ]] || say 'all tools of the tests are installed'
+  return "$status"
+}
+
+install_packages() {
   local missing apt=(env DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends)
   mapfile -t missing < <(missing_packages "$@")
-  if [[ ${#missing[@]} == 0 ]]; then
-    say 'all tools of the tests are installed'
-    return
-  fi
+  [[ ${#missing[@]} != 0 ]] || return 0
   [[ $(id -u) == 0 ]] || apt=(sudo "${apt[@]}")
   if ! command -v apt-get >/dev/null || ! command -v "${apt[0]}" >/dev/null; then
     say "installing needs apt-get, and root or sudo. Debian calls the packages: ${missing[*]}"
@@ -59,7 +99,10 @@ install_tools() {
   mkdir -p "$artifacts"
   {
     "${apt[@]}" update && { "${apt[@]}" install "${missing[@]}" || "${apt[@]}" install "${missing[@]/chromium-headless-shell/chromium}"; }
-  } >"$artifacts/tools.log" 2>&1 && return
+  } >>"$artifacts/tools.log" 2>&1 || tell_failed
+}
+
+tell_failed() {
   tail -n 3 "$artifacts/tools.log" >&2
   say 'the installation failed; all of it is in artifacts/tools.log'
   return 1

@@ -11,15 +11,22 @@ namespace Testing;
 /// </summary>
 public static class HubServices
 {
-    public static ServiceProvider Over(HubDatabase database, TimeProvider? clock = null) =>
-        new ServiceCollection()
+    public static ServiceProvider Over(
+        HubDatabase database,
+        TimeProvider? clock = null,
+        Action<IServiceCollection>? adjust = null
+    )
+    {
+        var services = new ServiceCollection()
             .AddSingleton(clock ?? TimeProvider.System)
             .AddSingleton(DispatchProxy.Create<IGrainFactory, NoGrains>())
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
             .AddLogging()
             .AddHubStorage(database)
-            .AddHubGrains()
-            .BuildServiceProvider();
+            .AddHubGrains();
+        adjust?.Invoke(services);
+        return services.BuildServiceProvider();
+    }
 
     /// <summary>Lets services be made that could call grains; a call fails.</summary>
     public class NoGrains : DispatchProxy

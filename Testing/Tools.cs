@@ -26,8 +26,22 @@ public static class Tools
             from folder in (Environment.GetEnvironmentVariable("PATH") ?? "")
                 .Split(Path.PathSeparator)
                 .Append("/usr/sbin")
+                .Concat(OwnFolders())
             select Path.Combine(folder, OperatingSystem.IsWindows() ? Path.ChangeExtension(name, "exe") : name)
         ).FirstOrDefault(CanRun);
+
+    /// <summary>Where <c>./hub tools</c> puts the programs that it does not install for the whole machine.</summary>
+    private static IEnumerable<string> OwnFolders()
+    {
+        for (var folder = AppContext.BaseDirectory; folder is not null; folder = Path.GetDirectoryName(folder))
+        {
+            if (File.Exists(Path.Combine(folder, "Hub.sln")))
+            {
+                yield return Path.Combine(folder, "artifacts", "seaweedfs", "bin");
+                yield return Path.Combine(folder, "artifacts", "prometheus", "usr", "bin");
+            }
+        }
+    }
 
     private static bool CanRun(string file) =>
         File.Exists(file)

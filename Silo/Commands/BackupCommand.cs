@@ -38,12 +38,17 @@ internal static class BackupCommand
             DataOptions.Database(),
             KeyFile()
         );
+        var withBucket = new Option<bool>("--with-bucket")
+        {
+            Description = "also hold the media that lie in the S3 bucket",
+        };
         var command = new Command("backup", "write the state of one moment into one file; also while a hub runs")
         {
             file,
             data,
             database,
             key,
+            withBucket,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -53,7 +58,8 @@ internal static class BackupCommand
                     parsed.GetValue(key),
                     Console.Out,
                     cancellation,
-                    server
+                    server,
+                    parsed.GetValue(withBucket)
                 )
         );
         return command;
@@ -112,7 +118,8 @@ internal static class BackupCommand
         string? keyFile,
         TextWriter output,
         CancellationToken cancellation,
-        ServerSettings? server = null
+        ServerSettings? server = null,
+        bool withBucket = false
     )
     {
         await using var database = await HubDatabase.OpenAsIsAsync(options, cancellation);
@@ -127,14 +134,26 @@ internal static class BackupCommand
         var key = keyFile is not null
             ? BackupKey.Read(keyFile)
             : SettingLayers.Of<BackupOptions>(server).Key() ?? await OwnKeyAsync(options, output);
+        using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
         var manifest = await Grains.Admin.Backup.WriteAsync(
             database,
-            new BackupOrder(file, key),
+            new BackupOrder(file, key)
+            {
+                WithBucket = withBucket ? bucket.Objects : null,
+                BucketDays = bucket.Bucket.Options.BackupDays,
+            },
             TimeProvider.System,
             cancellation
         );
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
         await MissingAsync(manifest, output);
+        if (manifest.MediaInBucket > 0)
+        {
+            await output.WriteLineAsync(
+                $"{manifest.MediaInBucket} media file(s) lie in the bucket and are NOT in this backup; --with-bucket includes them"
+            );
+        }
+
         return ExitCode.Done;
     }
 
@@ -152,10 +171,18 @@ internal static class BackupCommand
         var key = keyFile is not null
             ? BackupKey.Read(keyFile)
             : set ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+        var bucket = SettingLayers.Of<BucketOptions>(server);
         RestoreReport report;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
-            report = await Grains.Admin.Restore.RunAsync(file, options, key, TimeProvider.System, cancellation);
+            report = await Grains.Admin.Restore.RunAsync(
+                file,
+                options,
+                key,
+                bucket.BackupDays,
+                TimeProvider.System,
+                cancellation
+            );
         }
 
         if (set is null && !File.Exists(own))
@@ -202,10 +229,14 @@ internal static class BackupCommand
                 ? "the audit verifies"
                 : $"the audit was BROKEN at the source, at position {broken.Position} ({broken.Kind})"
         );
+        var media =
+            report.Manifest.MediaInBucket > 0
+                ? await CheckBucketAsync(database, bucket, report.Manifest, output, cancellation)
+                : ExitCode.Done;
         await output.WriteLineAsync(
             "Everybody has to sign in again. Nothing leaves this hub until you confirm 「这是正式系统」 in /admin or with: hub restore confirm"
         );
-        return broken is null ? ExitCode.Done : ExitCode.AuditBroken;
+        return broken is null ? media : ExitCode.AuditBroken;
     }
 
     internal static async Task<int> ConfirmAsync(
@@ -224,6 +255,28 @@ internal static class BackupCommand
     }
 
     internal static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:N1} MB");
+
+    private static async Task<int> CheckBucketAsync(
+        HubDatabase database,
+        BucketOptions options,
+        BackupManifest manifest,
+        TextWriter output,
+        CancellationToken cancellation
+    )
+    {
+        using var open = new OpenBucket(database, options);
+        try
+        {
+            return await MediaCommand.CheckAsync(open, deleteUnknown: false, output, cancellation);
+        }
+        catch (BucketException fault)
+        {
+            await output.WriteLineAsync(
+                $"{manifest.MediaInBucket} media file(s) were NOT checked: {fault.Message}. The rest is restored. Put the settings S3:… right, then run: hub media check"
+            );
+            return ExitCode.BucketAway;
+        }
+    }
 
     private static async Task<BackupKey> OwnKeyAsync(StorageOptions options, TextWriter output)
     {

@@ -48,6 +48,7 @@ internal static class CommandLine
                 fault
                     is CommandException
                         or BackupException
+                        or BucketException
                         or DatabaseUnavailableException
                         or NewerSchemaException
                         or UpgradeBlockedException
@@ -78,6 +79,7 @@ internal static class CommandLine
             BackupCommand.Backup(settings),
             BackupKeyCommand.Create(),
             BackupCommand.Restore(settings),
+            MediaCommand.Create(settings),
             UpgradeCommand.Create(),
             RetentionCommand.Create(),
         };
@@ -87,6 +89,7 @@ internal static class CommandLine
         {
             CommandException known => known.ExitCode,
             BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
+            BucketException => ExitCode.BucketAway,
             OptionsValidationException => ExitCode.BadOption,
             UpgradeBlockedException => ExitCode.UpgradeBlocked,
             NewerSchemaException => ExitCode.NewerSchema,

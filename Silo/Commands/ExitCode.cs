@@ -51,6 +51,9 @@ internal static class ExitCode
 
     /// <summary>The upgrade would lose something that is still running.</summary>
     public const int UpgradeBlocked = 15;
+
+    /// <summary>The S3 bucket cannot be reached, refuses, or may not be changed by this hub.</summary>
+    public const int BucketAway = 16;
 }
 
 /// <summary>Ends a command with one line on stderr and an exit code of <see cref="ExitCode"/>.</summary>

@@ -28,6 +28,9 @@ public sealed record BackupManifest(
 )
 {
     public const int CurrentFormat = 1;
+
+    /// <summary>Media files that it does not hold, because they lie in the S3 bucket.</summary>
+    public long MediaInBucket { get; init; }
 }
 
 /// <summary>A backup or restore cannot be done. The message is one plain line that says what to do.</summary>

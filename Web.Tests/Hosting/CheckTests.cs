@@ -55,7 +55,7 @@ public sealed class CheckTests : IDisposable
             $"Sms:Secret={SmsPlayed.Secret}"
         );
 
-        Assert.All(["port", "certificate", "database", "DingTalk", "Feishu", "Mail", "Sms"], subject =>
+        Assert.All(["port", "certificate", "database", "backups", "DingTalk", "Feishu", "Mail", "Sms"], subject =>
             Assert.Matches($@"(?m)^ok +{subject} ", lines)
         );
         Assert.Matches(@"FAIL +WeCom .* add [\d.]+ to 企业可信IP", lines);

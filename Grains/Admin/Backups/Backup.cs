@@ -14,6 +14,12 @@ public sealed record BackupOrder(string Path, BackupKey Key)
 {
     /// <summary>The file is read back, and every hash in it checked, before it gets its name.</summary>
     public bool Verifies { get; init; }
+
+    /// <summary>From where it takes the media that lie in the bucket. Null: it only refers to them.</summary>
+    public BucketBlobs? WithBucket { get; init; }
+
+    /// <summary>For so many days the bucket keeps what it refers to.</summary>
+    public int BucketDays { get; init; }
 }
 
 /// <summary>
@@ -38,14 +44,21 @@ public static class Backup
 
         // Under its name there is a whole backup or nothing.
         var (partial, started) = ($"{path}.{Guid.NewGuid():N}.partial", clock.GetTimestamp());
+        var (begun, isReferred) = (clock.Now(), false);
+        var pins = order.BucketDays > 0 && await database.HasTableAsync("media_pin", cancellation);
         try
         {
+            if (pins)
+            {
+                await database.Execute(BucketPins.Add(begun, begun.AddDays(order.BucketDays)), cancellation);
+            }
+
             BackupManifest manifest;
             await using (var stream = new FileStream(partial, PrivateFiles.New()))
             {
                 using (var file = new BackupFile(new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true)))
                 {
-                    manifest = await WriteAsync(database, file, order.Key, clock, cancellation);
+                    manifest = await WriteAsync(database, file, order, clock, cancellation);
                 }
 
                 stream.Flush(flushToDisk: true);
@@ -57,10 +70,11 @@ public static class Backup
             }
 
             File.Move(partial, path);
+            isReferred = manifest.MediaInBucket > 0;
             await RecordAsync(database, manifest, path, clock.GetElapsedTime(started), cancellation);
             return manifest;
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception fault) when (fault is (IOException and not BucketException) or UnauthorizedAccessException)
         {
             throw new BackupException(BackupFault.File, $"the file {path} cannot be written: {fault.Message}", fault);
         }
@@ -69,6 +83,11 @@ public static class Backup
             if (File.Exists(partial))
             {
                 File.Delete(partial);
+            }
+
+            if (pins && !isReferred)
+            {
+                await database.Execute(BucketPins.Remove(begun), CancellationToken.None);
             }
         }
     }
@@ -104,7 +123,10 @@ public static class Backup
     {
         Sql sqlite = $"""
             select (select page_count * page_size from pragma_page_count, pragma_page_size)
-                + (select coalesce(sum(bytes), 0) from (select max(m.bytes) as bytes from media m group by m.sha256))
+                + (select coalesce(sum(bytes), 0) from (
+                    select max(m.bytes) as bytes from media m
+                    where not exists (select 1 from media_object o where o.sha256 = m.sha256 and o.state = 'Stored')
+                    group by m.sha256))
             """;
         Sql postgres = $"select pg_database_size(current_database())";
         return await database.First<long>(database.Product == "sqlite" ? sqlite : postgres, cancellation);
@@ -120,7 +142,7 @@ public static class Backup
     private static async Task<BackupManifest> WriteAsync(
         HubDatabase database,
         BackupFile file,
-        BackupKey key,
+        BackupOrder order,
         TimeProvider clock,
         CancellationToken cancellation
     )
@@ -139,13 +161,18 @@ public static class Backup
             var (rows, sha256) = await file.AddAsync(
                 BackupFile.TableEntry(table.Key),
                 CompressionLevel.Fastest,
-                writer => WriteRowsAsync(moment, [.. table], key, writer, cancellation)
+                writer => WriteRowsAsync(moment, [.. table], order.Key, writer, cancellation)
             );
             tables.Add(new BackupPart(table.Key, [.. table.Select(static column => column.Name)], rows, sha256));
         }
 
-        var media = await file.AddAsync("media", CompressionLevel.NoCompression, writer =>
-            WriteMediaAsync(database, moment, writer, cancellation)
+        Sql objects = $"select sha256 from media_object o where {BucketBlobs.IsReadable} and {BucketBlobs.IsNamed}";
+        HashSet<string> inBucket = tables.Exists(static table => table.Name == "media_object")
+            ? [.. await moment.Query<string>(objects)]
+            : [];
+        var media = await file.AddAsync("media", CompressionLevel.NoCompression, async writer =>
+            await WriteMediaAsync(database, moment, inBucket, writer, cancellation)
+            + await WriteObjectsAsync(order.WithBucket, inBucket, writer, cancellation)
         );
         var named = (await moment.Query<long>($"select count(distinct sha256) from media"))[0];
         var manifest = new BackupManifest(
@@ -153,13 +180,16 @@ public static class Backup
             at,
             database.Product,
             step,
-            key.Id,
+            order.Key.Id,
             position,
             head,
             [.. tables],
             new BackupPart("media", [], media.Rows, media.Sha256),
-            named - media.Rows
-        );
+            named - media.Rows - inBucket.Count
+        )
+        {
+            MediaInBucket = inBucket.Count,
+        };
         file.Add(manifest);
         return manifest;
     }
@@ -197,9 +227,11 @@ public static class Backup
         return rows;
     }
 
+    /// <summary>Writes whatever the hub holds itself, and takes that off <paramref name="inBucket"/>.</summary>
     private static async Task<long> WriteMediaAsync(
         HubDatabase database,
         DbTransaction moment,
+        HashSet<string> inBucket,
         BinaryWriter writer,
         CancellationToken cancellation
     )
@@ -216,14 +248,53 @@ public static class Backup
             await using var bytes = files is null ? reader.GetStream(1) : await files.OpenAsync(sha256, cancellation);
             if (bytes is not null)
             {
-                writer.Write(sha256);
-                writer.Write(bytes.Length);
-                await bytes.CopyToAsync(writer.BaseStream, cancellation);
+                await WriteBytesAsync(sha256, bytes, writer, cancellation);
+                inBucket.Remove(sha256);
                 count++;
             }
         }
 
         return count;
+    }
+
+    /// <summary>Empties <paramref name="inBucket"/>, unless there is no bucket to read.</summary>
+    private static async Task<long> WriteObjectsAsync(
+        BucketBlobs? bucket,
+        HashSet<string> inBucket,
+        BinaryWriter writer,
+        CancellationToken cancellation
+    )
+    {
+        if (bucket is null)
+        {
+            return 0;
+        }
+
+        var count = 0L;
+        foreach (var sha256 in inBucket)
+        {
+            await using var bytes = await bucket.OpenAsync(sha256, cancellation);
+            if (bytes is not null)
+            {
+                await WriteBytesAsync(sha256, bytes, writer, cancellation);
+                count++;
+            }
+        }
+
+        inBucket.Clear();
+        return count;
+    }
+
+    private static Task WriteBytesAsync(
+        string sha256,
+        Stream bytes,
+        BinaryWriter writer,
+        CancellationToken cancellation
+    )
+    {
+        writer.Write(sha256);
+        writer.Write(bytes.Length);
+        return bytes.CopyToAsync(writer.BaseStream, cancellation);
     }
 
     private static Task<DbDataReader> ReadAsync(DbTransaction moment, Sql sql, CancellationToken cancellation) =>

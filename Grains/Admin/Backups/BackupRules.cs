@@ -45,6 +45,7 @@ internal static class BackupRules
         "served_certificate",
         "self_made_certificate",
         "alarm",
+        "media_pin",
     ];
 
     /// <summary>

@@ -40,7 +40,7 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
             }
             else
             {
-                await database.Execute($"delete from daily_backup_file where file = {file}", cancellation);
+                await Forget(file, cancellation);
             }
         }
     }
@@ -76,10 +76,20 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
         {
             File.Delete(Place(file));
             await database.Execute($"delete from backup where at = {at}", cancellation);
-            await database.Execute($"delete from daily_backup_file where file = {file}", cancellation);
+            await Forget(file, cancellation);
         }
     }
 
     // The rows may come from a restored file, so a name in them never leads out of the folder.
     public string Place(string file) => Path.Combine(folder, Path.GetFileName(file));
+
+    private async Task Forget(string file, CancellationToken cancellation)
+    {
+        Sql begun = $"select begun_at from daily_backup_file where file = {file}";
+        await database.Execute(
+            BucketPins.Remove(await database.First<DateTimeOffset>(begun, cancellation)),
+            cancellation
+        );
+        await database.Execute($"delete from daily_backup_file where file = {file}", cancellation);
+    }
 }

@@ -34,6 +34,7 @@ public sealed partial class DailyBackups(
     HubDatabase database,
     RestoreHold hold,
     IOptions<BackupOptions> settings,
+    IOptions<BucketOptions> bucket,
     IPeakLoad load,
     HubCalendar calendar,
     TimeProvider clock,
@@ -63,11 +64,13 @@ public sealed partial class DailyBackups(
     {
         var (row, now) = (await Row(cancellation), clock.Now());
         var plan = await Plan(row);
-        if (
-            plan.State is DailyState.Off or DailyState.Held
-            || now < Next(row, now)
-            || (now - row.Since < Overdue && await load.IsPeak(cancellation))
-        )
+        if (plan.State is DailyState.Off or DailyState.Held)
+        {
+            return false;
+        }
+
+        await PinObjects(cancellation);
+        if (now < Next(row, now) || (now - row.Since < Overdue && await load.IsPeak(cancellation)))
         {
             return false;
         }
@@ -222,6 +225,7 @@ public sealed partial class DailyBackups(
 
         var key = Options.Key() ?? OwnKey();
         await shelf.Begin(file, clock.Now(), cancellation);
+        await PinObjects(cancellation);
         var manifest = await Backup.WriteAsync(
             database,
             new BackupOrder(shelf.Place(file), key) { Verifies = true },
@@ -231,6 +235,22 @@ public sealed partial class DailyBackups(
         await shelf.Keep(file, manifest, cancellation);
         await shelf.Rotate(Options.Keep, file, cancellation);
         Made(file);
+    }
+
+    /// <summary>
+    /// The bucket keeps what the files refer to until they are rotated away. The pins lapse if daily backups stop, so
+    /// that retention is never held up for good.
+    /// </summary>
+    private async Task PinObjects(CancellationToken cancellation)
+    {
+        if (bucket.Value is { IsOn: true, BackupDays: > 0 and var days })
+        {
+            Sql kept = $"""
+                select begun_at as at from daily_backup_file
+                where at is null or at in (select at from daily_backup_file where at is not null order by at desc limit {Options.Keep})
+                """;
+            await database.Execute(BucketPins.Renew(kept, clock.Now().AddDays(days)), cancellation);
+        }
     }
 
     // On SQLite only, where the data folder lasts as long as the database does.

@@ -32,19 +32,22 @@ public sealed class Restore
     private readonly BackupFile _file;
     private readonly BackupManifest _manifest;
     private readonly BackupKey? _key;
+    private readonly int _bucketDays;
     private readonly SortedDictionary<string, long> _lost = new(StringComparer.Ordinal);
     private readonly List<string> _foreign = [];
 
-    private Restore(BackupFile file, BackupManifest manifest, BackupKey? key) =>
-        (_file, _manifest, _key) = (file, manifest, key);
+    private Restore(BackupFile file, BackupManifest manifest, BackupKey? key, int bucketDays) =>
+        (_file, _manifest, _key, _bucketDays) = (file, manifest, key, bucketDays);
 
     /// <param name="key">Null: the secrets are given up.</param>
+    /// <param name="bucketDays">As <see cref="BucketOptions.BackupDays"/>.</param>
     /// <exception cref="BackupException">The file is damaged, the key is another one, or the target is not empty.</exception>
     /// <exception cref="NewerSchemaException">A newer hub made the backup.</exception>
     public static async Task<RestoreReport> RunAsync(
         string path,
         StorageOptions target,
         BackupKey? key,
+        int bucketDays,
         TimeProvider clock,
         CancellationToken cancellation
     )
@@ -58,7 +61,7 @@ public sealed class Restore
             );
         }
 
-        var restore = new Restore(file, manifest, key);
+        var restore = new Restore(file, manifest, key, bucketDays);
         if (target.Postgres is { Length: > 0 })
         {
             return await restore.FillAsync(target, path, clock.GetUtcNow(), cancellation);
@@ -182,6 +185,12 @@ public sealed class Restore
             yield return renew;
         }
 
+        if (_manifest.MediaInBucket > 0)
+        {
+            // The file can be restored again for a while, whatever this hub goes on to delete.
+            yield return BucketPins.Add(_manifest.At, now.AddDays(_bucketDays));
+        }
+
         Sql unsent = InboxLines.SilenceAll;
         Sql hold = RestoreHold.Begin(now, _manifest.At, lost);
         foreach (var statement in lost.SelectMany(it => BackupRules.AfterLosing(it.Column, now)).Concat([unsent, hold]))
@@ -282,6 +291,8 @@ public sealed class Restore
                     ? new FileBlobs(database).SaveAsync(sha256, bytes, cancellation)
                     : PostgresBlobs.SaveAsync(transaction.Connection!, sha256, bytes, now, cancellation)
             );
+            // The copy that has just been restored is the one that counts: its object may be gone.
+            await transaction.Execute(BucketBlobs.Leave(sha256, now));
         }
     }
 

@@ -21,16 +21,8 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
     /// <summary>
     /// No process sweeps the folder until the answer is disposed of. Waits for a sweep that is under way.
     /// </summary>
-    public static async Task<IDisposable> KeepAsync(string data, CancellationToken cancellation)
-    {
-        FileStream? held;
-        while ((held = Lock(data, FileShare.Read)) is null)
-        {
-            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
-        }
-
-        return held;
-    }
+    public static Task<IDisposable> KeepAsync(string data, CancellationToken cancellation) =>
+        LockAsync(data, FileShare.Read, cancellation);
 
     public async Task SaveAsync(string sha256, Stream content, CancellationToken cancellation)
     {
@@ -82,6 +74,15 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         }
     }
 
+    public Task<bool> HasAsync(string sha256, CancellationToken cancellation) =>
+        Task.FromResult(File.Exists(Place(sha256)));
+
+    public async Task RemoveAsync(string sha256, CancellationToken cancellation)
+    {
+        using var alone = await LockAsync(database.Folder, FileShare.None, cancellation);
+        File.Delete(Place(sha256));
+    }
+
     // A file that a crash left half written is named by no picture either.
     public async Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation)
     {
@@ -118,6 +119,17 @@ internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
         return gone;
 
         bool IsOld(FileInfo file) => file.LastWriteTimeUtc < before.UtcDateTime;
+    }
+
+    private static async Task<IDisposable> LockAsync(string data, FileShare share, CancellationToken cancellation)
+    {
+        FileStream? held;
+        while ((held = Lock(data, share)) is null)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
+        }
+
+        return held;
     }
 
     private static FileStream? Lock(string data, FileShare share)

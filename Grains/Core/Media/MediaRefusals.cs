@@ -57,6 +57,13 @@ public static class MediaRefusals
         503
     );
 
+    public static readonly Refusal Bucket = new(
+        "media.bucket",
+        "文件存储暂时无法使用，图片和文件现在不能上传或打开，请稍后再试；文字消息照常发送。",
+        "The file storage is unavailable, so pictures and files can't be sent or opened for now. You can still send messages without files.",
+        503
+    );
+
     public static readonly Refusal RecordingType = new(
         "media.recording-type",
         "这个文件不是每部手机都能播放。请用 MP4（H.264/AAC）、M4A 或 MP3；用相机拍摄时，请关闭“高效视频”（HEVC），iPhone 在“设置 › 相机 › 格式”里选“兼容性最佳”。",

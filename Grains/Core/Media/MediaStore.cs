@@ -109,9 +109,10 @@ public sealed class MediaTooLargeException : Exception
 /// <summary>
 /// Pictures by reference. The bytes are saved before the row, so a crash between the two leaves bytes that nothing
 /// names (saved again or not, they do no harm), never a row without bytes. Throws
-/// <see cref="System.Data.Common.DbException"/> or <see cref="IOException"/> where the database or the disk is away.
+/// <see cref="System.Data.Common.DbException"/> or <see cref="IOException"/> where the database, the disk or the bucket is away.
 /// </summary>
-public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeature
+/// <param name="bucket">Null: only what the hub keeps itself.</param>
+public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBlobs? bucket = null) : IFeature
 {
     /// <summary>10 MB, but for large files and videos of a chat.</summary>
     public const int MostBytes = 10 * 1024 * 1024;
@@ -141,8 +142,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             and purpose not in ('Lesson', 'Part', 'Sound', 'Screen')
         """;
 
-    private readonly IMediaBlobs _blobs =
-        database.Product == "sqlite" ? new FileBlobs(database) : new PostgresBlobs(database);
+    private readonly IMediaBlobs _blobs = IMediaBlobs.Of(database, bucket);
 
     /// <summary>
     /// Saves what the stream holds from its start on and answers its row. Its <see cref="Geotags"/> are erased first, in
@@ -188,7 +188,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             time.GetUtcNow(),
             media.Name
         );
-        await _blobs.SaveAsync(sha256, content, cancellation);
+        await SaveBytesAsync(row, content, cancellation);
         var parameters = new DynamicParameters(row);
         parameters.Add("PurposeName", Names.Of(row.Purpose));
         var saved = await database.WriteAsync(
@@ -224,10 +224,14 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         database.FirstAsync<MediaRow>(ThumbSql, new { Id = original }, cancellation);
 
     /// <summary>The bytes, to be disposed of by the caller; null where they are gone.</summary>
-    public Task<Stream?> OpenAsync(MediaRow media, CancellationToken cancellation = default)
+    public async Task<Stream?> OpenAsync(MediaRow media, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(media);
-        return _blobs.OpenAsync(media.Sha256, cancellation);
+        var own = await _blobs.OpenAsync(media.Sha256, cancellation);
+        // The hub is asked again, because the bytes may just have been moved back.
+        return own is not null || bucket is null
+            ? own
+            : await bucket.OpenAsync(media.Sha256, cancellation) ?? await _blobs.OpenAsync(media.Sha256, cancellation);
     }
 
     /// <summary>
@@ -247,9 +251,29 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
     /// Takes away the bytes that were last saved before then and that no picture names; answers how many pictures'
     /// worth.
     /// </summary>
-    public Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation = default) =>
-        _blobs.SweepAsync(before, cancellation);
+    public async Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation = default) =>
+        await _blobs.SweepAsync(before, cancellation)
+        + (bucket is null ? 0 : await bucket.SweepAsync(before, _blobs, cancellation));
 
     /// <summary>The files go with the next clean-up.</summary>
     public static Sql Remove(Sql which) => $"delete from media where {which}";
+
+    private async Task SaveBytesAsync(MediaRow row, Stream content, CancellationToken cancellation)
+    {
+        if (bucket is not null && await bucket.TakesUploads())
+        {
+            try
+            {
+                await bucket.SaveAsync(row.Sha256, content, cancellation);
+                return;
+            }
+            catch (BucketException) when (row.Purpose is MediaPurpose.Sound or MediaPurpose.Screen)
+            {
+                // Nobody can send a gathering's recording again, so the hub keeps this piece itself.
+                content.Position = 0;
+            }
+        }
+
+        await _blobs.SaveAsync(row.Sha256, content, cancellation);
+    }
 }

@@ -5,7 +5,7 @@ using Storage;
 namespace Grains.Core;
 
 /// <summary>Bytes as rows, so that one backup holds everything and every node can serve every picture.</summary>
-internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
+internal sealed class PostgresBlobs(HubDatabase database, BucketBlobs? bucket) : IMediaBlobs
 {
     private const string SaveSql = """
         insert into media_blob (sha256, bytes, saved_at) values (@Sha256, @Bytes, @At)
@@ -58,8 +58,14 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
         )
             is not var (length, bytes)
             ? null
-        : bytes is null ? new Pieces(database, sha256, length)
+        : bytes is null ? new Pieces(database, bucket, sha256, length)
         : new MemoryStream(bytes, writable: false);
+
+    public async Task<bool> HasAsync(string sha256, CancellationToken cancellation) =>
+        await database.First<long>($"select count(*) from media_blob where sha256 = {sha256}", cancellation) > 0;
+
+    public Task RemoveAsync(string sha256, CancellationToken cancellation) =>
+        database.Execute($"delete from media_blob where sha256 = {sha256}", cancellation);
 
     public async Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation)
     {
@@ -69,67 +75,44 @@ internal sealed class PostgresBlobs(HubDatabase database) : IMediaBlobs
         );
     }
 
-    private sealed class Pieces(HubDatabase database, string sha256, long length) : Stream
+    private sealed class Pieces(HubDatabase database, BucketBlobs? bucket, string sha256, long length)
+        : RemoteStream(length)
     {
         private const int PieceMost = 1024 * 1024;
         private byte[] _piece = [];
         private long _start;
 
-        public override bool CanRead => true;
-        public override bool CanSeek => true;
-        public override bool CanWrite => false;
-        public override long Length => length;
-        public override long Position { get; set; }
+        /// <summary>The same bytes in the bucket, once they have been moved there under this reader.</summary>
+        private Stream? _moved;
 
-        public override async ValueTask<int> ReadAsync(
-            Memory<byte> buffer,
-            CancellationToken cancellationToken = default
-        )
+        protected override async ValueTask<int> FetchAsync(Memory<byte> buffer, CancellationToken cancellation)
         {
-            if (Position >= length)
-            {
-                return 0;
-            }
-
-            if (Position < _start || Position >= _start + _piece.Length)
+            if (_moved is null && (Position < _start || Position >= _start + _piece.Length))
             {
                 _start = Position;
                 _piece = await database.First<byte[]>(
                     $"select substring(bytes from {(int)(_start + 1)}::int for {PieceMost}::int) from media_blob where sha256 = {sha256}",
-                    cancellationToken
+                    cancellation
                 ) ?? [];
+                _moved = _piece.Length == 0 && bucket is not null ? await bucket.OpenAsync(sha256, cancellation) : null;
+            }
+
+            if (_moved is not null)
+            {
+                _moved.Position = Position;
+                return await _moved.ReadAsync(buffer, cancellation);
             }
 
             var ready = _piece.AsMemory((int)(Position - _start));
             var count = Math.Min(ready.Length, buffer.Length);
             ready[..count].CopyTo(buffer);
-            Position += count;
             return count;
         }
 
-        public override Task<int> ReadAsync(
-            byte[] buffer,
-            int offset,
-            int count,
-            CancellationToken cancellationToken
-        ) => ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
-        public override long Seek(long offset, SeekOrigin origin) =>
-            Position =
-                offset
-                + origin switch
-                {
-                    SeekOrigin.Begin => 0,
-                    SeekOrigin.Current => Position,
-                    _ => length,
-                };
-
-        public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-        public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-        public override void SetLength(long value) => throw new NotSupportedException();
-
-        public override void Flush() { }
+        protected override void Dispose(bool disposing)
+        {
+            _moved?.Dispose();
+            base.Dispose(disposing);
+        }
     }
 }

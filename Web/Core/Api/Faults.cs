@@ -15,6 +15,8 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
 {
     private const string NoText = "22021";
 
+    private static readonly string[] FileHeaders = ["ETag", "Content-Range", "Content-Disposition"];
+
     public async Task InvokeAsync(HttpContext context)
     {
         try
@@ -59,6 +61,15 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
             {
                 // Half an answer must not look whole. Left to the server, the exception would be logged with its message.
                 context.Abort();
+                return;
+            }
+
+            if (fault is BucketException)
+            {
+                // What was said about the file does not hold for the refusal.
+                context.Response.ContentLength = null;
+                Array.ForEach(FileHeaders, name => context.Response.Headers.Remove(name));
+                await Answers.Write(context, MediaRefusals.Bucket with { FaultId = faultId });
                 return;
             }
 

@@ -42,7 +42,8 @@ const words: typeof zh = {
   stale: 'The last backup is over 48 hours old.',
   how: 'To make one yourself, run this on the server, also while the hub serves:',
   key: 'Secrets in a backup are encrypted with hub.key in the data folder. Keep a copy of it, apart from the backups.',
-  keySetting: 'Secrets in a backup are encrypted with the setting Backups:Secret. Keep a copy of it, apart from the backups.',
+  keySetting:
+    'Secrets in a backup are encrypted with the setting Backups:Secret. Keep a copy of it, apart from the backups.',
   upgrade: 'Upgrade',
   behind: 'The upgrade is not finished: this node still runs the older version (schema {n}).',
   version: 'Version',

@@ -56,6 +56,7 @@ const words: typeof zh = {
     Payments: 'Payments',
     Platforms: 'Other platforms',
     Room: 'Rooms',
+    S3: 'Object storage (S3)',
     Sms: 'SMS',
     Calendar: 'Holidays',
     Transfer: 'Transfers',
@@ -87,11 +88,14 @@ const words: typeof zh = {
     'Audit:File': 'File that gets the audit',
     'Audit:Syslog': 'Syslog server',
     'Audit:SyslogCa': 'CA file of the syslog server',
-    'Backups:Daily': 'Make a backup every day (not set: on with a folder, and on a new SQLite hub) ⚠ Without it, make your own.',
-    'Backups:Folder': "Folder (on SQLite: daily-backups in the data folder) ⚠ A cluster's nodes should share it.",
+    'Backups:Daily':
+      'Make a backup every day (not set: on with a folder, and on a new SQLite hub) ⚠ Without it, make your own.',
+    'Backups:Folder':
+      "Folder (on SQLite: daily-backups in the data folder) ⚠ A cluster's nodes should share it.",
     'Backups:At': 'Time of day, in China',
     'Backups:Keep': 'How many to keep ⚠ With a lower number, the next backup deletes the surplus.',
-    'Backups:FreeMegabytes': "MB that a backup leaves free on its disk ⚠ With too few, backups can fill the database's disk.",
+    'Backups:FreeMegabytes':
+      "MB that a backup leaves free on its disk ⚠ With too few, backups can fill the database's disk.",
     'Backups:Secret': 'Key, made by hub backup-key ⚠ Earlier backups still need the earlier key.',
     'Consultation:FirstReplyLimit': 'Time for a first reply ⚠ Past figures of late replies change with it.',
     'Contact:Accessibility': 'Accessibility contact (a name with phone or mail) ⚠ Anybody can read it.',
@@ -179,6 +183,18 @@ const words: typeof zh = {
       'Messages a second in a room (0: no limit) ⚠ Without a limit, one room can slow the whole hub.',
     'Room:AttendedShare':
       'Share of a session that counts as attended (0 to 1) ⚠ It affects points, also in meetings that are running now.',
+    'S3:Endpoint':
+      "Address of the service, without the bucket's name ⚠ Without it, nothing in the bucket can be opened.",
+    'S3:Bucket': 'Bucket ⚠ It has to be private. Another name moves no files.',
+    'S3:Prefix': 'Folder within the bucket ⚠ Another name moves no files.',
+    'S3:Region': 'Region',
+    'S3:KeyId': 'Access key ID, or SecretId',
+    'S3:Secret': 'Access key secret, or SecretKey',
+    'S3:PathStyle':
+      "The bucket's name goes into the path, as own servers often need ⚠ OSS and COS refuse that.",
+    'S3:Uploads': 'New media go into the bucket (off: those in it are still served)',
+    'S3:BackupDays':
+      'Days for which a backup keeps deleted media in the bucket; a daily one, until it is rotated ⚠ With 0, a restore may lack files.',
     'Sms:Provider': 'Who sends SMS: Aliyun, Tencent, or a Gateway of your own',
     'Sms:Gateway':
       'Address of your own gateway; not needed for Aliyun or Tencent ⚠ Codes that reset passwords are sent there.',

@@ -1,0 +1,155 @@
+using System.Security.Cryptography;
+using Grains.Admin;
+using Grains.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Silo.Commands;
+using Storage;
+
+namespace Web.Tests.Support;
+
+/// <summary>A hub's services over a <see cref="TestDatabase"/> of their own, on a clock that stands still.</summary>
+internal sealed class StoredHub : IAsyncDisposable
+{
+    private readonly List<ServiceProvider> _nodes = [];
+
+    public TemporaryFolder Folder { get; } = new();
+
+    /// <summary>From now, because commands that run beside it take the machine's time.</summary>
+    public FakeClock Clock { get; } = new(TimeProvider.System.Now());
+
+    public BackupOptions Backups { get; } = new() { FreeMegabytes = 0 };
+
+    public BucketOptions Bucket { get; private init; } = new();
+
+    public StorageOptions Storage { get; private set; } = null!;
+
+    public HubDatabase Database { get; private set; } = null!;
+
+    /// <summary>What the commands have said.</summary>
+    public StringWriter Said { get; } = new();
+
+    public MediaStore Media => Get<MediaStore>();
+
+    /// <summary>Its bucket's settings, as a command is given them.</summary>
+    public ServerSettings Server
+    {
+        get
+        {
+            var server = new ServerSettings();
+            foreach (var (name, value) in Environment.Where(_ => Bucket.IsOn))
+            {
+                server.Given[name.Replace("__", ":", StringComparison.Ordinal)] = new(value, SettingSource.Environment);
+            }
+
+            return server;
+        }
+    }
+
+    /// <summary>The same for a process.</summary>
+    public Dictionary<string, string> Environment =>
+        new()
+        {
+            ["S3__Endpoint"] = $"{Bucket.Endpoint}",
+            ["S3__Bucket"] = Bucket.Bucket,
+            ["S3__Prefix"] = Bucket.Prefix,
+            ["S3__KeyId"] = Bucket.KeyId,
+            ["S3__Secret"] = Bucket.Secret,
+            ["S3__PathStyle"] = "true",
+        };
+
+    /// <param name="fill">Makes the database from nothing; without it, it is that of a new hub.</param>
+    /// <param name="fillsSqlite">Whatever the tests run on, because that is much quicker.</param>
+    public static async Task<StoredHub> OpenAsync(
+        BucketOptions? bucket = null,
+        Func<StoredHub, Task>? fill = null,
+        bool fillsSqlite = false
+    )
+    {
+        var hub = new StoredHub { Bucket = bucket ?? new() };
+        hub.Storage = new StorageOptions
+        {
+            Data = hub.Folder["data"],
+            Postgres =
+                fill is null ? await TestDatabase.CreateAsync()
+                : TestDatabase.OnPostgres && !fillsSqlite
+                    ? await (await PostgresServer.SharedAsync()).CreateDatabaseAsync()
+                : null,
+        };
+        await (
+            fill?.Invoke(hub) ?? (TestDatabase.OnPostgres ? Task.CompletedTask : Migrated.SqliteAsync(hub.Storage.Data))
+        );
+        hub.Database = await HubDatabase.OpenAsync(hub.Storage);
+        hub.AddNode();
+        return hub;
+    }
+
+    public T Get<T>()
+        where T : notnull => _nodes[0].GetRequiredService<T>();
+
+    /// <summary>The services of one more process on the same database.</summary>
+    public IServiceProvider AddNode()
+    {
+        _nodes.Add(
+            HubServices.Over(Database, Clock, services =>
+                services.AddSingleton(Options.Create(Backups)).AddSingleton(Options.Create(Bucket))
+            )
+        );
+        return _nodes[^1];
+    }
+
+    /// <summary>Moves the clock to the next daily backup; answers whether that was made.</summary>
+    public async Task<bool> NextBackupAsync()
+    {
+        var daily = Get<DailyBackups>();
+        Clock.Advance((await daily.Read()).NextAt!.Value - Clock.Now());
+        return await daily.RunIfDue();
+    }
+
+    /// <summary>Uploads so many random bytes.</summary>
+    public async Task<MediaRow> UploadAsync(int length) =>
+        await Media.SaveAsync(
+            new NewMedia("m", null, MediaPurpose.Sound, null, "audio/ogg", 0, 0) { Most = length },
+            new MemoryStream(RandomNumberGenerator.GetBytes(length))
+        );
+
+    public async Task ServesAsync(params IEnumerable<MediaRow> rows)
+    {
+        foreach (var row in rows)
+        {
+            await using var bytes = await Media.OpenAsync((await Media.FindAsync(row.Id))!);
+            Assert.NotNull(bytes);
+            Assert.Equal(row.Sha256, Convert.ToHexStringLower(await SHA256.HashDataAsync(bytes)));
+        }
+    }
+
+    /// <summary>What lies in its folder of the bucket.</summary>
+    public async Task<List<string>> ObjectsAsync() =>
+        await Get<Bucket>().ListAsync("", default).Select(static it => it.Name).ToListAsync();
+
+    /// <summary>The last step of retention's run, two days on.</summary>
+    public Task<int> SweepAsync()
+    {
+        Clock.Advance(TimeSpan.FromDays(2));
+        return Media.SweepAsync(Clock.Now() - CleanUp.Age);
+    }
+
+    public async Task<int> MoveAsync(bool back)
+    {
+        using var open = new OpenBucket(Database, Bucket);
+        return await MediaCommand.MoveAsync(open, back, Said, default);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var node in _nodes)
+        {
+            await node.DisposeAsync();
+        }
+
+        await Database.DisposeAsync();
+        await TestDatabase.DropAsync(Storage.Postgres);
+        await Said.DisposeAsync();
+        Folder.Dispose();
+    }
+}
