@@ -29,6 +29,9 @@ internal sealed class StoredHub : IAsyncDisposable
     /// <summary>What the commands have said.</summary>
     public StringWriter Said { get; } = new();
 
+    /// <summary>A gathering is at its peak.</summary>
+    public bool IsBusy { get; set; }
+
     public MediaStore Media => Get<MediaStore>();
 
     /// <summary>Its bucket's settings, as a command is given them.</summary>
@@ -80,6 +83,8 @@ internal sealed class StoredHub : IAsyncDisposable
             fill?.Invoke(hub) ?? (TestDatabase.OnPostgres ? Task.CompletedTask : Migrated.SqliteAsync(hub.Storage.Data))
         );
         hub.Database = await HubDatabase.OpenAsync(hub.Storage);
+        // The schema may be a copy from before the hour of backups.
+        await hub.Database.Execute($"update schema_version set applied_at = {hub.Clock.Now()}");
         hub.AddNode();
         return hub;
     }
@@ -92,7 +97,10 @@ internal sealed class StoredHub : IAsyncDisposable
     {
         _nodes.Add(
             HubServices.Over(Database, Clock, services =>
-                services.AddSingleton(Options.Create(Backups)).AddSingleton(Options.Create(Bucket))
+                services
+                    .AddSingleton(Options.Create(Backups))
+                    .AddSingleton(Options.Create(Bucket))
+                    .AddSingleton<IPeakLoad>(new Peak(this))
             )
         );
         return _nodes[^1];
@@ -151,5 +159,10 @@ internal sealed class StoredHub : IAsyncDisposable
         await TestDatabase.DropAsync(Storage.Postgres);
         await Said.DisposeAsync();
         Folder.Dispose();
+    }
+
+    private sealed class Peak(StoredHub hub) : IPeakLoad
+    {
+        public Task<bool> IsPeak(CancellationToken cancellation) => Task.FromResult(hub.IsBusy);
     }
 }

@@ -247,7 +247,8 @@ public sealed partial class DailyBackups(
         {
             Sql kept = $"""
                 select begun_at as at from daily_backup_file
-                where at is null or at in (select at from daily_backup_file where at is not null order by at desc limit {Options.Keep})
+                where file = (select writing from daily_backup)
+                    or at in (select at from daily_backup_file where at is not null order by at desc limit {Options.Keep})
                 """;
             await database.Execute(BucketPins.Renew(kept, clock.Now().AddDays(days)), cancellation);
         }

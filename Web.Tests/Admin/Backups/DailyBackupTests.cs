@@ -67,6 +67,18 @@ public sealed class DailyBackupTests
     }
 
     [Fact]
+    public async Task A_backup_gives_way_to_gatherings_but_not_for_ever()
+    {
+        await using var hub = await OpenAsync();
+        await hub.NextBackupAsync();
+        hub.IsBusy = true;
+
+        Assert.False(await hub.NextBackupAsync());
+        hub.Clock.Advance(TimeSpan.FromHours(12));
+        Assert.True(await hub.Get<DailyBackups>().RunIfDue());
+    }
+
+    [Fact]
     public async Task Too_little_room_writes_nothing_keeps_the_last_backup_and_alarms_with_the_cause()
     {
         await using var hub = await OpenAsync();
