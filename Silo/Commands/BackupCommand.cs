@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Grains.Admin;
 using Grains.Core;
+using Silo.Settings;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
@@ -29,7 +30,7 @@ internal static class BackupCommand
         ["training_class.secret"] = "these classes have new check-in codes; nothing to do",
     };
 
-    public static Command Backup()
+    public static Command Backup(ServerSettings server)
     {
         var (file, data, database, key) = (
             new Argument<string>("FILE") { Description = "the backup to write" },
@@ -37,12 +38,17 @@ internal static class BackupCommand
             DataOptions.Database(),
             KeyFile()
         );
+        var withBucket = new Option<bool>("--with-bucket")
+        {
+            Description = "also hold the media that lie in the S3 bucket",
+        };
         var command = new Command("backup", "write the state of one moment into one file; also while a hub runs")
         {
             file,
             data,
             database,
             key,
+            withBucket,
         };
         command.SetAction(
             (parsed, cancellation) =>
@@ -51,13 +57,15 @@ internal static class BackupCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(key),
                     Console.Out,
-                    cancellation
+                    cancellation,
+                    server,
+                    parsed.GetValue(withBucket)
                 )
         );
         return command;
     }
 
-    public static Command Restore()
+    public static Command Restore(ServerSettings server)
     {
         var file = new Argument<string?>("FILE")
         {
@@ -97,7 +105,8 @@ internal static class BackupCommand
                     DataOptions.Storage(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(key),
                     Console.Out,
-                    cancellation
+                    cancellation,
+                    server
                 )
         );
         return command;
@@ -108,7 +117,9 @@ internal static class BackupCommand
         StorageOptions options,
         string? keyFile,
         TextWriter output,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ServerSettings? server = null,
+        bool withBucket = false
     )
     {
         await using var database = await HubDatabase.OpenAsIsAsync(options, cancellation);
@@ -120,24 +131,29 @@ internal static class BackupCommand
             );
         }
 
-        var place = keyFile ?? Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        if (keyFile is null && !File.Exists(place))
-        {
-            BackupKey.New().Save(place);
-            await output.WriteLineAsync(
-                $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
-            );
-        }
-
+        var key = keyFile is not null
+            ? BackupKey.Read(keyFile)
+            : SettingLayers.Of<BackupOptions>(server).Key() ?? await OwnKeyAsync(options, output);
+        using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
         var manifest = await Grains.Admin.Backup.WriteAsync(
             database,
-            file,
-            BackupKey.Read(place),
+            new BackupOrder(file, key)
+            {
+                WithBucket = withBucket ? bucket.Objects : null,
+                BucketDays = bucket.Bucket.Options.BackupDays,
+            },
             TimeProvider.System,
             cancellation
         );
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
         await MissingAsync(manifest, output);
+        if (manifest.MediaInBucket > 0)
+        {
+            await output.WriteLineAsync(
+                $"{manifest.MediaInBucket} media file(s) lie in the bucket and are NOT in this backup; --with-bucket includes them"
+            );
+        }
+
         return ExitCode.Done;
     }
 
@@ -146,18 +162,30 @@ internal static class BackupCommand
         StorageOptions options,
         string? keyFile,
         TextWriter output,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        ServerSettings? server = null
     )
     {
         var own = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        var key = keyFile is not null || File.Exists(own) ? BackupKey.Read(keyFile ?? own) : null;
+        var set = SettingLayers.Of<BackupOptions>(server).Key();
+        var key = keyFile is not null
+            ? BackupKey.Read(keyFile)
+            : set ?? (File.Exists(own) ? BackupKey.Read(own) : null);
+        var bucket = SettingLayers.Of<BucketOptions>(server);
         RestoreReport report;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
-            report = await Grains.Admin.Restore.RunAsync(file, options, key, TimeProvider.System, cancellation);
+            report = await Grains.Admin.Restore.RunAsync(
+                file,
+                options,
+                key,
+                bucket.BackupDays,
+                TimeProvider.System,
+                cancellation
+            );
         }
 
-        if (!File.Exists(own))
+        if (set is null && !File.Exists(own))
         {
             key?.Save(own);
         }
@@ -201,10 +229,14 @@ internal static class BackupCommand
                 ? "the audit verifies"
                 : $"the audit was BROKEN at the source, at position {broken.Position} ({broken.Kind})"
         );
+        var media =
+            report.Manifest.MediaInBucket > 0
+                ? await CheckBucketAsync(database, bucket, report.Manifest, output, cancellation)
+                : ExitCode.Done;
         await output.WriteLineAsync(
             "Everybody has to sign in again. Nothing leaves this hub until you confirm 「这是正式系统」 in /admin or with: hub restore confirm"
         );
-        return broken is null ? ExitCode.Done : ExitCode.AuditBroken;
+        return broken is null ? media : ExitCode.AuditBroken;
     }
 
     internal static async Task<int> ConfirmAsync(
@@ -224,10 +256,52 @@ internal static class BackupCommand
 
     internal static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:N1} MB");
 
+    private static async Task<int> CheckBucketAsync(
+        HubDatabase database,
+        BucketOptions options,
+        BackupManifest manifest,
+        TextWriter output,
+        CancellationToken cancellation
+    )
+    {
+        using var open = new OpenBucket(database, options);
+        try
+        {
+            return await MediaCommand.CheckAsync(open, deleteUnknown: false, output, cancellation);
+        }
+        catch (BucketException fault)
+        {
+            await output.WriteLineAsync(
+                $"{manifest.MediaInBucket} media file(s) were NOT checked: {fault.Message}. The rest is restored. Put the settings S3:… right, then run: hub media check"
+            );
+            return ExitCode.BucketAway;
+        }
+    }
+
+    private static async Task<BackupKey> OwnKeyAsync(StorageOptions options, TextWriter output)
+    {
+        var place = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
+        if (!File.Exists(place))
+        {
+            BackupKey.New().Save(place);
+            await output.WriteLineAsync(
+                $"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost"
+            );
+            if (options.Postgres is not null)
+            {
+                await output.WriteLineAsync(
+                    "WARNING: in a pod or container this folder may vanish, and the key with it. Copy the key out now, and from then on name it in HUB__Backups__Secret__FILE"
+                );
+            }
+        }
+
+        return BackupKey.Read(place);
+    }
+
     private static Option<string?> KeyFile() =>
         new("--key-file")
         {
-            Description = "the key of the backup's secrets; default: hub.key in --data",
+            Description = "the key of the backup's secrets; default: Backups:Secret, or else hub.key in --data",
             HelpName = "FILE",
         };
 

@@ -48,6 +48,7 @@ internal static class CommandLine
                 fault
                     is CommandException
                         or BackupException
+                        or BucketException
                         or DatabaseUnavailableException
                         or NewerSchemaException
                         or UpgradeBlockedException
@@ -75,8 +76,10 @@ internal static class CommandLine
             OperatorCommand.Create(),
             CertificateCommand.Create(),
             SimulateCommand.Create(),
-            BackupCommand.Backup(),
-            BackupCommand.Restore(),
+            BackupCommand.Backup(settings),
+            BackupKeyCommand.Create(),
+            BackupCommand.Restore(settings),
+            MediaCommand.Create(settings),
             UpgradeCommand.Create(),
             RetentionCommand.Create(),
         };
@@ -86,6 +89,7 @@ internal static class CommandLine
         {
             CommandException known => known.ExitCode,
             BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
+            BucketException => ExitCode.BucketAway,
             OptionsValidationException => ExitCode.BadOption,
             UpgradeBlockedException => ExitCode.UpgradeBlocked,
             NewerSchemaException => ExitCode.NewerSchema,

@@ -56,6 +56,7 @@ internal static class Composition
                 )
             );
             builder.Services.AddHostedService<RetentionClock>();
+            builder.Services.AddHostedService<BackupClock>();
         }
     }
 

@@ -28,6 +28,9 @@ public sealed record BackupManifest(
 )
 {
     public const int CurrentFormat = 1;
+
+    /// <summary>Media files that it does not hold, because they lie in the S3 bucket.</summary>
+    public long MediaInBucket { get; init; }
 }
 
 /// <summary>A backup or restore cannot be done. The message is one plain line that says what to do.</summary>
@@ -41,6 +44,9 @@ public enum BackupFault
     File,
     Key,
     NotEmpty,
+
+    /// <summary>What was just written did not read back.</summary>
+    Damaged,
 }
 
 /// <summary>

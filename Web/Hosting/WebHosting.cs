@@ -51,6 +51,7 @@ public static class WebHosting
         services.AddHubLive(live => (live.Node, live.IsInCluster) = (settings.Node, settings.IsInCluster));
         services.AddSingleton<NodeGauges>();
         services.AddHostedService(static provider => provider.GetRequiredService<NodeGauges>());
+        services.AddHostedService<BackupMeter>();
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton(static provider => new OverloadGate(
