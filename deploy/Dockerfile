@@ -17,5 +17,6 @@ RUN apt-get update \
     libheif-plugin-libde265 \
     libreoffice-impress \
     libreoffice-writer \
-  && rm -rf /var/lib/apt/lists/*
+  && rm -rf /var/lib/apt/lists/* \
+  && install -d -o 10001 -g 10001 /backups
 USER 10001

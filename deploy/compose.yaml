@@ -1,6 +1,6 @@
 # Two hubs and PostgreSQL on one machine, for a proxy on that machine: deploy/nginx-cluster.conf, with the two ports below.
 # Build the image as deploy/Dockerfile says. Then, with a password of letters and digits:
-#   HUB_URL=https://hub.example.cn HUB_PASSWORD=… docker compose -f deploy/compose.yaml up -d
+#   HUB_URL=https://hub.example.cn HUB_PASSWORD=… HUB_BACKUP_KEY=… docker compose -f deploy/compose.yaml up -d
 # See docs/operations/containers.md.
 name: hub
 
@@ -12,6 +12,8 @@ x-hub: &hub
     HUB__Proxies: 10.86.0.1
     HUB__Database: Host=postgres;Username=hub;Password=${HUB_PASSWORD:?a password for the database};Database=hub
     HUB__ClusterJoin: "true"
+    HUB__Backups__Folder: /backups
+    HUB__Backups__Secret: ${HUB_BACKUP_KEY:?the key that hub backup-key makes}
     HUB__MetricsToken: ${HUB_METRICS_TOKEN:-}
   depends_on:
     postgres:
@@ -72,6 +74,7 @@ services:
       - 127.0.0.1:5080:5080
     volumes:
       - data-1:/data
+      - backups:/backups
     networks:
       inside:
         ipv4_address: 10.86.0.11
@@ -83,6 +86,7 @@ services:
       - 127.0.0.1:5081:5080
     volumes:
       - data-2:/data
+      - backups:/backups
     networks:
       inside:
         ipv4_address: 10.86.0.12
@@ -96,6 +100,8 @@ networks:
 
 volumes:
   database:
+  # Copy its files to another machine.
+  backups:
   # Uploads and exports stand there while they are made, and the folder verification.
   data-1:
   data-2:

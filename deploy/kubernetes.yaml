@@ -1,6 +1,6 @@
 # Two hubs as one cluster, on a PostgreSQL server that you have, with max_connections=150 or more.
 # Put in your own image (deploy/Dockerfile), host name and network of the ingress controller, then:
-#   kubectl create secret generic hub --from-literal=database='Host=…;Username=hub;Password=…;Database=hub'
+#   kubectl create secret generic hub --from-literal=database='Host=…;Username=hub;Password=…;Database=hub' --from-file=backup-key
 #   kubectl apply -f kubernetes.yaml
 # ingress.yaml lets people in. See docs/operations/containers.md.
 apiVersion: apps/v1
@@ -52,6 +52,10 @@ spec:
               value: 10.244.0.0/16
             - name: HUB__Database__FILE
               value: /secrets/database
+            - name: HUB__Backups__Folder
+              value: /backups
+            - name: HUB__Backups__Secret__FILE
+              value: /secrets/backup-key
             - name: HUB__ClusterJoin
               value: "true"
             - name: HUB__ClusterAddress
@@ -96,6 +100,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: verification, mountPath: /data/verification, readOnly: true }
+            - { name: backups, mountPath: /backups }
             - { name: tmp, mountPath: /tmp }
             - { name: secrets, mountPath: /secrets, readOnly: true }
       volumes:
@@ -107,12 +112,26 @@ spec:
           configMap:
             name: hub-verification
             optional: true
+        - name: backups
+          persistentVolumeClaim:
+            claimName: hub-backups
         # LibreOffice does not start without it.
         - name: tmp
           emptyDir: {}
         - name: secrets
           secret:
             secretName: hub
+---
+# Any pod may make the daily backup, so its storage class has to be shared, as NFS is.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: hub-backups
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests:
+      storage: 50Gi
 ---
 apiVersion: v1
 kind: Service

@@ -185,7 +185,7 @@ manifests() {
   "${kubectl[@]}" label namespace hub pod-security.kubernetes.io/warn=restricted >/dev/null
   "${kubectl[@]}" apply --validate=strict --warnings-as-errors -f "$root/deploy/kubernetes.yaml" -f "$root/deploy/ingress.yaml" >&2
   { kill -KILL $! && wait $!; } 2>/dev/null || true
-  HUB_URL=https://hub.example.cn HUB_PASSWORD=bench docker-compose -f "$root/deploy/compose.yaml" config --quiet
+  HUB_BACKUP_KEY=key HUB_URL=https://hub.example.cn HUB_PASSWORD=bench docker-compose -f "$root/deploy/compose.yaml" config --quiet
   sed 's:/opt/hub/hub:/bin/true:' "$root/deploy/hub.service" >"$work/hub.service"
   systemd-analyze verify "$work/hub.service" 2>&1 | grep . >&2 && fail 'systemd does not take hub.service'
   say 'all three are accepted; none of them was started'

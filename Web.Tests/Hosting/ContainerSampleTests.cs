@@ -9,8 +9,8 @@ namespace Web.Tests.Hosting;
 /// <summary>The samples for Compose and Kubernetes agree with the program and with each other.</summary>
 public sealed class ContainerSampleTests
 {
-    /// <summary>Two pools, and two connections outside them.</summary>
-    private const int ConnectionsOfProcess = (2 * PostgresDatabase.PoolSize) + 2;
+    /// <summary>Two pools, and three connections outside them.</summary>
+    private const int ConnectionsOfProcess = (2 * PostgresDatabase.PoolSize) + 3;
     private const int ReservedByPostgres = 3;
     private const int DrainSeconds = 10;
     private static readonly string Compose = Read("deploy/compose.yaml");
@@ -64,6 +64,20 @@ public sealed class ContainerSampleTests
             },
             All(Pods, @"mountPath: ([\w/]+)").ToHashSet()
         );
+    }
+
+    [Fact]
+    public void Backups_go_to_a_volume_that_lasts_and_their_key_is_given_from_outside()
+    {
+        var folder = One(Compose, @"HUB__Backups__Folder: (\S+)");
+
+        Assert.Equal([folder, folder], All(Compose, @"- backups:(\S+)"));
+        Assert.Contains("HUB__Backups__Secret: ${HUB_BACKUP_KEY:?", Compose, StringComparison.Ordinal);
+        Assert.Equal(folder, One(Read("deploy/Dockerfile"), @"install -d -o 10001 -g 10001 (\S+)"));
+        Assert.Equal(folder, One(Pods, @"HUB__Backups__Folder\s+value: (\S+)"));
+        Assert.Equal(folder, One(Pods, @"name: backups, mountPath: ([\w/]+)"));
+        Assert.Matches(@"- name: backups\s+persistentVolumeClaim:", Pods);
+        Assert.Equal("/secrets", One(Pods, @"HUB__Backups__Secret__FILE\s+value: (/\w+)/"));
     }
 
     [Fact]

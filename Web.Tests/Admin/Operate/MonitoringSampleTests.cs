@@ -4,7 +4,9 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Storage;
+using Web.Admin;
 using Web.Core;
 using Web.Live;
 using Web.Tests.Live;
@@ -120,6 +122,11 @@ public sealed partial class MonitoringSampleTests
                 $"insert into organisation_change (at, kind, subject, version, cause, source, actor) values (1, 'Node', {Tenant.Branch}, 0, 'sector', '', '')"
             );
         await counts.CatchUp();
+
+        await hub
+            .Services.GetRequiredService<HubDatabase>()
+            .Execute($"insert into backup (at, file, bytes, seconds, audit_head) values (1, 'hub.zip', 1, 1, '')");
+        await hub.Services.GetServices<IHostedService>().OfType<BackupMeter>().Single().Refresh(default);
 
         var gathering = await hub.OpenAsync();
         await using var client = await RoomClient.EnterAsync(hub, Tenant.Member, gathering);
