@@ -37,7 +37,6 @@ internal sealed class RushRun(RushPlan plan, BenchHub hub, SampleProxy? proxy, C
             await RushAsync(recorded, Math.Min(plan.Warmup, plan.Members));
             return recorded;
         });
-        await Console.Error.WriteLineAsync(string.Join(' ', visit.Steps.Select(static step => step.Target)));
         return await InRoomAsync(room => RushAsync(visit.To(room), plan.Members));
     }
 

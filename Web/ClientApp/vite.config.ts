@@ -162,6 +162,11 @@ export default defineConfig({
             { name: 'common', test: /\/src\/shared\/(?!pages\/|places\/|.*\.(zh|en)\.ts)/ },
             { name: 'room', test: /\/src\/member\/gatherings\/room\/Room\.vue/ },
             { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
+            // Thousands fetch these together when they tap a summons. The last takes whatever the others leave of the call.
+            { name: 'lists', test: /\/src\/shared\/pages\/(useList|useLoaded)\.ts/ },
+            { name: 'sound', test: /\/gatherings\/sound\/(capture|codec|devices|ogg|packets|wave)\.ts/ },
+            { name: 'secure', test: /\/gatherings\/secure\/SpeakSecurely\.vue/ },
+            { name: 'voice', test: /\/gatherings\/voice\/(VoiceBar\.vue|sounding\.ts)/ },
           ],
         },
         // Short hashes only: the start page and the worker list hundreds of files, and every member downloads both.

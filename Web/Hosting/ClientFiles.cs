@@ -23,6 +23,13 @@ public sealed class ClientFiles
     /// <summary>Whether a client was built; without one only the API is served.</summary>
     public bool Any => _files.Count > 0;
 
+    /// <summary>Most requests of a first visit are for these files, which need neither a route nor a session.</summary>
+    public Task ServeHashed(HttpContext context, RequestDelegate next) =>
+        context.Request is { Method: "GET", Path.Value: { } path, Headers.Authorization.Count: 0 }
+        && path.StartsWith(HashedFolder, StringComparison.Ordinal)
+            ? Serve(context)
+            : next(context);
+
     public async Task Serve(HttpContext context)
     {
         var path = context.Request.Path.Value ?? "/";

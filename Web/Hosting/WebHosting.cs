@@ -132,6 +132,7 @@ public static class WebHosting
 
         app.UseMiddleware<SchemeGate>();
         app.UseMiddleware<SecurityHeaders>();
+        app.Use(app.ApplicationServices.GetRequiredService<ClientFiles>().ServeHashed);
         app.Use(app.ApplicationServices.GetRequiredService<OverloadGate>().ShedAsync);
         // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());
