@@ -35,7 +35,7 @@ public sealed class SampleProxy : IAsyncDisposable
             ("10.0.0.11:5080", new Uri(hubs[0]).Authority),
             (
                 "10.0.0.12:5080",
-                string.Join(" fail_timeout=2s;\n    server ", hubs.Skip(1).Select(static hub => new Uri(hub).Authority))
+                string.Join(" fail_timeout=1s;\n    server ", hubs.Skip(1).Select(static hub => new Uri(hub).Authority))
             )
         );
 

@@ -7,7 +7,7 @@ namespace Bench.Rush;
 internal sealed class Visitor(RushPlan plan, string url, string token) : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private readonly LeanClient _live = new(new Tally()) { Deflates = true };
+    private readonly LeanClient _live = new(new Tally()) { Deflates = true, Dawdles = true };
 
     /// <summary>Returns how long after the tap the first sound came. The socket stays open.</summary>
     public async Task<TimeSpan> ComeAsync(Visit visit, long tapped)

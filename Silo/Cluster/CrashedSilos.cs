@@ -15,7 +15,7 @@ internal sealed partial class CrashedSilos(
     ILogger<CrashedSilos> log
 ) : ILifecycleParticipant<ISiloLifecycle>
 {
-    /// <summary>A live silo behind a firewall writes a heartbeat within this, whatever its clock says.</summary>
+    /// <summary>A live silo writes a heartbeat within this, and takes a connection within this.</summary>
     private static readonly TimeSpan Watched = FailureDetection.Period * 1.5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
@@ -52,7 +52,7 @@ internal sealed partial class CrashedSilos(
         var began = time.GetTimestamp();
         var age = time.GetUtcNow().UtcDateTime - found.IAmAliveTime;
         var wait = TimeSpan.FromTicks(
-            Math.Clamp((FailureDetection.Stale - age).Ticks, Watched.Ticks, FailureDetection.Stale.Ticks)
+            Math.Clamp((FailureDetection.Stale - age).Ticks, 0, FailureDetection.Stale.Ticks)
         );
         Task<bool>? listens = null;
         while (

@@ -178,6 +178,8 @@ internal static class HubHost
         builder.Logging.AddFilter("Orleans", level =>
             level >= settings.Log && (started() || settings.Log < LogLevel.Warning)
         );
+        // Orleans places grains through it, and it would log each time that nothing went wrong.
+        builder.Logging.AddFilter("Polly", level => level >= settings.Log && level >= LogLevel.Warning);
         builder.Services.Configure<HostOptions>(static host => host.ShutdownTimeout = StopMost);
         return builder;
     }

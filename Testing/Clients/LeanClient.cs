@@ -36,6 +36,12 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     /// <summary>Takes part by long polling, as behind a proxy that blocks WebSocket.</summary>
     public bool Polls { get; init; }
 
+    /// <summary>
+    /// Once it has heard sound, it reads only twice a second, and still reads and confirms everything. That leaves the
+    /// load's core to those who are still on their way.
+    /// </summary>
+    public bool Dawdles { get; init; }
+
     /// <summary>Offers compression, as browsers do.</summary>
     public bool Deflates { get; init; }
 
@@ -229,7 +235,13 @@ public sealed class LeanClient(Tally tally) : IRoomMember
                     Array.Resize(ref _buffer, _buffer.Length * 2);
                 }
 
-                var got = await _socket.ReceiveAsync(_buffer.AsMemory(_filled), CancellationToken.None);
+                var receiving = _socket.ReceiveAsync(_buffer.AsMemory(_filled), CancellationToken.None);
+                if (Dawdles && SoundBytes > 0 && _calls.IsEmpty && !receiving.IsCompleted)
+                {
+                    await Task.Delay(TimeSpan.FromMilliseconds(500));
+                }
+
+                var got = await receiving;
                 if (got.MessageType == WebSocketMessageType.Close)
                 {
                     break;

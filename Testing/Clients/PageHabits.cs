@@ -19,6 +19,6 @@ public static class PageHabits
 
     /// <param name="attempt">From 1.</param>
     public static TimeSpan Backoff(int attempt) =>
-        TimeSpan.FromSeconds(Math.Min(attempt > 45 ? 30 : 5, Math.Pow(2, attempt) / 2))
+        TimeSpan.FromSeconds(Math.Min(attempt > 49 ? 30 : 3, Math.Pow(2, attempt) / 2))
         * (0.5 + (Random.Shared.NextDouble() / 2));
 }

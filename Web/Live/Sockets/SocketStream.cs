@@ -1,6 +1,5 @@
 using System.Net.Security;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Live;
@@ -42,10 +41,7 @@ public sealed class SocketStream(Stream server, Stream wire) : Stream
     /// Past the server, which goes on reading and closes the socket. Null where it encrypts: see <see cref="TlsShortcut"/>.
     /// </summary>
     public static SocketWire? DirectWire(IFeatureCollection connection, bool batches = true) =>
-        connection.Get<ITlsConnectionFeature>() is null
-        && connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket
-            ? new SocketWire(socket, batches)
-            : null;
+        connection.Get<ITlsConnectionFeature>() is null ? SocketWire.Of(connection, batches) : null;
 
     /// <summary>So many of the bytes that came in were a message's.</summary>
     public void Carried(int bytes) => _carried += bytes;

@@ -1,4 +1,6 @@
 using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Live;
 
@@ -21,6 +23,10 @@ public sealed class SocketWire : NetworkStream
         _batches = batches;
         socket.Blocking = false;
     }
+
+    /// <summary>Null where the client is gone already.</summary>
+    public static SocketWire? Of(IFeatureCollection connection, bool batches) =>
+        connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket ? new(socket, batches) : null;
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {

@@ -1,6 +1,5 @@
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 
@@ -37,13 +36,13 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
         if (
             connection.Get<TlsShortcut>() is not { } shortcut
             || connection.Get<ISslStreamFeature>() is not { } tls
-            || connection.Get<IConnectionSocketFeature>()?.Socket is not { Connected: true } socket
+            || SocketWire.Of(connection, batches) is not { } wire
         )
         {
             return null;
         }
 
-        shortcut._wire = new SocketWire(socket, batches);
+        shortcut._wire = wire;
         return tls.SslStream;
     }
 

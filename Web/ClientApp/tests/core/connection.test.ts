@@ -116,7 +116,7 @@ describe('backoff', () => {
   it('grows, is jittered and has a ceiling', () => {
     expect(backoff(1, undefined, () => 0)).toBe(500)
     expect(backoff(1, undefined, () => 1)).toBe(1_000)
-    expect(backoff(45, undefined, () => 1)).toBe(5_000)
+    expect(backoff(49, undefined, () => 1)).toBe(3_000)
     expect(backoff(50, undefined, () => 1)).toBe(30_000)
     expect(backoff(3, 1_234, () => 1)).toBe(1_234)
   })

@@ -1,7 +1,7 @@
 const FIRST_MS = 500
 const LONGEST_MS = 30_000
-/** For about three minutes, in which most hubs are back, nobody waits longer than this. */
-const [EAGER_ATTEMPTS, EAGER_MS] = [45, 5_000]
+/** For about two minutes, in which most hubs are back, nobody waits longer than this. */
+const [EAGER_ATTEMPTS, EAGER_MS] = [49, 3_000]
 
 /**
  * How long to wait before the next attempt. Full jitter: after a restart every client comes back at a moment of
