@@ -12,6 +12,9 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
     private const int Members = Inside + (JoinsPerSecond * Seconds);
     private const int LimitMs = 1_000;
 
+    /// <summary>Enough to fill the node's queue. They are opened first, or the load's own handshakes would be measured.</summary>
+    private const int Connections = 1_000;
+
     private readonly Latency _joins = new();
     private readonly Latency _posts = new();
     private readonly Latency _refusals = new();
@@ -35,7 +38,7 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
             environment: settings
         );
         var handler = LoopbackTls.Handler();
-        handler.MaxConnectionsPerServer = 4_000;
+        handler.MaxConnectionsPerServer = Connections;
         using var http = new HttpClient(handler);
         return await new Overloaded(stage, http, cancellation).PlayAsync(say);
     }
@@ -48,6 +51,7 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
         var capacity = await CapacityAsync(seconds: 5);
         say($"the node serves {capacity} pages a second");
 
+        await OpenConnectionsAsync();
         _served = 0;
         var clock = Stopwatch.StartNew();
         await Task.WhenAll(RepeatAsync(3 * capacity, _ => PageAsync()), RepeatAsync(JoinsPerSecond, JoinAndPostAsync));
@@ -80,6 +84,20 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
                 })
         );
         return (_served - before) / seconds;
+    }
+
+    private async Task OpenConnectionsAsync()
+    {
+        // An answer that has not been read holds its connection.
+        var held = new HttpResponseMessage[Connections];
+        await Parallel.ForAsync(0, Connections, cancellation, async (nth, stop) =>
+            held[nth] = await http.GetAsync(stage.Url, HttpCompletionOption.ResponseHeadersRead, stop)
+        );
+        foreach (var answer in held)
+        {
+            await answer.Content.CopyToAsync(Stream.Null, cancellation);
+            answer.Dispose();
+        }
     }
 
     /// <summary>On time, however slow the answers are.</summary>

@@ -15,12 +15,16 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
     public ClockTimer(IGrainFactory grains, TimeProvider time, ILogger<ClockTimer> logger)
         : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger) { }
 
+    /// <summary>Nothing is woken for so long after the start.</summary>
+    public TimeSpan Grace { get; init; }
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Period, time);
         var failing = false;
         try
         {
+            await Task.Delay(Grace, time, stoppingToken);
             while (await timer.WaitForNextTickAsync(stoppingToken))
             {
                 try

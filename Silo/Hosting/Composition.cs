@@ -15,6 +15,9 @@ namespace Silo.Hosting;
 /// </summary>
 internal static class Composition
 {
+    /// <summary>The first run of all scheduled work takes seconds to compile. After a crash, members come back first.</summary>
+    private static readonly TimeSpan MembersFirst = TimeSpan.FromSeconds(15);
+
     public static async Task AddAsync(
         WebApplicationBuilder builder,
         RunSettings settings,
@@ -45,9 +48,14 @@ internal static class Composition
 
         if (settings.Roles.HasFlag(Roles.Silo))
         {
-            builder.Services.AddHostedService(static services =>
-                ActivatorUtilities.CreateInstance<ClockTimer>(services, services.GetRequiredService<IGrainFactory>())
-            );
+            builder.Services.AddHostedService(services => new ClockTimer(
+                services.GetRequiredService<IGrainFactory>(),
+                services.GetRequiredService<TimeProvider>(),
+                services.GetRequiredService<ILogger<ClockTimer>>()
+            )
+            {
+                Grace = settings.IsInCluster ? MembersFirst : TimeSpan.Zero,
+            });
             // A second service of one kind.
             builder.Services.AddSingleton<IHostedService>(static services =>
                 ActivatorUtilities.CreateInstance<ClockTimer>(

@@ -40,7 +40,7 @@ public sealed class ClusterProxyTests : IAsyncLifetime
         var token = (await Provision.FillAsync(_hub.Services, 1))[0];
 
         // The first request is the one that meets the frozen node.
-        await EventuallyAsync(() => _http.GetStringAsync($"{_proxy.Url}/box"));
+        await EventuallyAsync(() => _http.GetStringAsync($"{_proxy.Url}/sw.js"));
         await EventuallyAsync(() => _http.GetStringAsync($"{_proxy.Url}/assets/app-1a2b3c.js"));
         var room = await EventuallyAsync(() => Summons.OpenAsync(_proxy.Url, token, default));
         await EventuallyAsync(async () =>
@@ -52,7 +52,7 @@ public sealed class ClusterProxyTests : IAsyncLifetime
         });
 
         Assert.Contains("/api/gatherings", _proxy.Logged, StringComparison.Ordinal);
-        Assert.DoesNotContain("/box", _proxy.Logged, StringComparison.Ordinal);
+        Assert.DoesNotContain("/sw.js", _proxy.Logged, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Silo.Commands;
+using Silo.Settings;
 
 namespace Web.Tests.Hosting;
 
@@ -20,6 +21,11 @@ public sealed partial class DeployTests
         var known = RunCommand
             .Create(new())
             .Options.Select(static option => Plain(option.Name))
+            .Concat(
+                SettingKeys
+                    .Sections.SelectMany(static section => section.Settings)
+                    .Select(static it => it.Key.Replace(":", "__", StringComparison.Ordinal))
+            )
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var asked = Asked()
             .Matches(File.ReadAllText(Path.Combine(Root(), file)))
@@ -36,6 +42,6 @@ public sealed partial class DeployTests
         Path.Combine(Path.GetDirectoryName(self)!, "..", "..");
 
     // As an option of a command, or as a setting.
-    [GeneratedRegex(@"(?:(?<!generic hub)[\[ ]--|HUB__)([A-Za-z][A-Za-z-]*)")]
+    [GeneratedRegex(@"(?:[\[ ]--(?!from-)|HUB__)([A-Za-z][A-Za-z-]*(?:__(?!FILE)[A-Za-z]+)?)")]
     private static partial Regex Asked();
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Bench.Faults.Cluster;
 
 namespace Bench.Faults.Proxied;
@@ -49,7 +50,9 @@ internal sealed class Round(
         await Task.WhenAll(stage.Nodes.Select(static node => node.KillAsync()));
         stage.Nodes.ForEach(static node => node.MoveClusterPorts());
         begin();
+        var clock = Stopwatch.StartNew();
         await stage.StartAsync();
+        await Console.Error.WriteLineAsync($"all nodes listen after {clock.Elapsed.TotalSeconds:F1} s");
     }
 
     public Task FreezeHostAsync() => FreezeAsync(host);

@@ -75,6 +75,7 @@ public sealed class GatewayNode(
             if (turn % (TurnsASecond * sockets.BeatSeconds) == 0)
             {
                 Try("beat", sockets.Beat);
+                pace.Encrypted = sockets.Encrypted;
             }
 
             if (turn % TurnsASecond == 0)

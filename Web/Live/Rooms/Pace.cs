@@ -57,15 +57,20 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private double _strain;
     private double _soundFill;
 
+    /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs twice as much.</summary>
+    public double Encrypted { get; set; }
+
+    private double Cost => SendSeconds * (1 + Encrypted);
+
     /// <summary>
     /// Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.
     /// </summary>
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
-        var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * SendSeconds, SendingEasy, SendingFull));
+        var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * Cost, SendingEasy, SendingFull));
         var longest = Longest(members);
-        var brisk = Math.Min(longest, Math.Max(BriskLeastMilliseconds, members * SendSeconds / BriskShare * 1_000));
+        var brisk = Math.Min(longest, Math.Max(BriskLeastMilliseconds, members * Cost / BriskShare * 1_000));
         return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
@@ -116,9 +121,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     {
         lock (_gate)
         {
-            _wanted.Add(entries * members * SendSeconds);
-            _other.Add(-sends * SendSeconds);
-            _sent.Add(sends * SendSeconds);
+            _wanted.Add(entries * members * Cost);
+            _other.Add(-sends * Cost);
+            _sent.Add(sends * Cost);
         }
     }
 

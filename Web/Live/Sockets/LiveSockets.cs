@@ -30,7 +30,12 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
 
     private readonly ConcurrentDictionary<string, SocketConnection> _all = new(StringComparer.Ordinal);
 
+    private int _encrypted;
+
     public int Count => _all.Count;
+
+    /// <summary>The share of them that this node encrypts itself.</summary>
+    public double Encrypted => Math.Min(1, Volatile.Read(ref _encrypted) / (double)Math.Max(1, Count));
 
     /// <summary>
     /// Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).
@@ -107,6 +112,8 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
             PingsOften = options.IsInCluster,
         };
         _all[connection.ConnectionId] = connection;
+        var encrypted = transport.Features.Get<ITlsConnectionFeature>() is null ? 0 : 1;
+        Interlocked.Add(ref _encrypted, encrypted);
         var reading = connection.ReadAsync();
         try
         {
@@ -117,6 +124,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         {
             await connection.CloseAsync(reading, CloseMost);
             _all.TryRemove(connection.ConnectionId, out _);
+            Interlocked.Add(ref _encrypted, -encrypted);
         }
     }
 }
