@@ -28,6 +28,13 @@ public sealed class PaceTests
         Assert.Equal(0, Run(new Pace(_clock, cores: 8), 2_000, 10, rooms: 5)[^1]);
     }
 
+    [Theory]
+    [InlineData(0, 84)]
+    [InlineData(0.5, 125)]
+    [InlineData(1, 167)]
+    public void A_node_that_encrypts_sends_fewer_frames_to_a_busy_room(double encrypted, long interval) =>
+        Assert.Equal(interval, new Pace(_clock) { Encrypted = encrypted }.Interval(2_000, rate: 60));
+
     [Fact]
     public void More_cores_do_not_speed_up_one_busy_room() =>
         Assert.Equal(84, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));

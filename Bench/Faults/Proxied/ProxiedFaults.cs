@@ -6,7 +6,8 @@ namespace Bench.Faults.Proxied;
 /// </summary>
 internal sealed record ProxiedFaults(string Name, string[] Roles, params (string What, Func<Round, Task> Play)[] Faults)
 {
-    private const int MembersMost = 100;
+    /// <summary>A full branch. The handshakes of more would take a fifth of two cores from nodes that are starting.</summary>
+    private const int MembersMost = 50;
     private const int RoundsMost = 3;
 
     /// <summary>Longer than a node takes to find out that it is alone.</summary>

@@ -12,8 +12,8 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     /// <summary>Most of them wait for a shared read or commit.</summary>
     public const int RunningPerCore = 48;
 
-    /// <summary>In a flood. All who share a read start their work together, before the headroom can show it.</summary>
-    private const int FewPerCore = 6;
+    /// <summary>In a flood. With fewer the processor idles while they wait for shared reads; more would start together, before the headroom can show it.</summary>
+    private const int FewPerCore = 20;
 
     /// <summary>A queue that is shorter is a slow moment, and no overload.</summary>
     public const int LongQueue = 256;
