@@ -51,14 +51,14 @@ install_promtool() {
     return 1
   fi
   say 'unpacking promtool into artifacts/prometheus'
-  local root=()
-  [[ $(id -u) == 0 ]] || root=(sudo)
+  local as_root=()
+  [[ $(id -u) == 0 ]] || as_root=(sudo)
   mkdir -p "$artifacts/prometheus"
   (
     cd "$artifacts/prometheus" || exit
     # From Debian 13 on it has a package of its own.
     download() { apt-get -q download promtool || apt-get -q download prometheus; }
-    download || { "${root[@]}" apt-get -q update && download; } || exit
+    download || { "${as_root[@]}" apt-get -q update && download; } || exit
     dpkg-deb --fsys-tarfile ./*.deb | tar -x ./usr/bin/promtool && rm ./*.deb
   ) >>"$artifacts/tools.log" 2>&1 || tell_failed
 }
