@@ -61,12 +61,11 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
             """;
 
+    private static Sql RaiseFence(string gathering) =>
+        $"update gathering set fence = fence + 1 where id = {gathering} returning *";
+
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        await database.Returning<GatheringData>(
-            $"update gathering set fence = fence + 1 where id = {gathering} returning *",
-            cancellation
-        )
-            is [var row]
+        await database.Returning<GatheringData>(RaiseFence(gathering), cancellation) is [var row]
             ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt)
             : null;
 
