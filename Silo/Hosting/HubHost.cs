@@ -104,7 +104,8 @@ internal static class HubHost
             await settings.Output.WriteLineAsync($"Voice: {speaking.En}.\n语音：{speaking.Zh}");
         }
 
-        await settings.Output.FlushAsync(cancellation);
+        // A signal may follow the ready line at once, and the stop is still to be orderly.
+        await settings.Output.FlushAsync(CancellationToken.None);
         await app.WaitForShutdownAsync(cancellation);
         return CodeOf(app.Services);
     }
