@@ -202,8 +202,8 @@ public sealed class RelayTests : IDisposable
     }
 
     [Theory]
-    [InlineData(2, null)]
-    [InlineData(3, "hub.busy")]
+    [InlineData(3, null)]
+    [InlineData(4, "hub.busy")]
     public async Task A_batch_that_fails_is_sent_again_and_then_refused(int failures, string? rule)
     {
         var tries = 0;
