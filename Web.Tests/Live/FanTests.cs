@@ -41,6 +41,25 @@ public sealed class FanTests : IDisposable
     }
 
     [Fact]
+    public void What_is_said_during_a_round_goes_along_to_those_whom_it_has_not_reached()
+    {
+        var outlets = Enumerable.Range(0, RelayFan.PartMost + 1).Select(nth => Seat($"{nth}")).ToArray();
+        Publish("一");
+        Assert.Equal(0, _fan.Round());
+        Publish("二");
+        while (_fan.Round() == 0) { }
+
+        Assert.Equal(
+            [
+                [2L],
+                [3L],
+            ],
+            outlets[0].Frames.Select(frame => Seqs(frame).ToArray())
+        );
+        Assert.Equal([2L, 3L], Seqs(Assert.Single(outlets[^1].Frames)));
+    }
+
+    [Fact]
     public void A_reader_who_is_stuck_does_not_set_off_one_round_after_another()
     {
         var slow = Seat("1");

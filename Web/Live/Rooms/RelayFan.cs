@@ -44,6 +44,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private bool _late;
     private bool _silent;
     private (long Head, long First, int Generation, long CountsVersion) _round;
+
+    /// <summary>The last entry that this part of the round carries.</summary>
+    private long _newest;
     private bool _countsDue;
     private bool _beatDue;
     private long _now;
@@ -134,7 +137,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private void Begin()
     {
         // Before the seats are taken in: who comes right after is late for the next round, not forgotten until the next beat.
-        (_late, _bytes, _sent, _at) = (false, 0, 0, 0);
+        (_late, _bytes, _sent, _at, _newest) = (false, 0, 0, 0, _round.Head);
         BeginVoice();
         Seat();
         _frames.Clear();
@@ -145,6 +148,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     // keep answers and acknowledgements waiting for a whole round.
     private bool SendSome()
     {
+        TakeNewestAlong();
         BeginSoundPart();
         var until = Math.Min(_seats.Count, _at + PartMost);
         using (SendBatch.Gather())
@@ -192,6 +196,21 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         return true;
     }
 
+    // Otherwise the last seats of a large room would wait for the rest of this round and for the whole of the next.
+    private void TakeNewestAlong()
+    {
+        if (
+            _at > 0
+            && room.Round() is var (head, _, generation, _)
+            && generation == _round.Generation
+            && head > _newest
+        )
+        {
+            _newest = head;
+            _frames.Clear();
+        }
+    }
+
     // From a seat to its socket are seven objects, and since the last round all have dropped out of the processor's cache.
     // In a loop without system calls it fetches those of many seats side by side, instead of waiting for each in turn.
     private void Send(ReadOnlySpan<RelaySeat> seats)
@@ -237,7 +256,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             return Write(seat, entries: 0, merged: true) ? 1 : 0;
         }
 
-        while (seat.Cursor < _round.Head)
+        while (seat.Cursor < _newest)
         {
             if (!Write(seat, entries: 1, merged: behind))
             {
@@ -248,7 +267,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             sent++;
             if (connection.IsBusy)
             {
-                _late |= seat.Cursor < _round.Head;
+                _late |= seat.Cursor < _newest;
                 return sent;
             }
         }
