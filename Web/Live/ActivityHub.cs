@@ -450,6 +450,17 @@ public sealed partial class ActivityHub(
         using var activity = LiveMeter.Source.StartActivity("command");
         var asked = command(await actors.Of(me));
         var answer = await relays.Gate(gathering).Submit(asked);
+        if (
+            answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
+            && !me.IsProgram
+            && me.Seats.Find(gathering) is { Watching: false } seat
+            && relays.Find(gathering) is { } relay
+        )
+        {
+            await relay.Review.Remind(seat);
+            answer = await relays.Gate(gathering).Submit(asked);
+        }
+
         activity
             ?.SetTag("gathering", gathering)
             .SetTag("command", asked.GetType().Name)

@@ -46,6 +46,21 @@ public sealed partial class GroupTests
     }
 
     [Fact]
+    public async Task The_first_post_after_a_group_has_moved_to_another_silo_is_taken()
+    {
+        using var scene = await SplitWithGuests();
+        await using var member = await RoomClient.EnterAsync(hub, Member, scene.OfMembers);
+        await hub
+            .GrainFactory.GetGrain<IBreakoutGrain>(scene.OfMembers)
+            .AsReference<Orleans.Core.Internal.IGrainManagementExtension>()
+            .DeactivateOnIdle();
+
+        var ack = await member.PostAsync("c-1", "还在");
+
+        Assert.True(ack.GetProperty("ok").GetBoolean(), $"{ack}");
+    }
+
+    [Fact]
     public async Task A_move_names_its_fault_and_outlives_the_halls_grain()
     {
         using var scene = await SplitWithGuests();

@@ -59,6 +59,9 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
         }
     }
 
+    /// <summary>A command may reach a new activation before <see cref="AskForAll"/> has.</summary>
+    public Task Remind(RelaySeat seat) => Ask(seat);
+
     /// <summary>Asks again where the room could not be reached.</summary>
     public void Retry()
     {
