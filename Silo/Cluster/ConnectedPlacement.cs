@@ -1,4 +1,3 @@
-using Grains.Core;
 using Orleans.Runtime;
 using Orleans.Runtime.Placement;
 
@@ -23,24 +22,5 @@ internal sealed class ConnectedPlacementDirector(
         return peers.IsCutOff(chosen)
             ? context.GetCompatibleSilos(target).Where(silo => !peers.IsCutOff(silo)).Shuffle().FirstOrDefault(chosen)
             : chosen;
-    }
-}
-
-/// <summary>On a silo that is cut off, a grain leaves at its next call. The caller's next try finds it elsewhere.</summary>
-internal sealed class CutOffFilter(Peers peers) : IIncomingGrainCallFilter
-{
-    public Task Invoke(IIncomingGrainCallContext context)
-    {
-        if (
-            !peers.IsOwnCutOff
-            || context.Grain is not IGrainBase grain
-            || grain.GetType().Assembly != typeof(SpareKeys).Assembly
-        )
-        {
-            return context.Invoke();
-        }
-
-        grain.DeactivateOnIdle();
-        throw new SiloUnavailableException("This silo cannot reach the database.");
     }
 }

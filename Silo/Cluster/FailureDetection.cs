@@ -36,9 +36,11 @@ internal static class FailureDetection
         silo.Services.AddSingleton<IFatalErrorHandler, ExitAtOnce>();
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, CrashedSilos>();
         silo.Services.AddSingleton<Peers>();
+        silo.Services.AddSingleton<LeftBehind>();
         silo.Services.AddHostedService(static services => services.GetRequiredService<Peers>());
         silo.AddGrainService<PeerService>();
-        silo.AddIncomingGrainCallFilter<CutOffFilter>();
+        silo.AddIncomingGrainCallFilter<CutOffGrains>();
+        silo.Services.AddSingleton<IConfigureGrainContextProvider, CutOffGrains>();
         silo.AddPlacementDirector<ConnectedPlacement, ConnectedPlacementDirector>();
         silo.Services.AddSingleton<PlacementStrategy, ConnectedPlacement>();
     }

@@ -11,7 +11,7 @@ namespace Silo.Cluster;
 internal interface IPeerService : IGrainService
 {
     [Alias("reach")]
-    Task<Reach> DatabaseReach();
+    Task<Reach> DatabaseReach(SiloAddress asking, Reach own);
 
     /// <inheritdoc cref="SpareKeys.PutBack"/>
     [Alias("put-back")]
@@ -23,10 +23,15 @@ internal sealed class PeerService(
     Orleans.Runtime.Silo silo,
     ILoggerFactory loggers,
     HubDatabase database,
+    LeftBehind behind,
     SpareKeys keys
 ) : GrainService(id, silo, loggers), IPeerService
 {
-    public Task<Reach> DatabaseReach() => Task.FromResult(database.Reach);
+    public Task<Reach> DatabaseReach(SiloAddress asking, Reach own)
+    {
+        behind.Hear(asking, own, database.Reach);
+        return Task.FromResult(database.Reach);
+    }
 
     public Task PutKeyBack(string owner, string seal) => keys.PutBack(owner, seal);
 }

@@ -67,7 +67,7 @@ internal sealed class Peers(
     {
         try
         {
-            _heard[silo] = await Client.At(silo).DatabaseReach().WaitAsync(2 * Period);
+            _heard[silo] = await Client.At(silo).DatabaseReach(own.SiloAddress, database.Reach).WaitAsync(2 * Period);
         }
         catch (Exception)
         {
