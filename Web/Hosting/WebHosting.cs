@@ -57,7 +57,7 @@ public static class WebHosting
         services.AddSingleton(static provider => new OverloadGate(
             TimeProvider.System,
             provider.GetRequiredService<LiveMeter>(),
-            new Headroom(TimeProvider.System, static () => Environment.CpuUsage.TotalTime, Environment.ProcessorCount)
+            Environment.ProcessorCount
         ));
         services.AddSingleton<IResponseCompressionProvider, Compression>();
         services.AddResponseCompression(static options =>

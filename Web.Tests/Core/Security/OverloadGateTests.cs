@@ -9,30 +9,11 @@ namespace Web.Tests.Core;
 public sealed class OverloadGateTests
 {
     [Fact]
-    public void Headroom_ends_when_all_cores_are_full_and_returns_after_a_short_rest()
-    {
-        var (clock, used) = (new FakeClock(), TimeSpan.Zero);
-        var headroom = new Headroom(clock, () => used, cores: 2);
-
-        Assert.True(IsLeftAfter(1_000, busyCores: 1.4));
-        Assert.False(IsLeftAfter(60_000, busyCores: 2));
-        Assert.False(IsLeftAfter(10, busyCores: 0));
-        Assert.True(IsLeftAfter(20, busyCores: 0));
-
-        bool IsLeftAfter(int milliseconds, double busyCores)
-        {
-            clock.Advance(TimeSpan.FromMilliseconds(milliseconds));
-            used += TimeSpan.FromMilliseconds(milliseconds * busyCores);
-            return headroom.IsLeft();
-        }
-    }
-
-    [Fact]
     public async Task A_rush_waits_and_an_overload_is_refused_until_it_is_over_while_gatherings_pass()
     {
         var (clock, slow, begun) = (new FakeClock(), new TaskCompletionSource(), Channel.CreateUnbounded<bool>());
         using var meter = new LiveMeter();
-        using var gate = new OverloadGate(clock, meter, new Headroom(clock, static () => TimeSpan.Zero, cores: 1));
+        using var gate = new OverloadGate(clock, meter, cores: 1);
         await using var services = new ServiceCollection().AddOptions().BuildServiceProvider();
         var rush = Enumerable
             .Range(0, 2 * OverloadGate.LongQueue)

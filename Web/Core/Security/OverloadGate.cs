@@ -7,13 +7,13 @@ namespace Web.Core;
 /// the queue is long and has stopped moving fast, the next request is refused at once with <c>hub.busy</c>.
 /// </summary>
 /// <remarks>It stands behind the sign-in, so that strangers cannot fill the queue.</remarks>
-public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom headroom) : IMiddleware, IDisposable
+public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) : IMiddleware, IDisposable
 {
     /// <summary>Most of them wait for a shared read or commit.</summary>
     public const int RunningPerCore = 48;
 
-    /// <summary>In a flood. With fewer the processor idles while they wait for shared reads; more would start together, before the headroom can show it.</summary>
-    private const int FewPerCore = 20;
+    /// <summary>In a flood. With fewer the processor idles while they wait for shared reads; with more a gathering waits behind them.</summary>
+    private const int FewPerCore = 24;
 
     /// <summary>A queue that is shorter is a slow moment, and no overload.</summary>
     public const int LongQueue = 256;
@@ -25,10 +25,9 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
 
     private const string MemberCookie = "hub-session";
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
-    private readonly SemaphoreSlim _places = new(RunningPerCore * headroom.Cores);
-    private readonly SemaphoreSlim _fewPlaces = new(FewPerCore * headroom.Cores);
+    private readonly SemaphoreSlim _places = new(RunningPerCore * cores);
+    private readonly SemaphoreSlim _fewPlaces = new(FewPerCore * cores);
     private int _waiting;
 
     /// <summary>How many more requests were refused than taken lately.</summary>
@@ -75,7 +74,6 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
             if (isHeldBack)
             {
                 await _fewPlaces.WaitAsync();
-                await WaitForHeadroomAsync();
             }
 
             // SQLite answers on the caller's thread. Without this, the queue would form unseen in the thread pool.
@@ -123,16 +121,6 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, Headroom he
     // A count that is lost between two threads does no harm.
     private void CountRefusals(int more) =>
         Volatile.Write(ref _refusedBeyond, Math.Clamp(_refusedBeyond + more, -LongQueue, LongQueue));
-
-    /// <summary>For one turn at most, so that pages never stop altogether.</summary>
-    private async Task WaitForHeadroomAsync()
-    {
-        var began = time.GetTimestamp();
-        while (IsFlooded && time.GetElapsedTime(began) < Turn && !headroom.IsLeft())
-        {
-            await Task.Delay(Pause, time);
-        }
-    }
 
     private async Task WaitForPlaceAsync()
     {
