@@ -1,5 +1,7 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
 using Web.Tests.Support;
@@ -53,6 +55,25 @@ public sealed class ClusterProxyTests : IAsyncLifetime
 
         Assert.Contains("/api/gatherings", _proxy.Logged, StringComparison.Ordinal);
         Assert.DoesNotContain("/sw.js", _proxy.Logged, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("GET", "/sw.js")]
+    [InlineData("POST", "/api/box/reports")]
+    public async Task Without_an_open_node_a_request_is_told_to_come_again_and_leaves_no_line(
+        string method,
+        string path
+    )
+    {
+        await _proxy.StartAsync([$"http://127.0.0.1:{FreePort.Find()}", $"http://127.0.0.1:{FreePort.Find()}"]);
+        using var request = new HttpRequestMessage(new HttpMethod(method), _proxy.Url + path);
+
+        using var answer = await _http.SendAsync(request);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        Assert.Equal(TimeSpan.FromSeconds(2), answer.Headers.RetryAfter!.Delta);
+        Assert.Equal("hub.busy", (await answer.Content.ReadFromJsonAsync<JsonObject>())!["rule"]!.ToString());
+        Assert.DoesNotContain(path, _proxy.Logged, StringComparison.Ordinal);
     }
 
     [Fact]
