@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using System.Net;
+using System.Threading.Channels;
 
 namespace Bench.Faults;
 
 /// <summary>R31: for a minute, pages are asked for three times as fast as the node can serve them, over TLS and beside a gathering.</summary>
-internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken cancellation)
+internal sealed class Overloaded(Stage stage, CancellationToken cancellation) : IDisposable
 {
     private const int Inside = 500;
     private const int Seconds = 60;
@@ -12,9 +13,14 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
     private const int Members = Inside + (JoinsPerSecond * Seconds);
     private const int LimitMs = 1_000;
 
-    /// <summary>Enough to fill the node's queue. They are opened first, or the load's own handshakes would be measured.</summary>
+    /// <summary>Enough to fill the node's queue.</summary>
     private const int Connections = 1_000;
 
+    /// <summary>
+    /// One connection each, used in turn so that the hub closes none as idle. Opening hundreds again at once would stall
+    /// this process for seconds, and the joins with it.
+    /// </summary>
+    private readonly Channel<HttpClient> _idle = Channel.CreateUnbounded<HttpClient>();
     private readonly Latency _joins = new();
     private readonly Latency _posts = new();
     private readonly Latency _refusals = new();
@@ -37,21 +43,32 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
             cancellation,
             environment: settings
         );
-        var handler = LoopbackTls.Handler();
-        handler.MaxConnectionsPerServer = Connections;
-        using var http = new HttpClient(handler);
-        return await new Overloaded(stage, http, cancellation).PlayAsync(say);
+        await using var apart = await Pinning.StepAsideAsync();
+        using var scenario = new Overloaded(stage, cancellation);
+        return await scenario.PlayAsync(say);
+    }
+
+    public void Dispose()
+    {
+        while (_idle.Reader.TryRead(out var http))
+        {
+            http.Dispose();
+        }
     }
 
     private async Task<Finding> PlayAsync(Action<string> say)
     {
+        for (var nth = 0; nth < Connections; nth++)
+        {
+            _idle.Writer.TryWrite(new HttpClient(LoopbackTls.Handler()));
+        }
+
         await using var crowd = await Crowd.EnterAsync(stage, Inside, rate: 10, cancellation);
         // Until the JIT compiler is done, the node serves half as many.
         await CapacityAsync(seconds: 45);
         var capacity = await CapacityAsync(seconds: 5);
         say($"the node serves {capacity} pages a second");
 
-        await OpenConnectionsAsync();
         _served = 0;
         var clock = Stopwatch.StartNew();
         await Task.WhenAll(RepeatAsync(3 * capacity, _ => PageAsync()), RepeatAsync(JoinsPerSecond, JoinAndPostAsync));
@@ -86,20 +103,6 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
         return (_served - before) / seconds;
     }
 
-    private async Task OpenConnectionsAsync()
-    {
-        // An answer that has not been read holds its connection.
-        var held = new HttpResponseMessage[Connections];
-        await Parallel.ForAsync(0, Connections, cancellation, async (nth, stop) =>
-            held[nth] = await http.GetAsync(stage.Url, HttpCompletionOption.ResponseHeadersRead, stop)
-        );
-        foreach (var answer in held)
-        {
-            await answer.Content.CopyToAsync(Stream.Null, cancellation);
-            answer.Dispose();
-        }
-    }
-
     /// <summary>On time, however slow the answers are.</summary>
     private async Task RepeatAsync(int perSecond, Func<int, Task> act)
     {
@@ -124,7 +127,7 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
         {
             Headers = { { "Cookie", $"hub-session={token}" } },
         };
-        using var answer = await http.SendAsync(request, cancellation);
+        using var answer = await SendAsync(request);
         if (answer.StatusCode == HttpStatusCode.ServiceUnavailable)
         {
             _refusals.Add(clock.Elapsed);
@@ -133,6 +136,19 @@ internal sealed class Overloaded(Stage stage, HttpClient http, CancellationToken
 
         answer.EnsureSuccessStatusCode();
         Interlocked.Increment(ref _served);
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request)
+    {
+        var http = await _idle.Reader.ReadAsync(cancellation);
+        try
+        {
+            return await http.SendAsync(request, cancellation);
+        }
+        finally
+        {
+            _idle.Writer.TryWrite(http);
+        }
     }
 
     private async Task JoinAndPostAsync(int nth)

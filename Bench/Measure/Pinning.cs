@@ -41,4 +41,27 @@ internal static class Pinning
         await again.WaitForExitAsync(cancellation);
         return again.ExitCode;
     }
+
+    /// <summary>For one scenario among others: this process keeps to core 1 until the result is disposed.</summary>
+    public static async Task<IAsyncDisposable> StepAsideAsync()
+    {
+        await MoveAsync($"{Math.Min(1, Environment.ProcessorCount - 1)}");
+        return new WayBack();
+    }
+
+    private static async Task MoveAsync(string cores)
+    {
+        using var taskset = Process.Start(
+            new ProcessStartInfo("taskset", ["-a", "-p", "-c", cores, $"{Environment.ProcessId}"])
+            {
+                RedirectStandardOutput = true,
+            }
+        )!;
+        await taskset.StandardOutput.ReadToEndAsync();
+    }
+
+    private sealed class WayBack : IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => new(MoveAsync($"0-{Environment.ProcessorCount - 1}"));
+    }
 }

@@ -273,7 +273,8 @@ public sealed class Survivor(Habitat home, string token, int index)
             _ = hub.StopAsync(patience);
         });
         await hub.StartAsync(patience).WaitAsync(PageHabits.FirstAnswer, patience);
-        var hello = await hub.Ask("Hello", new { }).WaitAsync(AnswerMost, patience);
+        var hello = await hub.Ask("Hello", new { pointsSeq = home.IsPage ? 0 : (int?)null })
+            .WaitAsync(AnswerMost, patience);
         _attempt = RuleOf(hello) is null ? 0 : throw new IOException("The hub is busy.");
         if (hello.TryGetProperty("pulseMs", out var pulse))
         {

@@ -1,7 +1,7 @@
 namespace Bench.Faults.Proxied;
 
 /// <summary>
-/// R33 to R39: faults of the set-up in <c>deploy/</c>, three times in a row, under members who keep to the page's times and
+/// R33 to R41: faults of the set-up in <c>deploy/</c>, three times in a row, under members who keep to the page's times and
 /// cast secret ballots. What counts is the longest that any member waits for a message of their own to come back.
 /// </summary>
 internal sealed record ProxiedFaults(string Name, string[] Roles, params (string What, Func<Round, Task> Play)[] Faults)
@@ -46,6 +46,15 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
                 ("a web node's link goes silent", static it => it.SilenceWebsLinkAsync()),
                 ("the primary goes silent", static it => it.FreezePrimaryAsync())
             ).Scenario,
+            new ProxiedFaults("R40", Two, ("busy nodes stay", static it => it.StarveAllAsync())).Scenario,
+            new ProxiedFaults(
+                "R41",
+                Two,
+                ("a node restarts while the other's link is silent", static it => it.RestartBesideSilentLinkAsync())
+            )
+            {
+                WaitMost = 30,
+            }.Scenario,
         ];
 
     /// <summary>In seconds.</summary>

@@ -63,6 +63,21 @@ internal sealed class Round(
 
     public Task SilenceWebsLinkAsync() => SilenceLinkAsync(Web);
 
+    /// <summary>Members wait for the start of the only node that has the database.</summary>
+    public async Task RestartBesideSilentLinkAsync()
+    {
+        var other = stage.Nodes.First(node => node != host);
+        stage.SetLink(host, Wire.HalfOpen);
+        await Task.Delay(Aftermath / 3, cancellation);
+        await other.StopAsync();
+        begin();
+        await other.StartAsync();
+        await Task.Delay(Aftermath, cancellation);
+        stage.SetLink(host, Wire.Clean);
+        await host.EndsAsync(cancellation);
+        await host.StartAsync();
+    }
+
     public async Task PartitionAsync()
     {
         var (mesh, nth) = (stage.Mesh!, stage.Nodes.IndexOf(host));
@@ -72,6 +87,31 @@ internal sealed class Round(
         await Task.Delay(Aftermath / 3, cancellation);
         await mesh.MendAsync(nth);
         await host.StartAsync();
+    }
+
+    /// <summary>Ten threads spin for each core, so a node gets a core for a tenth of the time.</summary>
+    public async Task StarveAllAsync()
+    {
+        begin();
+        var clock = Stopwatch.StartNew();
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 10 * Environment.ProcessorCount)
+                .Select(_ =>
+                    Task.Factory.StartNew(Spin, cancellation, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+                )
+        );
+        // One that was declared dead has ended by then, and refuses the connection.
+        await Task.Delay(Deciding, cancellation);
+        await Task.WhenAll(stage.Nodes.Select(node => node.OpensAsync(cancellation)));
+
+        void Spin()
+        {
+            while (clock.Elapsed < Aftermath)
+            {
+                Thread.SpinWait(1_000);
+            }
+        }
     }
 
     private async Task FreezeAsync(ClusterNode node)
