@@ -22,7 +22,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         {
             await foreach (var finding in AskAsync(section))
             {
-                any = true;
+                any |= section.Name != "S3";
                 yield return finding;
             }
         }
@@ -83,6 +83,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         {
             { Fault: { } fault } => Finding.Fail(subject, fault, advice),
             { Doubt: { } doubt } => Finding.Warn(subject, doubt, advice),
+            { Done: { } done } => Finding.Ok(subject, done),
             _ => Finding.Ok(
                 subject,
                 "it lets the hub in" + (sends ? "; 发给自己 in the console sends a real message" : "")

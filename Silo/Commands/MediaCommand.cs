@@ -88,6 +88,13 @@ internal static class MediaCommand
             );
         }
 
+        if (back && open.Bucket.Options.Uploads)
+        {
+            await output.WriteLineAsync(
+                "new uploads still go to the bucket: set S3:Uploads=false, restart the hubs and run this again"
+            );
+        }
+
         if (!back && files > 0 && open.Database.Product != "sqlite")
         {
             await output.WriteLineAsync(

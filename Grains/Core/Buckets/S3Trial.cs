@@ -40,7 +40,10 @@ public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
                 keepsVersions
                     ? "the bucket keeps versions, so what retention deletes stays there until a lifecycle rule removes it"
                     : null
-            );
+            )
+            {
+                Done = $"wrote, read and deleted a trial object in {bucket.Options.Bucket}/{bucket.Options.Folder}",
+            };
         }
         catch (BucketException refused)
         {

@@ -47,6 +47,9 @@ public sealed record Tried(string? Fault, string? Doubt = null)
     /// <summary>The provider has no call that changes nothing.</summary>
     public static Tried Untried { get; } = new(Fault: null) { WasCalled = false };
 
+    /// <summary>What was done, where it was more than signing in.</summary>
+    public string? Done { get; init; }
+
     public bool WasCalled { get; private init; } = true;
 }
 

@@ -217,7 +217,7 @@ public sealed class BucketTests(SeaweedServer server) : IClassFixture<SeaweedSer
     {
         await using var hub = await OpenAsync();
 
-        Assert.Matches("(?m)^ok +S3 ", await CheckAsync());
+        Assert.Matches("(?m)^ok +S3 +wrote, read and deleted a trial object in \\S+/", await CheckAsync());
         Assert.Empty(await hub.ObjectsAsync());
 
         hub.Bucket.Secret = "not-the-secret";
