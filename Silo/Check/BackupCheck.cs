@@ -3,6 +3,7 @@ using Grains.Admin;
 using Silo.Commands;
 using Silo.Hosting;
 using Storage;
+using Storage.Backups;
 
 namespace Silo.Check;
 
@@ -77,6 +78,34 @@ internal static class BackupCheck
                 ? Finding.Fail(Subject, state, noRoom.En)
             : await DailyBackups.LastFailure(database, cancellation) is { } failure
                 ? Finding.Warn(Subject, $"{state}; the try at {failure.At:u} failed", failure.En)
+            : await KeyAsync(state, options, database, cancellation);
+    }
+
+    private static async Task<Finding> KeyAsync(
+        string state,
+        BackupOptions options,
+        HubDatabase database,
+        CancellationToken cancellation
+    )
+    {
+        if (await database.IsBehindAsync(cancellation))
+        {
+            return Finding.Ok(Subject, state);
+        }
+
+        var own = Path.Combine(database.Folder, BackupKey.FileName);
+        var isMissing =
+            options.Secret.Length == 0
+            && !File.Exists(own)
+            && await database.First<long>($"select count(*) from daily_backup_file", cancellation) > 0;
+        return isMissing
+                ? Finding.Warn(
+                    Subject,
+                    $"{state}; {own} is missing",
+                    "put your copy back, or the next backup makes another key"
+                )
+            : await BackupKeyWatch.Changed(database, cancellation) is { } changed
+                ? Finding.Warn(Subject, state, changed.En)
             : Finding.Ok(Subject, state);
     }
 }

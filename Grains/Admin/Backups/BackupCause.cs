@@ -1,6 +1,6 @@
 namespace Grains.Admin;
 
-/// <summary>Why a daily backup was not made, and what to do.</summary>
+/// <summary>What is wrong with the daily backups, and what to do.</summary>
 public sealed record BackupCause(string Zh, string En)
 {
     internal static readonly BackupCause NoFolder = new(
@@ -32,6 +32,12 @@ public sealed record BackupCause(string Zh, string En)
         new(
             $"{path} 无法读取，或者不是密钥。请放回另存的那一份。",
             $"{path} cannot be read, or holds no key. Put your copy of it back."
+        );
+
+    internal static BackupCause KeyChanged(string file) =>
+        new(
+            $"从 {file} 起，备份换了密钥。请另存一份新密钥；更早的备份仍需要旧密钥。",
+            $"From {file} on, backups have another key. Keep a copy of the new one. Older backups still need the old one."
         );
 
     internal static BackupCause Fault(string id) =>

@@ -17,7 +17,10 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
 
     /// <summary>The file has been read back.</summary>
     public Task Keep(string file, BackupManifest manifest, CancellationToken cancellation) =>
-        database.Execute($"update daily_backup_file set at = {manifest.At} where file = {file}", cancellation);
+        database.Execute(
+            $"update daily_backup_file set at = {manifest.At}, sealed_by = {manifest.Key} where file = {file}",
+            cancellation
+        );
 
     /// <summary>
     /// Clears up after tries that did not end. A file that got its name is whole, and may be the one that this hub was
@@ -49,8 +52,9 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
     /// Deletes all but the newest files. One that was moved away, replaced, or lies on another node's disk is neither
     /// counted nor touched.
     /// </summary>
-    /// <param name="verified">The file that has just been read back. Null: the newest is read now, and if it is damaged all stay.</param>
-    public async Task Rotate(int keep, string? verified, CancellationToken cancellation)
+    /// <param name="verified">The file that has just been read back, if any.</param>
+    /// <returns>Files that no longer read back. For each, an older one stays.</returns>
+    public async Task<List<string>> Rotate(int keep, string? verified, CancellationToken cancellation)
     {
         var noted = await database.Query<(string File, DateTimeOffset At, long Bytes)>(
             $"""
@@ -63,13 +67,17 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
             .Where(it => new FileInfo(Place(it.File)) is { Exists: true } file && file.Length == it.Bytes)
             .OrderByDescending(it => it.File == verified)
             .ToList();
-        if (
+        // A file takes the place of an older one only if it is still whole.
+        var damaged = new List<string>();
+        while (
             here.Count > keep
-            && here[0].File != verified
-            && await Backup.VerifyAsync(Place(here[0].File), cancellation) is null
+            && here[keep - 1].File is var oldest
+            && oldest != verified
+            && await Backup.VerifyAsync(Place(oldest), cancellation) is null
         )
         {
-            return;
+            damaged.Add(oldest);
+            keep++;
         }
 
         foreach (var (file, at, _) in here.Skip(keep))
@@ -78,6 +86,8 @@ internal sealed class BackupShelf(HubDatabase database, string folder)
             await database.Execute($"delete from backup where at = {at}", cancellation);
             await Forget(file, cancellation);
         }
+
+        return damaged;
     }
 
     // The rows may come from a restored file, so a name in them never leads out of the folder.

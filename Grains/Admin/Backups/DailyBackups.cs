@@ -233,7 +233,7 @@ public sealed partial class DailyBackups(
             cancellation
         );
         await shelf.Keep(file, manifest, cancellation);
-        await shelf.Rotate(Options.Keep, file, cancellation);
+        (await shelf.Rotate(Options.Keep, file, cancellation)).ForEach(Spoilt);
         Made(file);
     }
 
@@ -296,6 +296,12 @@ public sealed partial class DailyBackups(
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Made the daily backup {File}")]
     private partial void Made(string file);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The backup {File} no longer reads back, so an older one was kept. Check the disk"
+    )]
+    private partial void Spoilt(string file);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The daily backup failed. {Cause}")]
     private partial void Failed(string cause);

@@ -128,6 +128,52 @@ public sealed class DailyBackupTests
     }
 
     [Fact]
+    public async Task A_file_that_was_damaged_later_does_not_take_the_place_of_a_good_one()
+    {
+        await using var hub = await OpenAsync();
+        hub.Backups.Keep = 2;
+        await hub.NextBackupAsync();
+        await hub.NextBackupAsync();
+        var files = Files(hub);
+        var whole = await File.ReadAllBytesAsync(files[1]);
+        await File.WriteAllBytesAsync(files[1], [.. whole[..1000], .. new byte[1000], .. whole[2000..]]);
+
+        Assert.True(await hub.NextBackupAsync());
+        Assert.Equal(files, Files(hub)[..^1]);
+
+        Assert.True(await hub.NextBackupAsync());
+        Assert.Equal(2, Files(hub).Except(files).Count());
+        Assert.Equal(2, Files(hub).Length);
+    }
+
+    [Fact]
+    public async Task Operators_are_warned_for_as_long_as_the_backups_need_two_keys()
+    {
+        await using var hub = await OpenAsync();
+        var watch = new BackupKeyWatch(hub.Database);
+        hub.Backups.Keep = 2;
+        await hub.NextBackupAsync();
+        Assert.Empty(await watch.Troubles(hub.Clock.Now(), default));
+        if (TestDatabase.OnPostgres)
+        {
+            hub.Backups.Secret = BackupKey.New().Text();
+        }
+        else
+        {
+            hub.Backups.Secret = "";
+            Assert.Matches("(?m)^warn +backups .*hub.key is missing", await CheckAsync(hub));
+        }
+
+        await hub.NextBackupAsync();
+
+        var trouble = Assert.Single(await watch.Troubles(hub.Clock.Now(), default));
+        Assert.StartsWith($"From {Path.GetFileName(Files(hub)[1])} on", trouble.En, StringComparison.Ordinal);
+        Assert.Matches("(?m)^warn +backups .*\n.*another key", await CheckAsync(hub));
+        await hub.NextBackupAsync();
+        Assert.Empty(await watch.Troubles(hub.Clock.Now(), default));
+    }
+
+    [Fact]
     public async Task A_folder_that_cannot_be_written_is_named_to_the_operators()
     {
         await using var hub = await OpenAsync();

@@ -36,7 +36,7 @@ const words: typeof zh = {
   folder: 'Folder',
   copy: 'Copy this folder to another machine regularly, in case its disk fails.',
   settings: 'Open settings',
-  checked: 'daily · checked',
+  checked: 'daily · checked when made',
   backups: 'Latest backups',
   none: 'There is no backup yet.',
   stale: 'The last backup is over 48 hours old.',

@@ -34,7 +34,7 @@ export default {
   folder: '目录',
   copy: '请定期把这个目录复制到另一台机器，以防磁盘损坏。',
   settings: '打开设置',
-  checked: '自动 · 已校验',
+  checked: '自动 · 写入时已校验',
   backups: '最近的备份',
   none: '还没有备份。',
   stale: '最近一次备份已超过 48 小时。',

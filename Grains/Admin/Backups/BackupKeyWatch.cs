@@ -1,0 +1,27 @@
+using Storage;
+
+namespace Grains.Admin;
+
+/// <summary>Warns while the daily backups that are kept need different keys: the operators' copy opens only some of them.</summary>
+public sealed class BackupKeyWatch(HubDatabase database) : IFeature, IWatch
+{
+    /// <summary>Null where one key opens them all.</summary>
+    public static async Task<BackupCause?> Changed(HubDatabase database, CancellationToken cancellation)
+    {
+        var files = await database.Query<(string File, string Key)>(
+            $"""
+            select file, sealed_by from daily_backup_file
+            where sealed_by is not null and folder = (select folder from daily_backup_file where at is not null order by at desc limit 1)
+            order by at desc
+            """,
+            cancellation
+        );
+        var newest = files.TakeWhile(it => it.Key == files[0].Key).ToList();
+        return newest.Count < files.Count ? BackupCause.KeyChanged(newest[^1].File) : null;
+    }
+
+    public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
+        await Changed(database, cancellation) is { } cause
+            ? [new Trouble("backup key", cause.Zh, cause.En, BackupQueries.Page)]
+            : [];
+}
