@@ -26,7 +26,7 @@ public sealed class SampleProxy : IAsyncDisposable
                 : throw new InvalidOperationException($"deploy/{file} no longer has {change.Shipped}.")
         );
 
-    public Task StartAsync(string hub) => StartAsync("nginx.conf", ("http://127.0.0.1:5080", hub));
+    public Task StartAsync(string hub) => StartAsync("nginx.conf", ("127.0.0.1:5080", new Uri(hub).Authority));
 
     /// <summary>Before two nodes or more.</summary>
     public Task StartAsync(IReadOnlyList<string> hubs) =>

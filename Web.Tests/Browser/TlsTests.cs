@@ -177,7 +177,7 @@ public sealed class ProxiedHub : TlsHub
                 ("listen 80;", $"listen 127.0.0.1:{FreePort.Find()};"),
                 ("/etc/ssl/hub/fullchain.pem", Certificate),
                 ("/etc/ssl/hub/privkey.pem", Key),
-                ("http://127.0.0.1:5080", Origin),
+                ("127.0.0.1:5080", new Uri(Origin).Authority),
             }
         )
         {
