@@ -20,9 +20,9 @@ internal static class FaultsCommand
         var rounds = Number(
             "--rounds",
             20,
-            "kills (R1); at most five restarts of the database (R6), ten rounds of payments (R23) and three faults behind the proxy (R33 to R41)"
+            "kills (R1); at most five restarts of the database (R6), ten rounds of payments (R23) and three faults behind the proxy (R33 to R42)"
         );
-        var away = Number("--away", 60, "seconds without the database (R7), or with a frozen node (R35, R39)");
+        var away = Number("--away", 60, "seconds without the database (R7), or with a frozen node (R35, R39, R42)");
         var rate = Number("--rate", 20, "messages a second over all members");
         var worlds = Number("--worlds", 10_000, "seeded worlds of the models");
         var seed = Number("--seed", 1, "first seed");

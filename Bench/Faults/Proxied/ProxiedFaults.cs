@@ -1,7 +1,7 @@
 namespace Bench.Faults.Proxied;
 
 /// <summary>
-/// R33 to R41: faults of the set-up in <c>deploy/</c>, three times in a row, under members who keep to the page's times and
+/// R33 to R42: faults of the set-up in <c>deploy/</c>, three times in a row, under members who keep to the page's times and
 /// cast secret ballots. What counts is the longest that any member waits for a message of their own to come back.
 /// </summary>
 internal sealed record ProxiedFaults(string Name, string[] Roles, params (string What, Func<Round, Task> Play)[] Faults)
@@ -14,6 +14,7 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan RoundMost = TimeSpan.FromMinutes(4);
     private static readonly string[] Two = ["silo,web", "silo,web"];
+    private static readonly string[] Split = ["silo", "silo", "web", "web"];
 
     public static Scenario[] All =>
         [
@@ -39,11 +40,9 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
             }.Scenario,
             new ProxiedFaults(
                 "R39",
-                ["silo", "silo", "web", "web"],
+                Split,
                 ("a silo freezes", static it => it.FreezeHostAsync()),
-                ("a web node freezes", static it => it.FreezeWebAsync()),
                 ("a silo's link goes silent", static it => it.SilenceHostsLinkAsync()),
-                ("a web node's link goes silent", static it => it.SilenceWebsLinkAsync()),
                 ("the primary goes silent", static it => it.FreezePrimaryAsync())
             ).Scenario,
             new ProxiedFaults("R40", Two, ("busy nodes stay", static it => it.StarveAllAsync())).Scenario,
@@ -55,6 +54,12 @@ internal sealed record ProxiedFaults(string Name, string[] Roles, params (string
             {
                 WaitMost = 30,
             }.Scenario,
+            new ProxiedFaults(
+                "R42",
+                Split,
+                ("a web node freezes", static it => it.FreezeWebAsync()),
+                ("a web node's link goes silent", static it => it.SilenceWebsLinkAsync())
+            ).Scenario,
         ];
 
     /// <summary>In seconds.</summary>

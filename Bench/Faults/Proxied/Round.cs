@@ -20,7 +20,15 @@ internal sealed class Round(
     /// <summary>What a failover manager takes to decide. The standby answers meanwhile, but cannot be written.</summary>
     private static readonly TimeSpan Deciding = TimeSpan.FromSeconds(3);
 
-    private ClusterNode Web => stage.Nodes.Last(static node => node.IsWeb);
+    /// <summary>The web node with the most sockets. Members stay where the last fault has driven them.</summary>
+    private ClusterNode Web =>
+        stage
+            .Nodes.Where(static node => node.IsWeb)
+            .MaxBy(static node =>
+            {
+                using var process = Process.GetProcessById(node.Process.Id);
+                return process.HandleCount;
+            })!;
 
     public async Task KillPrimaryAsync()
     {
