@@ -22,7 +22,9 @@ import Composer from '@/member/gatherings/room/Composer.vue'
 import NoteRow from '@/member/gatherings/room/NoteRow.vue'
 import OutboxRow from '@/member/gatherings/room/OutboxRow.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
-import { UNREACHABLE } from '@/shared/api/refusal'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { TOO_LARGE_FOR_PROXY, UNEXPECTED, UNREACHABLE } from '@/shared/api/refusal'
+import { reconnects } from '@/shared/api/unreachable'
 import { serverNow } from '@/shared/live/clock'
 import { command } from '@/shared/live/command'
 import { useLive } from '@/shared/stores/live'
@@ -81,6 +83,22 @@ describe('RefusalNote', () => {
     expect(notes[1]!.text()).toBe('')
     await notes[1]!.setProps({ refusal: { ...UNREACHABLE } })
     expect(notes[1]!.text()).toContain('连不上服务器')
+  })
+})
+
+describe('StateBlock', () => {
+  it.each([
+    [UNREACHABLE.rule, 1],
+    [UNEXPECTED.rule, 1],
+    ['hub.busy', 1],
+    ['hub.unavailable', 1],
+    [TOO_LARGE_FOR_PROXY.rule, 0],
+  ])('after %s, asks %i times again when the hub is back', async (rule, times) => {
+    const refusal = { rule, zh: '不行', en: 'No' }
+    const block = mount(StateBlock, { props: { refusal, retry: true }, global: global() })
+    reconnects.value++
+    await block.vm.$nextTick()
+    expect(block.emitted('retry') ?? []).toHaveLength(times)
   })
 })
 

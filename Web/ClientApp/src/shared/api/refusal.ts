@@ -65,6 +65,10 @@ export function isTransient(refusal: Refusal): boolean {
   return TRANSIENT.has(refusal.rule)
 }
 
+/** What a page gets while the hub is away: no answer, or that of a proxy. */
+export const isOutage = (refusal?: Refusal): boolean =>
+  !!refusal && (isTransient(refusal) || [UNREACHABLE.rule, UNEXPECTED.rule].includes(refusal.rule))
+
 /** Refusals that stay however often one tries. */
 export function isLasting(refusal: Refusal): boolean {
   return refusal.rule.startsWith('right.') || ['request.not-found', 'part.off'].includes(refusal.rule)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import { isLasting, UNREACHABLE } from '@/shared/api/refusal'
+import { isLasting, isOutage, UNREACHABLE } from '@/shared/api/refusal'
 import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
@@ -9,7 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ title?: string; text?: string; refusal?: Refusal; retry?: boolean }>()
 const emit = defineEmits<{ retry: [] }>()
 const { t, say } = useFormat()
-watch(reconnects, () => props.retry && props.refusal?.rule === UNREACHABLE.rule && emit('retry'))
+watch(reconnects, () => props.retry && isOutage(props.refusal) && emit('retry'))
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
-import { refusalOf, UNREACHABLE } from '@/shared/api/refusal'
+import { isOutage, refusalOf } from '@/shared/api/refusal'
 import { reconnects } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
@@ -37,7 +37,7 @@ async function send(it: Attachment, message: Partial<Draft>) {
     it.gone = true
   } catch (error) {
     it.refusal = refusalOf(error)
-    if (it.refusal.rule === UNREACHABLE.rule) cutOff.set(it, message)
+    if (isOutage(it.refusal)) cutOff.set(it, message)
   } finally {
     it.message = current.value = undefined
   }
