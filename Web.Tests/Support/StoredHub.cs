@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Silo.Commands;
 using Storage;
@@ -25,6 +26,8 @@ internal sealed class StoredHub : IAsyncDisposable
     public StorageOptions Storage { get; private set; } = null!;
 
     public HubDatabase Database { get; private set; } = null!;
+
+    public LogCapture Logs { get; } = new();
 
     /// <summary>What the commands have said.</summary>
     public StringWriter Said { get; } = new();
@@ -101,6 +104,7 @@ internal sealed class StoredHub : IAsyncDisposable
                     .AddSingleton(Options.Create(Backups))
                     .AddSingleton(Options.Create(Bucket))
                     .AddSingleton<IPeakLoad>(new Peak(this))
+                    .AddLogging(logging => logging.AddProvider(Logs))
             )
         );
         return _nodes[^1];

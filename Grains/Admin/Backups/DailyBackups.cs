@@ -235,6 +235,10 @@ public sealed partial class DailyBackups(
         await shelf.Keep(file, manifest, cancellation);
         (await shelf.Rotate(Options.Keep, file, cancellation)).ForEach(Spoilt);
         Made(file);
+        if (await BackupKeyWatch.Changed(database, cancellation) is { } changed)
+        {
+            NeedsTwoKeys(changed.En);
+        }
     }
 
     /// <summary>
@@ -302,6 +306,9 @@ public sealed partial class DailyBackups(
         Message = "The backup {File} no longer reads back, so an older one was kept. Check the disk"
     )]
     private partial void Spoilt(string file);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Cause}")]
+    private partial void NeedsTwoKeys(string cause);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The daily backup failed. {Cause}")]
     private partial void Failed(string cause);

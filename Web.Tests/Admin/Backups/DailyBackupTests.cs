@@ -168,6 +168,7 @@ public sealed class DailyBackupTests
 
         var trouble = Assert.Single(await watch.Troubles(hub.Clock.Now(), default));
         Assert.StartsWith($"From {Path.GetFileName(Files(hub)[1])} on", trouble.En, StringComparison.Ordinal);
+        Assert.Matches("(?m)^Warning .*another key", hub.Logs.Text);
         Assert.Matches("(?m)^warn +backups .*\n.*another key", await CheckAsync(hub));
         await hub.NextBackupAsync();
         Assert.Empty(await watch.Troubles(hub.Clock.Now(), default));
