@@ -77,6 +77,23 @@ public sealed class ClusterProxyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Without_an_open_node_a_browser_gets_a_page_that_reloads()
+    {
+        await _proxy.StartAsync([$"http://127.0.0.1:{FreePort.Find()}", $"http://127.0.0.1:{FreePort.Find()}"]);
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{_proxy.Url}/box/")
+        {
+            Headers = { { "Accept", "text/html" } },
+        };
+
+        using var answer = await _http.SendAsync(request);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        Assert.Equal("text/html; charset=utf-8", $"{answer.Content.Headers.ContentType}");
+        Assert.Contains("http-equiv=\"refresh\"", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.DoesNotContain("/box/", _proxy.Logged, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task More_pages_stay_open_than_Debians_main_file_allows()
     {
         // Each takes two of a worker's connections, of which Debian allows 768.
