@@ -3,9 +3,10 @@ import { defineAsyncComponent, onMounted, onUnmounted } from 'vue'
 import { useRouter } from 'vue-router'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWords } from '@/shared/i18n'
+import { backoff } from '@/shared/live/backoff'
 import { useSession } from '@/shared/stores/session'
 
-/** The cached shell started without a network: nobody knows yet who is signed in. */
+/** The cached shell started without a network or a hub: nobody knows yet who is signed in. */
 const session = useSession()
 const router = useRouter()
 const Offline = defineAsyncComponent(() =>
@@ -17,10 +18,24 @@ const OfflineDues = defineAsyncComponent(() =>
 
 async function retry() {
   await session.load().catch(() => undefined)
-  if (session.state !== 'unknown') await router.replace({ path: router.currentRoute.value.path, force: true })
+  const { path, query, hash } = router.currentRoute.value
+  if (session.state !== 'unknown') await router.replace({ path, query, hash, force: true })
 }
+
+let timer: ReturnType<typeof setTimeout>
+function retryLater(attempt: number) {
+  if (session.state !== 'unknown') return
+  timer = setTimeout(
+    () => retry().then(() => retryLater(attempt + 1)),
+    backoff(attempt, undefined, Math.random),
+  )
+}
+retryLater(2)
 onMounted(() => window.addEventListener('online', retry))
-onUnmounted(() => window.removeEventListener('online', retry))
+onUnmounted(() => {
+  clearTimeout(timer)
+  window.removeEventListener('online', retry)
+})
 </script>
 
 <template>
