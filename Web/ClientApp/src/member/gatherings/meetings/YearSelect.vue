@@ -1,7 +1,10 @@
 <script setup lang="ts">
+import { serverNow } from '@/shared/live/clock'
+
+const ZONE_MS = 8 * 3_600_000
 /** This year or one of the four before it. */
 const year = defineModel<number>({ required: true })
-const latest = year.value
+const latest = Math.max(year.value, new Date(serverNow() + ZONE_MS).getUTCFullYear())
 </script>
 
 <template>

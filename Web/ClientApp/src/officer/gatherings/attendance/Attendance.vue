@@ -24,7 +24,14 @@ const sheet = shallowRef<AttendanceSheet>()
 const { items, next, refusal, load, more } = useList(
   async (_, after) => {
     if (!desk.node.value) return { items: [] }
-    const read = await get('/api/nodes/{id}/attendance', { id: desk.node.value, year: year.value, after })
+    const id = desk.node.value
+    const readYear = (year?: number) => get('/api/nodes/{id}/attendance', { id, year, after })
+    let read = await readYear(after ? sheet.value?.year : year.value)
+    // Until a year has its first meeting, the one before is what an office comes for.
+    if (!year.value && !read.meetings.length) {
+      const before = await readYear(read.year - 1)
+      if (before.meetings.length) read = before
+    }
     sheet.value = read
     return { items: read.rows, next: read.next }
   },
