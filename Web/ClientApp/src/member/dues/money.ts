@@ -56,16 +56,18 @@ export function topicOf({ kind, receipt, way }: Pick<DuesRequest, 'kind' | 'rece
 
 export function useMoney() {
   const format = useFormat()
-  function month(first: string) {
+  function monthOnly(first: string) {
     const number = Number(first.slice(5, 7))
-    if (first.slice(0, 4) !== today().slice(0, 4)) return format.yearMonth(first.slice(0, 7))
     return format.locale.value === 'zh' ? `${number} 月` : format.monthOf(number)
   }
+  const month = (first: string) =>
+    first.slice(0, 4) === today().slice(0, 4) ? monthOnly(first) : format.yearMonth(first.slice(0, 7))
   const amount = (fen: number) => format.t('dues.yuan', { n: yuan(fen) })
   const span = (from: string, to = from) => (from === to ? month(from) : `${month(from)}–${month(to)}`)
   return {
     ...format,
     month,
+    monthOnly,
     span,
     amount,
     accountName: (account: string, rules?: AccountRule[]) =>

@@ -7,7 +7,7 @@ import { mayTick, monthOf, shownMonths, type Task } from './sheet'
 
 const props = defineProps<{ sheet: DuesSheet; task: Task }>()
 const ticked = defineModel<string[]>({ required: true })
-const { t, month } = useMoney()
+const { t, month, monthOnly } = useMoney()
 const people = computed(() => inNameOrder(props.sheet.people))
 const months = computed(() => shownMonths(props.sheet))
 const manyBranches = computed(() => new Set(people.value.map((it) => it.branch)).size > 1)
@@ -57,7 +57,7 @@ function monthly(person: SheetPerson) {
             class="number"
             :class="{ spare: it !== sheet.month }"
           >
-            {{ month(it) }}
+            {{ monthOnly(it) }}
           </th>
           <th scope="col" class="number">{{ t('collection.owed') }}</th>
         </tr>

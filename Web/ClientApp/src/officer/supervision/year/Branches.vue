@@ -100,6 +100,9 @@ useNotice(['duties'], load)
 
 <style scoped src="@/shared/pages/table.css"></style>
 <style scoped>
+.tag {
+  white-space: normal;
+}
 thead .number {
   white-space: normal;
   word-break: keep-all;
