@@ -23,7 +23,13 @@ public sealed class NavigationTests(DemoHub hub) : IClassFixture<DemoHub>
 
         await Expect(Navigation.EntriesOf(member)).ToHaveTextAsync(["今天", "会议", "学习", "支部", "我"]);
         await ReachAsync(member, "ask-text", "nav-meetings", "excuse");
-        await ReachAsync(member, "minutes-text", member.At("nav-meetings"), heldThen.GetByTestId("meeting-minutes"));
+        // On a month's first days, the latest meeting of the month before still waits for its signature.
+        await ReachAsync(
+            member,
+            "minutes-text",
+            member.At("nav-meetings"),
+            heldThen.GetByTestId("meeting-minutes").Last
+        );
         await ReachAsync(
             member,
             "dues-pay",
