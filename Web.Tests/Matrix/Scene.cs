@@ -136,6 +136,7 @@ public sealed record Scene(
             }
         }
 
+        var today = hub.Services.GetRequiredService<HubCalendar>().DateOf(hub.Clock.GetUtcNow());
         var filed = await corrections.File(
             Tenant.Member.Id,
             isFigure
@@ -144,7 +145,7 @@ public sealed record Scene(
                         CorrectionField.Figure,
                         null,
                         null,
-                        $"{hub.Services.GetRequiredService<MonthLines>().Shown(null)}/days"
+                        $"{today:yyyy-MM}/days"
                     )
                 : isHours
                     ? new FileCorrection(
@@ -152,7 +153,7 @@ public sealed record Scene(
                         CorrectionField.Hours,
                         null,
                         null,
-                        $"{hub.Clock.GetUtcNow().Year}/lesson"
+                        $"{today.Year}/lesson"
                     )
                 : new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Name, "王更正", "写错了")
         );

@@ -22,7 +22,9 @@ public sealed class BucketDialectTests
             await bucket.PutAsync(name, new MemoryStream([1, 2, 3]), default);
         }
 
-        Assert.Equal(Tried.Well, await new S3Trial(bucket).Try());
+        var tried = await new S3Trial(bucket).Try();
+        Assert.Equal(Tried.Well, tried with { Done = null });
+        Assert.StartsWith("wrote, read and deleted a trial object in ", tried.Done, StringComparison.Ordinal);
 
         Assert.Equal(names, await bucket.ListAsync("", default).Select(static it => it.Name).ToListAsync());
         Assert.Equal([1, 2, 3], store.Objects["media/a"]);

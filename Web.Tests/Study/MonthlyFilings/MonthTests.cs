@@ -1,4 +1,5 @@
 using System.Net;
+using Grains.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;
@@ -12,7 +13,9 @@ public sealed class MonthTests(HubServer hub)
     public async Task Who_decides_a_dispute_sees_the_line_and_the_member_sees_who_looked()
     {
         using var member = await hub.SignInAsync(Tenant.Member);
-        var line = (await member.GetAsync("/api/me/month")).Expect(HttpStatusCode.OK).Json;
+        // On the 1st, the month before is shown by default, and nobody was a member yet.
+        var running = $"/api/me/month?month={HubCalendar.Usual.DateOf(hub.Clock.GetUtcNow()):yyyy-MM}";
+        var line = (await member.GetAsync(running)).Expect(HttpStatusCode.OK).Json;
         var month = line.GetProperty("month").GetString();
         Assert.Equal(
             [
@@ -63,7 +66,7 @@ public sealed class MonthTests(HubServer hub)
         Assert.Contains("disputeAnswered", (await member.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
         Assert.Equal(
             9,
-            (await member.GetAsync("/api/me/month")).Json.GetProperty("figures")[0].GetProperty("count").GetInt32()
+            (await member.GetAsync(running)).Json.GetProperty("figures")[0].GetProperty("count").GetInt32()
         );
 
         // Once it is settled, the line is closed again.
