@@ -40,8 +40,8 @@ internal sealed class CutOffGrains(Peers peers, GrainClassMap classes)
     }
 
     /// <summary>
-    /// Callers remember where a grain was, and Orleans opens it anew wherever a call arrives. If it leaves before it takes
-    /// the call, Orleans places it again, forwards the call and corrects the caller.
+    /// Callers cache a grain's address, and Orleans reactivates it wherever a call arrives. If it deactivates before
+    /// taking the call, Orleans places it again, forwards the call and updates the caller's cache.
     /// </summary>
     public void Configure(IGrainContext context)
     {

@@ -5,7 +5,7 @@ namespace Silo.Cluster;
 
 /// <summary>
 /// Without the database a silo may not learn that another has joined. The two then disagree about where grains live, and
-/// neither can serve. So the one without the database ends, and joins anew when its link is back.
+/// neither can serve. So the silo without the database exits, and rejoins once it is restarted with a working link.
 /// </summary>
 /// <remarks>Called by <see cref="PeerService"/> alone, one call at a time.</remarks>
 internal sealed class LeftBehind(IClusterMembershipService membership, IFatalErrorHandler end, TimeProvider time)

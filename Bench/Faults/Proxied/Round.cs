@@ -109,7 +109,7 @@ internal sealed class Round(
                     Task.Factory.StartNew(Spin, cancellation, TaskCreationOptions.LongRunning, TaskScheduler.Default)
                 )
         );
-        // One that was declared dead has ended by then, and refuses the connection.
+        // By then an evicted node has exited, so connecting to it fails.
         await Task.Delay(Deciding, cancellation);
         await Task.WhenAll(stage.Nodes.Select(node => node.OpensAsync(cancellation)));
 
