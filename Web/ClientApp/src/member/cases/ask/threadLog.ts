@@ -11,8 +11,11 @@ export class ThreadLog {
     return this.entries.at(-1)?.s ?? 0
   }
 
+  /** Begins again with a page that was read. Pushes may have overtaken it, so what is held beyond its end stays. */
   reset(entries: ConsultationEntry[]): void {
+    const held = this.entries
     this.entries = [...entries]
+    this.apply(held, 0)
   }
 
   /** Takes what follows what is held; true where something between is missing and has to be read. */

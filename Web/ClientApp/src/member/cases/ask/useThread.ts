@@ -22,6 +22,11 @@ export function useThread(id: string) {
   const refusal = ref<Refusal>()
   const log = shallowRef(new ThreadLog())
   const acting = ref<Refusal>()
+  const outgoing = computed(() =>
+    live.outgoing.filter((it) => it.gathering === id && (!it.seq || it.seq > log.value.last)),
+  )
+  /** The last entry that is known to exist, be it only from the acknowledgement of an own message. */
+  const knownHead = () => Math.max(consultation.value?.head ?? 0, ...outgoing.value.map((it) => it.seq ?? 0))
   let filling = false
 
   async function load() {
@@ -45,17 +50,17 @@ export function useThread(id: string) {
     lists.put(next)
     triggerRef(log)
     live.settle(id, log.value.last)
-    if (next.head > log.value.last) void fill()
+    void fill()
     void seen()
   }
 
   async function fill() {
-    if (filling) return
+    if (filling || !consultation.value || knownHead() <= log.value.last) return
     filling = true
     try {
       for (let missing = true; missing;) {
         const { entries, head } = await readEntries(id, log.value.last)
-        missing = log.value.apply(entries, head) && entries.length > 0
+        missing = log.value.apply(entries, Math.max(head, knownHead())) && entries.length > 0
       }
       triggerRef(log)
       live.settle(id, log.value.last)
@@ -104,18 +109,16 @@ export function useThread(id: string) {
   })
   let off = () => {}
   onMounted(() => {
-    void load()
-    let first = true
-    off = live.connection.onUp(() => {
-      if (!first || !consultation.value) void load()
-      first = false
-    })
+    // On a live connection, onUp loads at once.
+    if (live.connection.status !== 'live') void load()
+    off = live.connection.onUp(() => void load())
     document.addEventListener('visibilitychange', seen)
   })
   onUnmounted(() => {
     off()
     document.removeEventListener('visibilitychange', seen)
   })
+  watch(() => live.outgoing, fill)
   watch(
     () => live.status,
     (now) => now === 'live' && live.pump(id),
@@ -131,9 +134,7 @@ export function useThread(id: string) {
     acting,
     entries: computed(() => log.value.entries),
     hasOlder: computed(() => log.value.first > 1),
-    outgoing: computed(() =>
-      live.outgoing.filter((it) => it.gathering === id && (!it.seq || it.seq > log.value.last)),
-    ),
+    outgoing,
     load,
     older,
     act,
