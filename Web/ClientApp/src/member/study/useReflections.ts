@@ -77,6 +77,8 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
   const from = ref(start)
   /** Up to which answer each branch has been read without a gap. */
   const reached = new Map<number, number>()
+  /** A push came before the first page, which may be older than it. */
+  let isOvertaken = false
 
   async function read(parts: { before?: number; root?: number; after?: number } = {}, put = merge) {
     try {
@@ -90,6 +92,9 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
       for (const it of page.own) own.value.set(it.seq, it)
       officer.value = page.officer
       refusal.value = undefined
+      if (!isOvertaken) return
+      isOvertaken = false
+      await read(parts)
     } catch (error) {
       refusal.value = refusalOf(error)
     }
@@ -109,7 +114,8 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
     waiting.value = []
   }
   useEvent('reflections', ({ item, changed }) => {
-    if (item !== id || !items.value) return
+    if (item !== id) return
+    if (!items.value) return void (isOvertaken = true)
     const known = new Set(items.value.map((it) => it.seq))
     const goesIn = (it: ReflectionView) => known.has(it.seq) || it.by === session.me?.member || !isRead()
     items.value = arrive(items.value, changed.filter(goesIn))
