@@ -1,10 +1,10 @@
 <script setup lang="ts">
+import { toField } from '@/shared/format/time'
 import { serverNow } from '@/shared/live/clock'
 
-const ZONE_MS = 8 * 3_600_000
 /** This year or one of the four before it. */
 const year = defineModel<number>({ required: true })
-const latest = Math.max(year.value, new Date(serverNow() + ZONE_MS).getUTCFullYear())
+const latest = Math.max(year.value, Number(toField(serverNow()).slice(0, 4)))
 </script>
 
 <template>

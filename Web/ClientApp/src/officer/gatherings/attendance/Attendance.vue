@@ -1,42 +1,26 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import YearSelect from '@/member/gatherings/meetings/YearSelect.vue'
 import BackfillTag from '@/member/gatherings/minutes/BackfillTag.vue'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { inRosterOrder } from '@/officer/organisation/members/order'
-import { get, link } from '@/shared/api/http'
-import type { AttendanceSheet, YearMark } from '@/shared/api/schema'
+import { link } from '@/shared/api/http'
+import type { YearMark } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import Pending from '@/shared/pages/Pending.vue'
-import { useList } from '@/shared/pages/useList'
 import { nameOf } from '@/shared/pages/people'
+import { useSheet } from './useSheet'
 
 /** People by meetings. It cannot be sorted, and sums up nobody's absences: it is a record, not a ranking. */
 const MARKS: YearMark[] = ['present', 'excused', 'caughtUp', 'absent', 'notJoined']
 const { t, dayOnly, count } = useFormat()
 const desk = useDeskNode('branch', true)
 const year = ref(Number(useRoute().query.year) || undefined)
-const sheet = shallowRef<AttendanceSheet>()
-const { items, next, refusal, load, more } = useList(
-  async (_, after) => {
-    if (!desk.node.value) return { items: [] }
-    const id = desk.node.value
-    const readYear = (year?: number) => get('/api/nodes/{id}/attendance', { id, year, after })
-    let read = await readYear(after ? sheet.value?.year : year.value)
-    // Until a year has its first meeting, the one before is what an office comes for.
-    if (!year.value && !read.meetings.length) {
-      const before = await readYear(read.year - 1)
-      if (before.meetings.length) read = before
-    }
-    sheet.value = read
-    return { items: read.rows, next: read.next }
-  },
-  [desk.node, year],
-)
+const { sheet, items, next, refusal, load, more } = useSheet(desk.node, year)
 // The latest meetings are at the right.
 const table = ref<HTMLElement>()
 watch([table, sheet], ([it]) => it?.scrollTo(it.scrollWidth, 0), { flush: 'post' })
