@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Playwright;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
@@ -50,16 +51,7 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
 
         await _phone.At("composer").FillAsync("见附件");
         await Expect(_phone.At("composer-file")).ToBeVisibleAsync();
-        await _phone
-            .At("composer-file")
-            .SetInputFilesAsync(
-                new FilePayload
-                {
-                    Name = "申请书.txt",
-                    MimeType = "text/plain",
-                    Buffer = "敬爱的党组织"u8.ToArray(),
-                }
-            );
+        await ChooseFileAsync("申请书.txt");
         await _phone.At("attachment").WaitForAsync();
         await GoOfflineAsync();
         await _phone.At("composer-send").ClickAsync();
@@ -68,6 +60,40 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
 
         await Expect(_phone.At("message-file")).ToHaveTextAsync("申请书.txt");
     }
+
+    [Fact]
+    public async Task A_first_file_that_is_chosen_without_a_network_goes_when_it_is_back()
+    {
+        await _phone.GoAsync($"/room/{await hub.OpenAsync()}");
+        var requests = new ConcurrentQueue<Microsoft.Playwright.IRequest>();
+        _phone.Page.Request += (_, request) => requests.Enqueue(request);
+        await _phone.SayAsync("到了");
+        foreach (var script in requests.Where(static it => it.Url.Contains("/assets/", StringComparison.Ordinal)))
+        {
+            await (await script.ResponseAsync())!.FinishedAsync();
+        }
+
+        await GoOfflineAsync();
+        await ChooseFileAsync("申请书.txt");
+        await _phone.At("composer-send").ClickAsync();
+        await Expect(_phone.At("attachment")).ToContainTextAsync("网络");
+
+        await _phone.Context.SetOfflineAsync(false);
+
+        await Expect(_phone.At("message-file")).ToContainTextAsync("申请书.txt");
+    }
+
+    private Task ChooseFileAsync(string name) =>
+        _phone
+            .At("composer-file")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = name,
+                    MimeType = "text/plain",
+                    Buffer = "敬爱的党组织"u8.ToArray(),
+                }
+            );
 
     private async Task GoOfflineAsync()
     {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, onMounted, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { TOPICS, ask } from '@/shared/api/consultations'
 import { refusalOf } from '@/shared/api/refusal'
@@ -7,10 +7,10 @@ import { LIMITS, type ConsultationTopic, type Refusal } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useWords } from '@/shared/i18n'
 import { consultationId, randomId } from '@/shared/live/ids'
 import { isTooBig } from '@/member/gatherings/chat/attach'
 import type { Attachment } from '@/member/gatherings/chat/attachment'
+import { Attachments, fetchAttachments } from '@/member/gatherings/room/lazyAttachments'
 import { PICTURE_TYPES, faultOf } from '@/member/gatherings/room/picture'
 import { useHandedFiles } from '@/member/gatherings/room/useHandedFiles'
 import { useUpload } from '@/member/gatherings/room/useUpload'
@@ -18,11 +18,6 @@ import { useKeptText } from '@/shared/pages/useKeptText'
 import { useConsultations } from '@/shared/stores/consultations'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useSession } from '@/shared/stores/session'
-
-const Attachments = defineAsyncComponent(
-  async () =>
-    (await Promise.all([import('@/member/gatherings/chat/Attachments.vue'), useWords(['chat'])]))[0],
-)
 
 const { t } = useFormat()
 const router = useRouter()
@@ -55,6 +50,7 @@ function take(handed: File[]) {
   else attached.value = [...files.value, ...handed.map((file) => ({ file }))]
 }
 useHandedFiles(take)
+onMounted(fetchAttachments)
 
 function chosen(event: Event) {
   const input = event.target as HTMLInputElement

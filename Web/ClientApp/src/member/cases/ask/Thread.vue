@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, watch } from 'vue'
+import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import BarHeader from '@/shared/components/BarHeader.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -7,6 +7,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import type { Picture } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 import Composer from '@/member/gatherings/room/Composer.vue'
+import { fetchAttachments } from '@/member/gatherings/room/lazyAttachments'
 import OutboxRow from '@/member/gatherings/room/OutboxRow.vue'
 import PictureView from '@/member/gatherings/room/PictureView.vue'
 import UnsentDraft from '@/member/gatherings/room/UnsentDraft.vue'
@@ -42,6 +43,7 @@ const lastRead = computed(
       .at(-1)?.s,
 )
 
+onMounted(fetchAttachments)
 watch(
   () => (entries.value.at(-1)?.s ?? 0) + outgoing.value.length,
   async () => {

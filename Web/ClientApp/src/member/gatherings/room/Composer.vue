@@ -12,6 +12,7 @@ import { groupPlace, hallOf, isConsultation } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { Draft } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
+import { Attachments, fetchAttachments } from './lazyAttachments'
 import { PICTURE_TYPES, faultOf } from './picture'
 import { canRecord } from './recorder'
 import { useDraft } from './useDraft'
@@ -33,9 +34,6 @@ const emit = defineEmits<{ sent: []; cancelReply: [] }>()
 const { t } = useFormat()
 const live = useLive()
 const RecordSheet = defineAsyncComponent(() => import('./RecordSheet.vue'))
-const Attachments = defineAsyncComponent(() =>
-  withWords(['chat'], import('@/member/gatherings/chat/Attachments.vue')),
-)
 const MentionList = defineAsyncComponent(() =>
   withWords(['chat'], import('@/member/gatherings/chat/MentionList.vue')),
 )
@@ -119,7 +117,7 @@ function chosen(event: Event) {
 </script>
 
 <template>
-  <form class="composer" @submit.prevent="send">
+  <form class="composer" @submit.prevent="send" @focusin="fetchAttachments">
     <p v-if="replyTo" class="above small">
       <Icon name="reply" />
       <span class="cut"

@@ -1,0 +1,11 @@
+import { defineAsyncComponent } from 'vue'
+import { withWords } from '@/shared/i18n'
+
+const load = () => withWords(['chat'], import('@/member/gatherings/chat/Attachments.vue'))
+
+export const Attachments = defineAsyncComponent(load)
+
+/** Fetches the list of files before it is needed: a file may be chosen after the network is gone. */
+export function fetchAttachments(): void {
+  if (navigator.onLine) load().catch(() => undefined)
+}
