@@ -76,9 +76,14 @@ public sealed class TalkStoryTests(DemoHub hub)
 
         // Officers above don't have a branch's topics in their list, and come by the address.
         await other.GoAsync(new Uri(phone.Page.Url).AbsolutePath);
-        await other.At("reflection-text").FillAsync("我去问问车队。");
-        await other.At("reflection-send").ClickAsync();
-        await Expect(phone.At("topic-thread")).ToContainTextAsync("我去问问车队。");
+        foreach (var reply in (string[])["我去问问车队。", "车队下周加一班。"])
+        {
+            await other.At("reflection-text").FillAsync(reply);
+            await other.At("reflection-send").ClickAsync();
+            await Expect(phone.At("topic-thread")).ToContainTextAsync(reply);
+            await Expect(other.At("reflection-text")).ToBeEmptyAsync();
+        }
+
         await other.At("reflection-hide").ClickAsync();
         await other.At("ask-text").FillAsync("重复的话题");
         await other.At("ask-confirm").ClickAsync();

@@ -6,6 +6,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { sayFaults } from '@/shared/components/faults'
 import { handOn } from '@/shared/components/handOn'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import EditSheet from '@/member/gatherings/room/EditSheet.vue'
 import AcceptSheet from '@/officer/registry/declare/AcceptSheet.vue'
@@ -62,7 +63,28 @@ describe('StateBlock', () => {
   })
 })
 
+describe('A button that can be pressed again', () => {
+  it('repeats a command whose answer was lost, and sends another once that is done', async () => {
+    const ids: string[] = []
+    const { submit } = useSubmit(async (id) => {
+      if (ids.push(id) === 1) throw new RefusedError(UNREACHABLE, 0)
+    })
+    await submit()
+    await submit()
+    await submit()
+    expect(ids[1]).toBe(ids[0])
+    expect(ids[2]).not.toBe(ids[0])
+  })
+})
+
 describe('FormSheet', () => {
+  it('does nothing twice where it is pressed again before it has closed', async () => {
+    const { ids, send } = form([undefined, undefined])
+    await send()
+    await send()
+    expect(ids[1]).toBe(ids[0])
+  })
+
   it('sends the same command again after a lost answer, and another one after a refusal', async () => {
     const { ids, send } = form([new RefusedError(UNREACHABLE, 0), new RefusedError(no, 409), undefined])
     await send()

@@ -13,7 +13,6 @@ const props = defineProps<{
 let tapped: Step
 const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
   await props.press(tapped, requestId)
-  renew()
 })
 function tap(step: Step) {
   if (busy.value) return

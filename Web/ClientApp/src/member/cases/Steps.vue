@@ -34,7 +34,6 @@ const sheet = ref<CaseStep>()
 let tapped: CaseStep
 const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
   await props.take({ requestId, step: tapped })
-  renew()
 })
 
 function press(step: CaseStep) {

@@ -19,9 +19,8 @@ const id = String(useRoute().query.node ?? useSession().me?.nodePath.at(-1)?.id)
 const year = ref<number>()
 const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), [year])
 const print = () => window.print()
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const { busy, refusal, submit } = useSubmit(async (requestId) => {
   await post('/api/nodes/{id}/funds/entries', { requestId, kind: 'present', year: report.data?.year }, { id })
-  renew()
   await report.load()
 })
 

@@ -15,7 +15,6 @@ const props = defineProps<{
 }>()
 const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
   await props.run(requestId)
-  renew()
 })
 </script>
 

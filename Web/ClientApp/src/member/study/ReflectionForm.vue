@@ -39,12 +39,13 @@ const speak = useSubmit((requestId) => post(requestId, { text: '', clip: clip.va
 function recorded(made: Clip) {
   recording.value = false
   clip.value = made
+  speak.renew()
   void speak.submit()
 }
 </script>
 
 <template>
-  <form class="stack" data-testid="reflection-form" @submit.prevent="write.submit">
+  <form class="stack" data-testid="reflection-form" @submit.prevent="write.submit" @input="write.renew">
     <textarea
       ref="field"
       v-model="text"

@@ -16,17 +16,20 @@ const { choice, bill, asked } = useBill(() => props.view)
 const taken = ref(false)
 /** One's own cash is booked only when a second officer confirms it. */
 const isOwn = useSession().me?.member === props.member
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  if (isOwn)
-    await post('/api/me/dues/requests', {
-      requestId,
-      kind: 'ownCash',
-      since: asked.value.upTo,
-      fen: asked.value.fen,
-    })
-  else await post('/api/members/{id}/dues/cash', { requestId, ...asked.value }, { id: props.member })
-  taken.value = true
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    if (isOwn)
+      await post('/api/me/dues/requests', {
+        requestId,
+        kind: 'ownCash',
+        since: asked.value.upTo,
+        fen: asked.value.fen,
+      })
+    else await post('/api/members/{id}/dues/cash', { requestId, ...asked.value }, { id: props.member })
+    taken.value = true
+  },
+  { staysFilled: true },
+)
 </script>
 
 <template>

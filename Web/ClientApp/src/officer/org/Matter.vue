@@ -28,9 +28,8 @@ const limit = computed(() => {
 const isNewPhone = computed(
   () => props.matter.kind === 'correction' && props.matter.variant === 'phone' && props.who,
 )
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const { busy, refusal, submit } = useSubmit(async (requestId) => {
   await decideCorrection(props.who!.id, requestId, true, '')
-  renew()
   await desk.load()
 })
 </script>

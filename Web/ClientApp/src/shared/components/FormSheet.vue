@@ -22,7 +22,7 @@ const props = defineProps<{
   run: (requestId: string) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
-const { busy, refusal, submit, renew } = useSubmit((requestId) => props.run(requestId))
+const { busy, refusal, submit, renew } = useSubmit((requestId) => props.run(requestId), { staysFilled: true })
 const form = ref<HTMLFormElement>()
 /** For a second button, which does something else with what is filled in. */
 const press = (send: () => unknown) => form.value!.reportValidity() && send()

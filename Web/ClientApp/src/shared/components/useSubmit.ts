@@ -8,10 +8,11 @@ const DOUBTFUL = /^(client|hub)\./
 
 /**
  * Sends what a form holds: once at a time, and says why it was refused. `run` gets the command's id: pressing twice,
- * or again after a lost answer, is the same command. After a refusal, and once something in the form has changed, what is
- * sent next is another one.
+ * or again after a lost answer, is the same command. Once it is done or refused, and after `renew`, what is sent next
+ * is another one: the hub acknowledges an id that it knows, and does nothing.
+ * @param staysFilled For a form that may still be there when it is done, and that calls `renew` when it is changed.
  */
-export function useSubmit(run: (requestId: string) => Promise<unknown>) {
+export function useSubmit(run: (requestId: string) => Promise<unknown>, { staysFilled = false } = {}) {
   const busy = ref(false)
   const refusal = ref<Refusal>()
   let requestId = ''
@@ -26,6 +27,7 @@ export function useSubmit(run: (requestId: string) => Promise<unknown>) {
     refusal.value = undefined
     try {
       await run(requestId)
+      if (!staysFilled) renew()
     } catch (error) {
       refusal.value = refusalOf(error)
       if (!DOUBTFUL.test(refusal.value.rule)) renew()

@@ -12,11 +12,10 @@ const emit = defineEmits<{ change: [] }>()
 const { t, dayClock } = useFormat()
 const words = computed(() => about(props.setting.key))
 const past = (value: string) => (value ? shown(props.setting, value) : t('settings.sources.default'))
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const { busy, refusal, submit } = useSubmit(async (requestId) => {
   await post('/api/admin/settings/undo', { requestId, save: props.setting.history[0]!.save }).finally(() =>
     emit('change'),
   )
-  renew()
 })
 </script>
 

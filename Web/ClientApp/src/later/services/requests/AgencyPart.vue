@@ -27,12 +27,11 @@ async function send(requestId: string) {
       part: { requestId, case: props.part.case, ...said },
     })
     form.value = undefined
-    renew()
   } finally {
     emit('changed')
   }
 }
-const { refusal, submit, renew } = useSubmit(send)
+const { refusal, submit } = useSubmit(send)
 const press = (answer: PartAnswer) => (answer === 'yes' ? submit() : (form.value = { answer, text: '' }))
 </script>
 

@@ -26,10 +26,13 @@ const answer = reactive({
 })
 watch(names, () => (answer.findings = draft('findings')))
 
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await takeStep({ id }, { requestId, step: 'answer', answer: { ...answer, outcome: 'approved' } })
-  emit('done')
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    await takeStep({ id }, { requestId, step: 'answer', answer: { ...answer, outcome: 'approved' } })
+    emit('done')
+  },
+  { staysFilled: true },
+)
 </script>
 
 <template>

@@ -24,7 +24,6 @@ const naming = useSubmit(async (requestId) => {
   await (code
     ? post('/api/case-code/service/name', { ...asked, code })
     : post('/api/service-requests/{id}/name', asked, { id }))
-  naming.renew()
   await load()
   emit('changed')
 })

@@ -24,14 +24,17 @@ const filer = props.view.parties.find((it) => it.role === 'owner')!.name
 const request = `${subject}\n${props.view.entries[0]!.text}`
 const text = ref(props.named ? request : request.replaceAll(filer, t('requests.broker.filer')))
 
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await post(
-    '/api/service-requests/{id}/parts',
-    { requestId, agencies: chosen.value, text: text.value },
-    { id },
-  )
-  emit('done')
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    await post(
+      '/api/service-requests/{id}/parts',
+      { requestId, agencies: chosen.value, text: text.value },
+      { id },
+    )
+    emit('done')
+  },
+  { staysFilled: true },
+)
 </script>
 
 <template>

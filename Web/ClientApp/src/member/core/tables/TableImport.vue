@@ -23,13 +23,16 @@ const props = defineProps<{
 const { t, count } = useFormat()
 const insisted = ref(false)
 const problems = computed(() => props.preview?.problems.reduce((sum, it) => sum + it.count, 0) ?? 0)
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  // The tap on the button may have ended the correction of a cell.
-  await props.table.settled()
-  await nextTick()
-  insisted.value = problems.value > 0
-  if (!insisted.value && !props.table.refusal.value) await props.write(requestId)
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    // The tap on the button may have ended the correction of a cell.
+    await props.table.settled()
+    await nextTick()
+    insisted.value = problems.value > 0
+    if (!insisted.value && !props.table.refusal.value) await props.write(requestId)
+  },
+  { staysFilled: true },
+)
 
 function change(step: Promise<void>) {
   insisted.value = false

@@ -17,7 +17,7 @@ const { t, date } = useFormat()
 const { text, forget } = useKeptText(`catch-up.${props.brief.id}`)
 const opened = ref(new Set<string>())
 const different = computed(() => new Set(text.value.toLowerCase().match(/[\p{L}\p{Nd}]/gu)).size)
-const { busy, refusal, submit } = useSubmit((requestId) =>
+const { busy, refusal, submit, renew } = useSubmit((requestId) =>
   post('/api/gatherings/{id}/catch-up', { requestId, text: text.value }, { id: props.brief.id })
     .then(forget)
     .finally(props.reload),
@@ -27,7 +27,7 @@ const { busy, refusal, submit } = useSubmit((requestId) =>
 <template>
   <p class="small quiet">{{ t('minutes.catchUp.how', { t: date(task.until) }) }}</p>
   <p v-if="brief.state !== 'signed'" class="small">{{ t('minutes.catchUp.unsigned') }}</p>
-  <form v-else class="stack" data-testid="catch-up" @submit.prevent="submit">
+  <form v-else class="stack" data-testid="catch-up" @submit.prevent="submit" @input="renew">
     <ul class="list">
       <li v-if="task.replayed != null" class="spread">
         <ReplayLink :id="brief.id" />

@@ -25,19 +25,22 @@ const writeIns = computed(() =>
 )
 const chosen = computed(() => lines.value.filter((it) => it.choice === 'aye').length + writeIns.value.length)
 
-const { busy, refusal, submit, renew } = useSubmit(async (ballot) => {
-  try {
-    await props.send(
-      ballot,
-      lines.value.map((it) => CHOICES.indexOf(it.choice ?? 'abstain')),
-      writeIns.value,
-    )
-    emit('done', 'counted')
-  } catch (error) {
-    if (refusalOf(error).rule !== 'vote.cast') throw error
-    emit('done', 'earlier')
-  }
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (ballot) => {
+    try {
+      await props.send(
+        ballot,
+        lines.value.map((it) => CHOICES.indexOf(it.choice ?? 'abstain')),
+        writeIns.value,
+      )
+      emit('done', 'counted')
+    } catch (error) {
+      if (refusalOf(error).rule !== 'vote.cast') throw error
+      emit('done', 'earlier')
+    }
+  },
+  { staysFilled: true },
+)
 const undelivered = computed(() => /^(client|hub)\./.test(refusal.value?.rule ?? ''))
 </script>
 

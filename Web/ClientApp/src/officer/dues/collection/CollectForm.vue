@@ -16,20 +16,23 @@ const day = ref(today())
 const others = computed(() => props.people.filter((it) => !it.own))
 const own = computed(() => props.people.find((it) => it.own))
 const several = computed(() => others.value.filter((it) => it.bill!.lines.length > 1).length)
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
-  const sentences = [
-    others.value.length &&
-      t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
-    own.value && t('collection.ownAsked'),
-  ]
-  await post(
-    '/api/nodes/{id}/dues/collections',
-    { requestId, way: way.value, day: day.value, lines },
-    { id: props.id },
-  )
-  emit('done', sentences.filter(Boolean).join(' '))
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    const lines = props.people.map(({ member, bill }) => ({ member, upTo: bill!.upTo, fen: bill!.fen }))
+    const sentences = [
+      others.value.length &&
+        t('collection.taken', { n: others.value.length, amount: amount(totalOf(others.value)) }),
+      own.value && t('collection.ownAsked'),
+    ]
+    await post(
+      '/api/nodes/{id}/dues/collections',
+      { requestId, way: way.value, day: day.value, lines },
+      { id: props.id },
+    )
+    emit('done', sentences.filter(Boolean).join(' '))
+  },
+  { staysFilled: true },
+)
 watch(() => props.people, renew)
 watch(refusal, (it) => it?.rule === 'dues.line-changed' && emit('stale'))
 </script>

@@ -15,19 +15,22 @@ const month = ref(monthFromNow(-1))
 const months = Array.from({ length: MONTHS_AHEAD + MONTHS_BACK + 1 }, (_, nth) =>
   monthFromNow(MONTHS_AHEAD - nth),
 )
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  const members = props.people.map((it) => it.member)
-  const sentences = [
-    t('collection.untilDone', { n: members.length }),
-    month.value && props.people.some((it) => it.own) && t('collection.ownAsked'),
-  ]
-  await post(
-    '/api/nodes/{id}/dues/paid-until',
-    { requestId, members, month: month.value || undefined },
-    { id: props.id },
-  )
-  emit('done', sentences.filter(Boolean).join(' '))
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    const members = props.people.map((it) => it.member)
+    const sentences = [
+      t('collection.untilDone', { n: members.length }),
+      month.value && props.people.some((it) => it.own) && t('collection.ownAsked'),
+    ]
+    await post(
+      '/api/nodes/{id}/dues/paid-until',
+      { requestId, members, month: month.value || undefined },
+      { id: props.id },
+    )
+    emit('done', sentences.filter(Boolean).join(' '))
+  },
+  { staysFilled: true },
+)
 watch([() => props.people, month], renew)
 </script>
 

@@ -41,8 +41,8 @@ const waiting = computed(() =>
   }),
 )
 const page = computed(() => `/org/invite?node=${props.node}`)
-const { busy, refusal, submit, renew } = useSubmit((requestId) =>
-  decide(props.node, requestId, ready.value, true).then(renew).finally(load),
+const { busy, refusal, submit } = useSubmit((requestId) =>
+  decide(props.node, requestId, ready.value, true).finally(load),
 )
 function putAway() {
   deviceStorage.setItem(key, '1')

@@ -49,18 +49,21 @@ const needsReason = computed(() => ['extended', 'steppedBack', 'ended'].includes
 const forAbove = computed(() => file.value?.above === false && props.line.stage === 'probationary')
 watch(steps, ([first]) => (step.value = first ?? 'ended'))
 
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await takeStep(props.line.member, {
-    requestId,
-    step: step.value,
-    day: day.value,
-    evidence: evidence.value.trim(),
-    reason: needsReason.value ? reason.value.trim() : '',
-    months: step.value === 'extended' ? months.value : 0,
-    paper: history.value ? (paper.value as PaperHistory) : undefined,
-  })
-  emit('done')
-})
+const { busy, refusal, submit, renew } = useSubmit(
+  async (requestId) => {
+    await takeStep(props.line.member, {
+      requestId,
+      step: step.value,
+      day: day.value,
+      evidence: evidence.value.trim(),
+      reason: needsReason.value ? reason.value.trim() : '',
+      months: step.value === 'extended' ? months.value : 0,
+      paper: history.value ? (paper.value as PaperHistory) : undefined,
+    })
+    emit('done')
+  },
+  { staysFilled: true },
+)
 async function load() {
   try {
     file.value = await readFile(props.line.member)

@@ -29,10 +29,9 @@ function done() {
 }
 const change = (asked: Omit<ChangeAgency, 'requestId'>) => async (requestId: string) => {
   await post('/api/agencies/{id}', { requestId, ...asked }, { id })
-  renew()
   done()
 }
-const { refusal, submit: moveUp, renew } = useSubmit(change({ movesUp: true }))
+const { refusal, submit: moveUp } = useSubmit(change({ movesUp: true }))
 </script>
 
 <template>

@@ -12,9 +12,8 @@ const props = defineProps<{
   run: (requestId: string) => Promise<unknown>
 }>()
 const emit = defineEmits<{ done: [] }>()
-const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+const { busy, refusal, submit } = useSubmit(async (requestId) => {
   await props.run(requestId)
-  renew()
   emit('done')
 })
 </script>

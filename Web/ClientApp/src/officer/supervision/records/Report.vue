@@ -23,14 +23,17 @@ const { data, refusal, load } = useRecord(
 const typed = ref<string[]>([])
 const asks = computed(() => data.value?.questions.some((it) => it.answer === undefined))
 // Whatever refused it, the page shows what is true now: other figures, or who was first.
-const sending = useSubmit((requestId) => {
-  const answers = data.value!.questions.map((_, at) => typed.value[at] ?? '')
-  return post(
-    '/api/forms/{id}/reports/{branch}',
-    { requestId, answers, seen: data.value!.stamp },
-    { ...props },
-  ).finally(load)
-})
+const sending = useSubmit(
+  (requestId) => {
+    const answers = data.value!.questions.map((_, at) => typed.value[at] ?? '')
+    return post(
+      '/api/forms/{id}/reports/{branch}',
+      { requestId, answers, seen: data.value!.stamp },
+      { ...props },
+    ).finally(load)
+  },
+  { staysFilled: true },
+)
 </script>
 
 <template>
