@@ -56,6 +56,7 @@ const carryWords: Plugin = {
   },
 }
 
+const EVERYBODYS = ['early', 'common', 'room', 'SignIn', 'Points', 'Me']
 /** Terser finds another hundredth after Vite's minifier. It is slow, so it sees only what every member downloads. */
 const minifyAgain: Plugin = {
   name: 'minify-again',
@@ -63,7 +64,7 @@ const minifyAgain: Plugin = {
     order: 'post',
     async handler({ format }, bundle) {
       for (const it of Object.values(bundle)) {
-        if (it.type !== 'chunk' || !(it.isEntry || ['early', 'common', 'room'].includes(it.name))) continue
+        if (it.type !== 'chunk' || !(it.isEntry || EVERYBODYS.includes(it.name))) continue
         it.code = (await minify(it.code, { ecma: 2020, module: format === 'es' })).code!
       }
     },
