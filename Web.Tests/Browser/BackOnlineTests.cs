@@ -68,9 +68,12 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
         var requests = new ConcurrentQueue<Microsoft.Playwright.IRequest>();
         _phone.Page.Request += (_, request) => requests.Enqueue(request);
         await _phone.SayAsync("到了");
-        foreach (var script in requests.Where(static it => it.Url.Contains("/assets/", StringComparison.Ordinal)))
+        while (requests.TryDequeue(out var request))
         {
-            await (await script.ResponseAsync())!.FinishedAsync();
+            if (request.Url.Contains("/assets/", StringComparison.Ordinal))
+            {
+                await (await request.ResponseAsync())!.FinishedAsync();
+            }
         }
 
         await GoOfflineAsync();
@@ -81,6 +84,18 @@ public sealed class BackOnlineTests(SmallHub hub) : IClassFixture<SmallHub>, IAs
         await _phone.Context.SetOfflineAsync(false);
 
         await Expect(_phone.At("message-file")).ToContainTextAsync("申请书.txt");
+    }
+
+    [Fact]
+    public async Task A_file_that_cannot_be_taken_without_a_network_is_refused_at_the_composer()
+    {
+        await _phone.GoAsync($"/room/{await hub.OpenAsync()}");
+        await Expect(_phone.At("composer")).ToBeVisibleAsync();
+        await GoOfflineAsync();
+
+        await ChooseFileAsync("申请书.txt");
+
+        await Expect(_phone.Page.Locator("form.composer")).ToContainTextAsync("没有网络");
     }
 
     private Task ChooseFileAsync(string name) =>

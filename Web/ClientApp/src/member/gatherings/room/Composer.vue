@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import type { Attachment } from '@/member/gatherings/chat/attachment'
+import { unreachableError } from '@/shared/api/refusal'
 import { LIMITS, type Clip } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -12,7 +13,7 @@ import { groupPlace, hallOf, isConsultation } from '@/shared/live/ids'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import type { Draft } from '@/shared/live/outbox'
 import { useLive } from '@/shared/stores/live'
-import { Attachments, fetchAttachments } from './lazyAttachments'
+import { Attachments, canAttach, fetchAttachments } from './lazyAttachments'
 import { PICTURE_TYPES, faultOf } from './picture'
 import { canRecord } from './recorder'
 import { useDraft } from './useDraft'
@@ -104,6 +105,7 @@ function take(handed: File[]) {
   if (!first) return
   if (hall) fault.value = 'groups.textOnly'
   else if (handed.length === 1 && !preview.value && !faultOf(first)) void upload.choose(first)
+  else if (!canAttach()) refusal.value = unreachableError().refusal
   else attached.value = [...files.value, ...handed.map((file) => ({ file }))]
   if (enterSends) field.value?.focus()
 }
