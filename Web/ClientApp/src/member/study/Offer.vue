@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
 import type { StudyBrief } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -16,6 +16,7 @@ const session = useSession()
 const nodes = computed(() => publishes(session.me?.offices ?? []))
 const node = ref(nodes.value[0]?.node ?? '')
 const done = ref('')
+watch(node, () => (done.value = ''))
 /** The day as the hub counts it. */
 const today = () => new Date(serverNow() + 8 * 3_600_000).toISOString().slice(0, 10)
 
