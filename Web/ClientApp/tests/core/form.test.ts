@@ -75,6 +75,13 @@ describe('A button that can be pressed again', () => {
     expect(ids[1]).toBe(ids[0])
     expect(ids[2]).not.toBe(ids[0])
   })
+
+  it('takes a double click as one press, however soon the first is done', async () => {
+    const run = vi.fn(async () => undefined)
+    const { submit } = useSubmit(run)
+    for (const detail of [1, 2]) await submit(new MouseEvent('click', { detail }))
+    expect(run).toHaveBeenCalledOnce()
+  })
 })
 
 describe('FormSheet', () => {

@@ -21,8 +21,9 @@ export function useSubmit(run: (requestId: string) => Promise<unknown>, { staysF
   }
   renew()
 
-  async function submit() {
-    if (busy.value) return
+  async function submit(press?: unknown) {
+    // The second click of a double click may come when the first is done, and would often undo it.
+    if (busy.value || (press instanceof MouseEvent && press.detail > 1)) return
     busy.value = true
     refusal.value = undefined
     try {
