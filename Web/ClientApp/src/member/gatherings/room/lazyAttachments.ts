@@ -15,5 +15,5 @@ export function fetchAttachments(): void {
     )
 }
 
-/** A script that failed to load stays failed until the page is reloaded, which loses the file. */
+/** A list that fails to load is a fault of the page, which reloads when the network is back and loses the file. */
 export const canAttach = () => navigator.onLine || isFetched
