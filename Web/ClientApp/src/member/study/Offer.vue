@@ -16,7 +16,6 @@ const session = useSession()
 const nodes = computed(() => publishes(session.me?.offices ?? []))
 const node = ref(nodes.value[0]?.node ?? '')
 const done = ref('')
-watch(node, () => (done.value = ''))
 /** The day as the hub counts it. */
 const today = () => new Date(serverNow() + 8 * 3_600_000).toISOString().slice(0, 10)
 
@@ -31,6 +30,11 @@ const pick = useSubmit(async (requestId) => {
 const take = useSubmit(async (requestId) => {
   await post('/api/nodes/{id}/study/take', { requestId, item: props.item.id }, { id: node.value })
   done.value = t('study.taken')
+})
+watch(node, () => {
+  done.value = ''
+  pick.renew()
+  take.renew()
 })
 </script>
 

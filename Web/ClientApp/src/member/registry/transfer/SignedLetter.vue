@@ -15,7 +15,7 @@ const { t } = useFormat()
 const { data, load } = useLoaded(() => get('/api/transfers/{id}/letter', { id: props.item.id }))
 watch(() => props.item, load)
 const partner = ref('')
-const { busy, refusal, submit } = useSubmit((requestId) =>
+const { busy, refusal, submit, renew } = useSubmit((requestId) =>
   post('/api/transfers/{id}/letter', { requestId, partner: partner.value }, { id: props.item.id }).then(load),
 )
 </script>
@@ -27,7 +27,7 @@ const { busy, refusal, submit } = useSubmit((requestId) =>
     <QrCode class="code" :address="data.link" :aria-label="t(`transfer.signed.${item.kind}`)" />
     <CopyField :label="t('transfer.signed.copy')" :text="data.link" />
   </section>
-  <form v-else-if="data?.partners.length" class="card stack" @submit.prevent="submit">
+  <form v-else-if="data?.partners.length" class="card stack" @submit.prevent="submit" @input="renew">
     <h2>{{ t('transfer.signed.out') }}</h2>
     <label class="field">
       <span>{{ t('transfer.signed.to') }}</span>

@@ -47,6 +47,7 @@ async function open(figure: MonthFigure) {
   events.value = undefined
   shown.value = shown.value === figure ? undefined : figure
   dispute.refusal.value = undefined
+  dispute.renew()
   if (!shown.value) return
   try {
     const found = await get('/api/me/month/{figure}', { figure, month: line.value!.month })
