@@ -19,8 +19,8 @@ public sealed class ContractTests
             .ToList();
 
         Assert.Equal(
-            ["0021-d581292", "0096-86d5f595", "0112-24865ef7"],
-            Release.All.Take(3).Select(static it => it.Name)
+            ["0021-d581292", "0096-86d5f595", "0112-24865ef7", "0139-562aa106"],
+            Release.All.Take(4).Select(static it => it.Name)
         );
         var versions = headings.ConvertAll(static it => Version.Parse(it.Split(' ')[1]));
         Assert.Equal(versions.Distinct().OrderDescending(), versions);
