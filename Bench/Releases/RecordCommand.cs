@@ -11,6 +11,9 @@ namespace Bench.Releases;
 /// </summary>
 internal static class RecordCommand
 {
+    /// <summary>Names the file to which the test of the exports writes their headings and words.</summary>
+    public const string ExportsVariable = "HUB_RECORD_EXPORTS";
+
     public static Command Create()
     {
         var name = new Argument<string?>("NAME")
@@ -53,6 +56,19 @@ internal static class RecordCommand
         {
             Directory.CreateDirectory(release.Folder);
             await File.WriteAllLinesAsync(release.ContractFile, CurrentContract.Read(Repository.Root()).Lines());
+        }
+
+        if (hub == Repository.Hub && !File.Exists(release.HeadingsFile))
+        {
+            // The tests have a sample request for every route, and a clock that can be set.
+            await RunAsync(
+                "dotnet",
+                "test",
+                "Web.Tests",
+                "--configuration=Release",
+                "--filter=ExportContractTests.Every_export_is_read",
+                $"--environment={ExportsVariable}={release.HeadingsFile}"
+            );
         }
 
         if (!File.Exists(release.DataFile(postgres: true)))
@@ -125,6 +141,6 @@ internal static class RecordCommand
         await process.WaitForExitAsync();
         return process.ExitCode == 0
             ? output.Trim()
-            : throw new InvalidOperationException($"{program} ended with {process.ExitCode}.");
+            : throw new InvalidOperationException($"{program} ended with {process.ExitCode}.\n{output}");
     }
 }

@@ -40,6 +40,8 @@ internal sealed record Release(string Name)
 
     public string ExportFile => Path.Combine(Folder, "export.csv");
 
+    public string HeadingsFile => Path.Combine(Folder, "exports.txt");
+
     public Outcomes ReadOutcomes() => Outcomes.Parse(File.ReadLines(OutcomesFile));
 
     public Contract ReadContract() => Contract.Parse(File.ReadLines(ContractFile));
