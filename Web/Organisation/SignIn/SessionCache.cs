@@ -69,12 +69,19 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         Forget(_sessions.Where(s => s.Value.Row.Member == member).Select(static s => s.Key));
 
     private bool IsTrusted((Session Row, DateTimeOffset At) held, DateTimeOffset now) =>
-        now - held.At < settings.SessionTrust
-        || (
-            now - held.At < HeldMost
-            && held.Row is { MustChange: false, FactorDueAt: null }
-            && now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust
+        !Refuses(held.Row, now)
+        && (
+            now - held.At < settings.SessionTrust
+            || (
+                now - held.At < HeldMost
+                && held.Row.FactorDueAt is null
+                && now - ConfirmedAt?.Invoke(held.Row) < settings.SessionTrust
+            )
         );
+
+    // The member may just have set the password or the factor on another node, so only a fresh read may refuse.
+    private static bool Refuses(Session row, DateTimeOffset now) =>
+        row.MustChange || row.FactorDueAt <= now || row.ExpiresAt <= now;
 
     private void Keep(string session, (Session Row, DateTimeOffset At) held)
     {
