@@ -6,6 +6,7 @@ namespace Bench.Fanout;
 
 /// <summary>What a run is asked for.</summary>
 /// <param name="Versus">Peers to measure beside the hub: see <see cref="Peer.Names"/>.</param>
+/// <param name="Before">Silo.dll of another build, which takes turns like a peer.</param>
 public sealed record FanoutPlan(
     int Members,
     int Rate,
@@ -18,7 +19,9 @@ public sealed record FanoutPlan(
     string? Gathering,
     string? Hub,
     bool Polling = false,
-    bool Tls = false
+    bool Tls = false,
+    int Rounds = 1,
+    string? Before = null
 );
 
 /// <summary><c>fanout</c>: many members in one room, a steady stream of posts, every delivery counted.</summary>
@@ -55,6 +58,12 @@ internal static class FanoutCommand
             Description = "the hub's members have no WebSocket; not with --nodes",
         };
         var tls = new Option<bool>("--tls") { Description = "the hub and its peers encrypt; not with --nodes" };
+        var rounds = new Option<int?>("--rounds")
+        {
+            Description =
+                "how often each server is measured, in rotating order; default 3 with --vs or --before, else 1",
+        };
+        var before = Shared.Text("--before", "Silo.dll of another build, which takes turns like a peer");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("fanout", "measure one room")
         {
@@ -72,10 +81,37 @@ internal static class FanoutCommand
             smaller,
             polling,
             tls,
+            rounds,
+            before,
         };
+        command.Validators.Add(result =>
+        {
+            if (
+                result.GetResult(rounds)?.Tokens is [var count]
+                && int.TryParse(count.Value, out var asked)
+                && asked < 1
+            )
+            {
+                result.AddError("--rounds must be at least 1.");
+            }
+
+            if (result.GetResult(before)?.Tokens is [var file] && !File.Exists(file.Value))
+            {
+                result.AddError("--before must be a file that exists.");
+            }
+
+            if (
+                result.GetResult(nodes) is not null
+                && (result.GetResult(rounds) ?? result.GetResult(before)) is not null
+            )
+            {
+                result.AddError("--rounds and --before don't go with --nodes.");
+            }
+        });
         command.SetAction(
             (parsed, cancellation) =>
             {
+                var compares = parsed.GetValue(versus) is [_, ..] || parsed.GetValue(before) is not null;
                 var plan = new FanoutPlan(
                     parsed.GetValue(members),
                     parsed.GetValue(rate),
@@ -88,7 +124,9 @@ internal static class FanoutCommand
                     parsed.GetValue(gathering),
                     parsed.GetValue(hub),
                     parsed.GetValue(polling),
-                    parsed.GetValue(tls)
+                    parsed.GetValue(tls),
+                    parsed.GetValue(rounds) ?? (compares ? 3 : 1),
+                    parsed.GetValue(before)
                 );
                 return parsed.GetValue(nodes) is [_, ..] counts
                     ? NodesRun.RunAsync(plan, counts, parsed.GetValue(smaller), cancellation)

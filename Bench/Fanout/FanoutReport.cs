@@ -2,14 +2,18 @@ namespace Bench.Fanout;
 
 /// <summary>What one run measured.</summary>
 /// <param name="Lifted">Limits that were lifted for it.</param>
-/// <param name="Others">Peers under the same load in the same run, none of which stores anything.</param>
+/// <param name="Hub">All its rounds, as <see cref="FanoutRounds.Together"/> joins them.</param>
+/// <param name="Others">Under the same load in the same run: another build, and peers, which store nothing.</param>
+/// <param name="Servers">The hub and the others round by round, with medians and ranges.</param>
 public sealed record FanoutReport(
     int Members,
     int Rate,
     int Seconds,
     string Lifted,
     FanoutFigures Hub,
-    Dictionary<string, FanoutFigures> Others
+    Dictionary<string, FanoutFigures> Others,
+    int Rounds,
+    Dictionary<string, FanoutRounds> Servers
 );
 
 /// <summary>

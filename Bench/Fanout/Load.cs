@@ -27,6 +27,9 @@ internal sealed class Load(
     /// <summary>What else happens from the moment on in which the measuring begins.</summary>
     public Func<Task>? Meanwhile { get; init; }
 
+    /// <summary>Loads that the room has had before. It is in each id, or the hub would take posts for repeats.</summary>
+    public int Round { get; init; }
+
     public async Task<FanoutFigures> RunAsync(string name, CancellationToken cancellation)
     {
         FanoutFigures? figures = null;
@@ -139,7 +142,7 @@ internal sealed class Load(
             var due = Math.Min(most, (long)(clock.Elapsed.TotalSeconds * plan.Rate) + 1);
             for (; posted < due; posted++)
             {
-                answers.Add(PostAsync(clients[Random.Shared.Next(clients.Length)], $"{prefix}-{posted}"));
+                answers.Add(PostAsync(clients[Random.Shared.Next(clients.Length)], $"{prefix}{Round}-{posted}"));
                 progress.Increment(1);
             }
 
