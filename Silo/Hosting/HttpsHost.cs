@@ -22,7 +22,11 @@ internal sealed class HttpsHost(RunSettings settings)
     {
         if (IsOn && settings.Roles.HasFlag(Roles.Web))
         {
-            SharedPort.Use(listen, Encrypt);
+            SharedPort.Use(listen, secure =>
+            {
+                HandshakeLine.Use(secure);
+                Encrypt(secure);
+            });
         }
         else if (IsOn)
         {
@@ -85,8 +89,8 @@ internal sealed class HttpsHost(RunSettings settings)
 
     private void Encrypt(ListenOptions listen)
     {
-        // The live socket is an upgrade of HTTP/1.1.
-        listen.Protocols = HttpProtocols.Http1;
+        // With HTTP/1.1 a browser opens six connections for one page.
+        listen.Protocols = HttpProtocols.Http1AndHttp2;
         TlsShortcut.Offer(listen);
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
@@ -100,5 +104,6 @@ internal sealed class HttpsHost(RunSettings settings)
                     ),
             }
         );
+        Http2Pages.Use(listen);
     }
 }

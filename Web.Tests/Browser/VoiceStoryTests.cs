@@ -207,14 +207,7 @@ public sealed partial class VoiceStoryTests(SmallHub hub) : IClassFixture<SmallH
             (int)Chromium.Patience
         );
 
-    private async Task<string> SummonAsync(string voice)
-    {
-        using var officer = await hub.CallAsync(Tenant.Officer);
-        var id = TestGatherings.NewId();
-        var body = TestGatherings.Body(id, extra: $$""","voice":"{{voice}}","guests":true""");
-        (await officer.PostAsync("/api/gatherings", body)).Expect(System.Net.HttpStatusCode.Created);
-        return id;
-    }
+    private Task<string> SummonAsync(string voice) => hub.OpenWithVoiceAsync(voice);
 
     private static async Task EnterAsync(Visitor person, string room)
     {

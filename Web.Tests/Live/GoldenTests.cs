@@ -383,6 +383,18 @@ public sealed class GoldenTests
                     Entries = [.. "["u8, .. EntryJson.Encode(Message, hidden: true), .. "]"u8],
                 }
             ),
+        ["answer-arrived"] = static () =>
+            Answer(
+                new Joined
+                {
+                    Seat = Seat(),
+                    You = new(false, true, true, At),
+                    Epoch = "e1",
+                    Head = 2,
+                    Welcome = new Welcome(Someone.Actor(), At, [], []),
+                    IsListening = true,
+                }
+            ),
         ["answer-hello"] = static () =>
             Answer(
                 new Welcome(

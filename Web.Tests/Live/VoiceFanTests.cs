@@ -151,6 +151,27 @@ public sealed class VoiceFanTests : IDisposable
         Assert.Equal([80, 120], [_pace.SoundInterval(30), _pace.SoundInterval(2_000)]);
     }
 
+    [Fact]
+    public void A_large_room_gets_longer_frames_while_a_crowd_streams_in()
+    {
+        Assert.Equal((20, 60), IntervalsAt(newcomers: 30));
+        Assert.Equal((20, 200), IntervalsAt(newcomers: 200));
+        Assert.Equal((20, 200), IntervalsAt(newcomers: 30));
+        Assert.Equal((20, 60), IntervalsAt(newcomers: 0));
+
+        (long, long) IntervalsAt(int newcomers)
+        {
+            for (var nth = 0; nth < 10 * newcomers; nth++)
+            {
+                _pace.Arrived();
+            }
+
+            _clock.Advance(TimeSpan.FromSeconds(10));
+            _pace.Adjust(TimeSpan.Zero);
+            return (_pace.SoundInterval(30), _pace.SoundInterval(2_000));
+        }
+    }
+
     private static byte[] Packet(byte word, byte length = 1) =>
         [0, 1, 0, word, length, .. Enumerable.Repeat(word, length)];
 

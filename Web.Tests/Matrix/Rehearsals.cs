@@ -357,6 +357,7 @@ public static class Rehearsals
         method
             is not (
                 "Hello"
+                or "Arrive"
                 or "Join"
                 or "Watch"
                 or "WatchBranch"
@@ -374,6 +375,7 @@ public static class Rehearsals
         return method switch
         {
             "Hello" => ["{}"],
+            "Arrive" => [gathering, """{"hello":{},"listen":"text"}"""],
             "Join" or "Watch" => [gathering, "null", "null"],
             "Post" => [gathering, """{"clientId":"c-9","text":"发言"}"""],
             "Edit" => [gathering, $"{scene.Message}", "\"c-7\"", "\"改\""],

@@ -14,6 +14,15 @@ public static class TestGatherings
     public static Task<string> OpenAsync(this HubServer hub, string topic = "测试闪聚", bool activists = false) =>
         hub.SummonAsync(NewId(), topic, activists, opensAt: null);
 
+    public static async Task<string> OpenWithVoiceAsync(this HubServer hub, string voice)
+    {
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        var id = NewId();
+        var body = Body(id, extra: $$""","voice":"{{voice}}","guests":true""");
+        (await officer.PostAsync("/api/gatherings", body)).Expect(System.Net.HttpStatusCode.Created);
+        return id;
+    }
+
     /// <summary>Plans one in an hour.</summary>
     public static Task<string> PlanAsync(this HubServer hub, string topic = "测试计划") =>
         hub.SummonAsync(NewId(), topic, activists: false, hub.Clock.GetUtcNow().AddHours(1).ToUnixTimeMilliseconds());

@@ -1,11 +1,18 @@
 using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Web.Hosting;
 
 /// <summary>
 /// One file of the built client, held in memory with the compressed forms that its build put beside it.
 /// </summary>
-internal sealed class ClientFile(string contentType, string path, bool hashed, IReadOnlyDictionary<string, byte[]> all)
+internal sealed partial class ClientFile(
+    string contentType,
+    string path,
+    bool hashed,
+    IReadOnlyDictionary<string, byte[]> all
+)
 {
     private readonly byte[] _plain = all[path];
     private readonly byte[]? _brotli = all.GetValueOrDefault(path + ".br");
@@ -18,9 +25,28 @@ internal sealed class ClientFile(string contentType, string path, bool hashed, I
     /// <summary>A name with a hash never means another content; all else is asked for again each time.</summary>
     public string CacheControl { get; } = hashed ? "public, max-age=31536000, immutable" : "no-cache";
 
+    /// <summary>The scripts and styles that a page carries within itself.</summary>
+    public (string Element, string Sha256)[] Inline { get; } =
+        path.EndsWith(".html", StringComparison.Ordinal) ? InlineOf(Encoding.UTF8.GetString(all[path])) : [];
+
     /// <summary>The bytes in the best encoding that the request accepts; null encoding: as they are.</summary>
     public (byte[] Bytes, string? Encoding) For(string accepted) =>
         _brotli is not null && accepted.Contains("br", StringComparison.OrdinalIgnoreCase) ? (_brotli, "br")
         : _gzip is not null && accepted.Contains("gzip", StringComparison.OrdinalIgnoreCase) ? (_gzip, "gzip")
         : (_plain, null);
+
+    private static (string, string)[] InlineOf(string page) =>
+        [
+            .. InlineElement()
+                .Matches(page)
+                .Select(static it =>
+                    (
+                        it.Groups[1].Value,
+                        Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(it.Groups[2].Value)))
+                    )
+                ),
+        ];
+
+    [GeneratedRegex(@"<(script|style)>(.*?)</\1>", RegexOptions.Singleline)]
+    private static partial Regex InlineElement();
 }

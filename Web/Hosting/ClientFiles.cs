@@ -13,6 +13,9 @@ namespace Web.Hosting;
 public sealed class ClientFiles
 {
     private const string Index = "/index.html";
+
+    /// <summary>Names or carries all that a room needs, and is the same for everybody (<c>scripts/roomPage.ts</c>).</summary>
+    private const string RoomPage = "/room.html";
     private const string HashedFolder = "/assets/";
     private const string Resources = "wwwroot";
 
@@ -33,9 +36,8 @@ public sealed class ClientFiles
     public async Task Serve(HttpContext context)
     {
         var path = context.Request.Path.Value ?? "/";
-        // The reporter's page is a client of its own, which knows of no session.
-        var index = context.Request.Path.StartsWithSegments(Unobserved.Page) ? Unobserved.Page + Index : Index;
-        var file = _files.GetValueOrDefault(path) ?? (Path.HasExtension(path) ? null : _files.GetValueOrDefault(index));
+        var file = _files.GetValueOrDefault(path)
+            ?? (Path.HasExtension(path) ? null : StartPageOf(context.Request.Path));
         if (file is null)
         {
             context.Response.StatusCode = StatusCodes.Status404NotFound;
@@ -43,6 +45,7 @@ public sealed class ClientFiles
         }
 
         var headers = context.Response.Headers;
+        SecurityHeaders.AllowInline(headers, file.Inline);
         headers.CacheControl = file.CacheControl;
         headers.ETag = file.ETag;
         headers.Vary = "Accept-Encoding";
@@ -61,6 +64,12 @@ public sealed class ClientFiles
             await context.Response.Body.WriteAsync(bytes, context.RequestAborted);
         }
     }
+
+    // The reporter's page is a client of its own, which knows of no session.
+    private ClientFile? StartPageOf(PathString path) =>
+        path.StartsWithSegments(Unobserved.Page) ? _files.GetValueOrDefault(Unobserved.Page + Index)
+        : path.StartsWithSegments("/room") && _files.TryGetValue(RoomPage, out var room) ? room
+        : _files.GetValueOrDefault(Index);
 
     private static FrozenDictionary<string, ClientFile> Read(string folder)
     {

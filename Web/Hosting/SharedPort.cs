@@ -1,7 +1,5 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Web.Hosting;
@@ -22,7 +20,7 @@ public static class SharedPort
         listen.Use(tls =>
             async connection =>
             {
-                if (await PeekAsync(connection, listen.KestrelServerOptions.Limits.KeepAliveTimeout) is { } first)
+                if (await FirstBytes.PeekAsync(connection, listen, FirstOf) is { } first)
                 {
                     await (first == Handshake ? tls : plain!)(connection);
                 }
@@ -32,23 +30,6 @@ public static class SharedPort
         listen.Use(http => plain = http);
     }
 
-    /// <summary>Null where the client leaves or stays silent, or the server stops.</summary>
-    private static async Task<byte?> PeekAsync(ConnectionContext connection, TimeSpan patience)
-    {
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(
-            connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>().ConnectionClosedRequested
-        );
-        waiting.CancelAfter(patience);
-        try
-        {
-            var buffer = (await connection.Transport.Input.ReadAsync(waiting.Token)).Buffer;
-            byte? first = new SequenceReader<byte>(buffer).TryPeek(out var value) ? value : null;
-            connection.Transport.Input.AdvanceTo(buffer.Start);
-            return first;
-        }
-        catch (Exception fault) when (fault is OperationCanceledException or IOException)
-        {
-            return null;
-        }
-    }
+    private static byte? FirstOf(ReadOnlySequence<byte> received) =>
+        new SequenceReader<byte>(received).TryPeek(out var first) ? first : null;
 }

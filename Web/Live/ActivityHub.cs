@@ -16,6 +16,8 @@ public sealed partial class ActivityHub(
     HubConnections connections,
     RelayDirectory relays,
     ActorReader actors,
+    WaitingLine line,
+    Pace pace,
     Departures departures,
     LiveBoard board,
     BranchWatches branches,

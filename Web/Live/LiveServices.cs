@@ -37,6 +37,9 @@ public static class LiveServices
     /// <summary>Bytes that may wait for a slow socket before a write counts as busy.</summary>
     public const int OutboundWaiting = 64 * 1024;
 
+    /// <summary>Connections that the kernel holds until they are accepted. One more is dropped, and tries again seconds later.</summary>
+    private const int Backlog = 4_096;
+
     /// <summary>Needs the grain factory, AddHubStorage and TimeProvider.</summary>
     public static IServiceCollection AddHubLive(this IServiceCollection services, Action<LiveOptions>? configure = null)
     {
@@ -71,6 +74,8 @@ public static class LiveServices
         services.AddSingleton<LiveSockets>();
         services.AddSingleton<LivePolls>();
         services.AddSingleton<SocketAdmission>();
+        services.AddSingleton(static p => Turnstile.OfThisNode(p.GetRequiredService<LiveOptions>()));
+        services.AddSingleton<WaitingLine>();
         services.AddHostedService<GatewayNode>();
         services.Configure<KestrelServerOptions>(static server =>
         {
@@ -81,6 +86,7 @@ public static class LiveServices
         // A frame is sent by the thread that wrote it: handing it to another costs more than sending it. Whatever runs
         // on a connection must therefore not block, which holds for all that hangs on a hub.
         services.Configure<SocketTransportOptions>(static sockets => sockets.UnsafePreferInlineScheduling = true);
+        services.Configure<SocketTransportOptions>(static sockets => sockets.Backlog = Backlog);
         services
             .AddSignalR(static hub =>
             {

@@ -46,9 +46,9 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
         var excused = (await database.Query<string>($"select member from excuse where {which}")).ToHashSet();
         var lines = await database.Query<LineRow>(
             $"""
-            select member, name, category, expected, 1 as listed, ticked from roster_line where {which}
+            select member, name, category, expected, 1 as listed, ticked, waited_ms from roster_line where {which}
             union all
-            select m.id, m.name, m.category, 0, case when m.id = {meeting.Charter.Summoner} then 1 else 0 end, 0
+            select m.id, m.name, m.category, 0, case when m.id = {meeting.Charter.Summoner} then 1 else 0 end, 0, 0
                 from member m
             where m.id in (select member from attendance_mark where {which}) and not exists (select 1 from roster_line r
                 where r.gathering = {id} and r.member = m.id)
@@ -81,7 +81,8 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
                     line.Name,
                     line.Capacity,
                     Presence.Present,
-                    line is { Expected: true, Ticked: false } && stay.Came > terms.OpenedAt + Grace,
+                    line is { Expected: true, Ticked: false }
+                        && stay.Came.AddMilliseconds(-line.WaitedMs) > terms.OpenedAt + Grace,
                     isTimed && line.Expected && stay.Went < terms.ClosedAt - Grace
                 )
                 : new(
@@ -104,7 +105,8 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
         Category Category,
         bool Expected,
         bool Listed,
-        bool Ticked
+        bool Ticked,
+        long WaitedMs
     )
     {
         public Capacity Capacity =>

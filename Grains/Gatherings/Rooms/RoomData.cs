@@ -13,7 +13,8 @@ public sealed class RoomData : IFeature, IPersonalData
             """
             select g.topic, g.node_name as organisation, g.opens_at, r.name, r.unit, r.category, r.relation, r.expected,
                 r.eligible,
-                case when r.not_joined = 0 then 0 else 1 end as not_joined, g.voided
+                case when r.not_joined = 0 then 0 else 1 end as not_joined, g.voided,
+                r.waited_ms / 1000 as waited_seconds
             from roster_line r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at
             """
         );

@@ -103,7 +103,7 @@ public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) 
         _fewPlaces.Dispose();
     }
 
-    /// <summary>A summons leads to its room through <c>/api/me</c> and the live connection alone.</summary>
+    /// <summary>A summons leads to its room through its entrance or <c>/api/me</c>, and the live connection.</summary>
     private static bool IsForGathering(PathString path) =>
         !path.StartsWithSegments("/api")
         || path == "/api/me"

@@ -7,7 +7,7 @@ namespace Web.Core;
 
 /// <summary>
 /// Puts protective headers on every answer, before anything else may answer. A handler may set a stricter
-/// Content-Security-Policy of its own (pictures are sandboxed), never a laxer one.
+/// Content-Security-Policy of its own (pictures are sandboxed). It gets laxer only by <see cref="AllowInline"/>.
 /// </summary>
 public sealed partial class SecurityHeaders(RequestDelegate next)
 {
@@ -51,6 +51,20 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
         headers["Referrer-Policy"] = "same-origin";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
         return next(context);
+    }
+
+    /// <summary>Lets a page of the client's build use exactly these scripts and styles.</summary>
+    public static void AllowInline(IHeaderDictionary headers, (string Element, string Sha256)[] inline)
+    {
+        foreach (var (element, hash) in inline)
+        {
+            var own = $"{element}-src 'self'";
+            headers.ContentSecurityPolicy = $"{headers.ContentSecurityPolicy}".Replace(
+                own,
+                $"{own} 'sha256-{hash}'",
+                StringComparison.Ordinal
+            );
+        }
     }
 
     // Only the API: the service worker fetches pages in the same way, and shows them later.

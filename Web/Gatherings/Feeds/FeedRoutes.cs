@@ -77,7 +77,8 @@ public sealed class FeedRoutes : IRoutes
         }
 
         throttle.Allows(counted);
-        context.Response.Headers.Connection = "close";
+        // HTTP/2 has no such header, and ends an unread request by itself.
+        context.Response.Headers.Connection = HttpProtocol.IsHttp2(context.Request.Protocol) ? null : "close";
         return refusal;
     }
 

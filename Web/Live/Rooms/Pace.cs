@@ -47,11 +47,19 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>How much longer frames of sound are on a full node.</summary>
     private const int SoundStretchMilliseconds = 60;
 
+    /// <summary>Newcomers a second and core from which a crowd streams in. That lasts until they are half as many.</summary>
+    private const double RushFrom = 40;
+
+    /// <summary>Frames of sound meanwhile. It is one step, because listeners hear a gap each time that frames get longer.</summary>
+    private const int RushSoundMilliseconds = 200;
+
     private readonly Lock _gate = new();
     private readonly Trend _wanted = new(time.Milliseconds());
     private readonly Trend _other = new(time.Milliseconds());
     private readonly Trend _sound = new(time.Milliseconds());
     private readonly Trend _sent = new(time.Milliseconds());
+    private readonly Trend _newcomers = new(time.Milliseconds());
+    private volatile bool _isRush;
     private TimeSpan? _processor;
     private double _fill;
     private double _strain;
@@ -96,7 +104,10 @@ public sealed class Pace(TimeProvider time, int cores = 1)
 
     /// <summary>Milliseconds of sound in one frame for a room with so many connections.</summary>
     public long SoundInterval(int members) =>
-        ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundFill) * SoundStretchMilliseconds);
+        Math.Max(
+            ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundFill) * SoundStretchMilliseconds),
+            _isRush && members > SmallRoom ? RushSoundMilliseconds : 0
+        );
 
     /// <summary>The same on a node with time to spare.</summary>
     public static long ShortestSound(int members) =>
@@ -113,6 +124,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         lock (_gate)
         {
             _sound.Add(members * SendSeconds * milliseconds / ShortestSound(members));
+        }
+    }
+
+    /// <summary>Somebody has come into a gathering.</summary>
+    public void Arrived()
+    {
+        lock (_gate)
+        {
+            _newcomers.Add(1);
         }
     }
 
@@ -135,6 +155,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             _other.Add((processor - (_processor ?? processor)).TotalSeconds);
             _processor = processor;
             var now = time.Milliseconds();
+            _isRush = _newcomers.Update(now) / cores >= (_isRush ? RushFrom / 2 : RushFrom);
             var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
             var full = Between(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
             Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), full));

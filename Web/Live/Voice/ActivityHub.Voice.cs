@@ -53,9 +53,11 @@ public sealed partial class ActivityHub
             )
         );
 
+    private static bool IsSoundForm(string? form) => form is null or "silent" or "text" or "binary";
+
     private Refusal? Tune(string? gathering, string? form)
     {
-        if (!Shape.Id(gathering) || form is not (null or "silent" or "text" or "binary"))
+        if (!Shape.Id(gathering) || !IsSoundForm(form))
         {
             return Rulebook.Invalid;
         }

@@ -103,6 +103,10 @@ public sealed record Joined : IHubAnswer
     public SharedSnapshot? Snapshot { get; init; }
     public byte[]? Entries { get; init; }
 
+    /// <summary>For Arrive, as is the next.</summary>
+    public IHubAnswer? Welcome { get; init; }
+    public bool IsListening { get; init; }
+
     public void WriteTo(Utf8JsonWriter writer)
     {
         if (Seat is null || You is null)
@@ -173,6 +177,18 @@ public sealed record Joined : IHubAnswer
         {
             writer.WritePropertyName("entries"u8);
             writer.WriteRawValue(Entries, skipInputValidation: true);
+        }
+
+        if (Welcome is not null)
+        {
+            writer.WriteStartObject("hello"u8);
+            Welcome.WriteTo(writer);
+            writer.WriteEndObject();
+        }
+
+        if (IsListening)
+        {
+            writer.WriteBoolean("listening"u8, true);
         }
     }
 }

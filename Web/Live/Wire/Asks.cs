@@ -5,6 +5,9 @@ namespace Web.Live;
 /// </summary>
 public sealed record HelloAsk(long? PointsSeq, string? Locale);
 
+/// <summary>What Arrive is told: the arguments of Hello and the form of Listen. What is left out is not done.</summary>
+public sealed record ArriveAsk(HelloAsk? Hello, string? Listen);
+
 /// <summary>
 /// What Post is told: text, a picture, a recording or a file. What follows <paramref name="Clip"/> is for chats alone.
 /// </summary>

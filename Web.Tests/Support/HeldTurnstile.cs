@@ -1,0 +1,50 @@
+using Microsoft.Extensions.DependencyInjection;
+using Web.Live;
+
+namespace Web.Tests.Support;
+
+/// <summary>A turnstile before a node that has no time for anybody, for as long as a test says.</summary>
+public sealed class HeldTurnstile
+{
+    private TaskCompletionSource? _work;
+
+    public HeldTurnstile() =>
+        Turnstile = new(new LiveOptions { HandshakesPerCore = 0 }, TimeProvider.System, 1, () =>
+            _work?.Task ?? Task.CompletedTask
+        );
+
+    public Turnstile Turnstile { get; }
+
+    public static void AddTo(IServiceCollection services) =>
+        services
+            .AddSingleton<HeldTurnstile>()
+            .AddSingleton(static it => it.GetRequiredService<HeldTurnstile>().Turnstile);
+
+    public void Hold()
+    {
+        _work = new TaskCompletionSource();
+        _ = Turnstile.PassAsync(Lane.New);
+    }
+
+    public void Release() => _work!.TrySetResult();
+
+    public async Task WaitingAsync(int count)
+    {
+        using var patience = new CancellationTokenSource(Timing.Hang);
+        while (Turnstile.Waiting != count)
+        {
+            patience.Token.ThrowIfCancellationRequested();
+            await Task.Yield();
+        }
+    }
+}
+
+/// <summary>A hub with its client, whose turnstile can be held.</summary>
+public sealed class CrowdedHub : HubServer
+{
+    public CrowdedHub() => Adjust = HeldTurnstile.AddTo;
+
+    public HeldTurnstile Door => Services.GetRequiredService<HeldTurnstile>();
+
+    protected override bool ServesClient => true;
+}

@@ -1,0 +1,96 @@
+using System.Buffers.Binary;
+using System.IO.Pipelines;
+using System.Net.Security;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
+
+namespace Web.Hosting;
+
+/// <summary>
+/// The output of an HTTP/2 connection, which carries pages and requests but no WebSocket. Kestrel always invites those
+/// (RFC 8441) and has no option against it, but the live path writes to a socket of its own. So the invitation is switched off
+/// in the first frame, and clients open their WebSocket with HTTP/1.1, as they do behind nginx.
+/// </summary>
+public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDuplexPipe
+{
+    private const int FrameHeaderBytes = 9,
+        SettingBytes = 6;
+    private const byte SettingsFrame = 4;
+    private const ushort EnableConnectProtocol = 8;
+
+    /// <summary>A whole record of TLS. Kestrel's own writer encrypts and sends every 4 KB apart.</summary>
+    private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 16 * 1024, leaveOpen: true);
+
+    private readonly PipeWriter _tls = Create(tls, Records);
+
+    /// <summary>Where the first frame is written, until it is sent.</summary>
+    private Memory<byte>? _preface;
+
+    public PipeReader Input => input;
+    public PipeWriter Output => this;
+    public override bool CanGetUnflushedBytes => true;
+    public override long UnflushedBytes => _tls.UnflushedBytes;
+
+    /// <summary>To be called right after TLS is added to an address.</summary>
+    public static void Use(IConnectionBuilder listen) =>
+        listen.Use(static http =>
+            connection =>
+                connection.Features.Get<ISslStreamFeature>()?.SslStream is { } tls
+                && tls.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
+                    ? ServeAsync(connection, tls, http)
+                    : http(connection)
+        );
+
+    public override Memory<byte> GetMemory(int sizeHint = 0)
+    {
+        var memory = _tls.GetMemory(sizeHint);
+        _preface ??= memory;
+        return memory;
+    }
+
+    public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
+
+    public override void Advance(int bytes) => _tls.Advance(bytes);
+
+    public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
+    {
+        if (_preface is { IsEmpty: false } preface)
+        {
+            DeclineSockets(preface.Span);
+            _preface = Memory<byte>.Empty;
+        }
+
+        return _tls.FlushAsync(cancellationToken);
+    }
+
+    public override void CancelPendingFlush() => _tls.CancelPendingFlush();
+
+    public override void Complete(Exception? exception = null) => _tls.Complete(exception);
+
+    public override ValueTask CompleteAsync(Exception? exception = null) => _tls.CompleteAsync(exception);
+
+    private static async Task ServeAsync(ConnectionContext connection, Stream tls, ConnectionDelegate http)
+    {
+        var pages = new Http2Pages(connection.Transport.Input, tls);
+        connection.Transport = pages;
+        await http(connection);
+        await pages.CompleteAsync();
+    }
+
+    // A client that is not understood gets GOAWAY instead of settings.
+    private static void DeclineSockets(Span<byte> frame)
+    {
+        if (frame is not [0, 0, var length, SettingsFrame, ..])
+        {
+            return;
+        }
+
+        for (var setting = frame.Slice(FrameHeaderBytes, length); !setting.IsEmpty; setting = setting[SettingBytes..])
+        {
+            if (BinaryPrimitives.ReadUInt16BigEndian(setting) == EnableConnectProtocol)
+            {
+                setting[sizeof(ushort)..SettingBytes].Clear();
+            }
+        }
+    }
+}

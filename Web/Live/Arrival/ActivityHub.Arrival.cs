@@ -1,0 +1,39 @@
+using Web.Core;
+
+namespace Web.Live;
+
+/// <summary>From a summons to sound in one call (docs/protocol-rooms.md).</summary>
+public sealed partial class ActivityHub
+{
+    /// <summary><see cref="Hello"/>, <see cref="Join"/> and <see cref="Listen"/>, when it is the caller's turn.</summary>
+    public Task<IHubAnswer> Arrive(string? gathering, ArriveAsk? ask) =>
+        Shape.Id(gathering) && IsSoundForm(ask?.Listen)
+            ? Me().Move(() => WaitAndEnter(gathering, ask))
+            : Task.FromResult<IHubAnswer>(new Joined { Refusal = Rulebook.Invalid });
+
+    private async Task<IHubAnswer> WaitAndEnter(string gathering, ArriveAsk? ask)
+    {
+        var me = Me();
+        await line.TurnOf(me.Actor, gathering, Lane.Seat);
+        if (me.Gone)
+        {
+            return new Joined { Refusal = Rulebook.Busy };
+        }
+
+        // First, so that its failure leaves no seat of which the caller knows nothing.
+        var welcome = ask?.Hello is null ? null : await Hello(ask.Hello);
+        var answer = await Enter(gathering, null, null, watching: false);
+        if (answer is not Joined { Refusal: null } joined || me.Gone)
+        {
+            return answer;
+        }
+
+        pace.Arrived();
+        var hasVoice = joined.Snapshot?.State.Proceedings.Voice is not null;
+        return joined with
+        {
+            Welcome = welcome,
+            IsListening = hasVoice && ask?.Listen is { } form && Tune(gathering, form) is null,
+        };
+    }
+}

@@ -1,0 +1,68 @@
+using System.Buffers;
+
+namespace Web.Live;
+
+/// <summary>
+/// Reads from the first record of TLS (RFC 8446, 4.1.2) in which lane its handshake waits. Nothing is verified: a client
+/// that pretends gains an earlier turn, and no more.
+/// </summary>
+public static class ClientHello
+{
+    private const int TypeAndVersion = 3;
+    private const int RecordMost = 16 * 1024;
+
+    /// <summary>The message's type and length, a version and the random bytes.</summary>
+    private const int BeforeSessionId = 1 + 3 + 2 + 32;
+    private const short Protocols = 16,
+        SessionTicket = 35,
+        PreSharedKey = 41;
+
+    /// <summary>Null until the record is whole. What cannot be read counts as new, and is left to TLS.</summary>
+    public static Lane? LaneOf(ReadOnlySequence<byte> received)
+    {
+        var reader = new SequenceReader<byte>(received);
+        if (!reader.TryReadExact(TypeAndVersion, out _) || !TryReadVector(ref reader, out var record))
+        {
+            return received.Length > TypeAndVersion + sizeof(short) + RecordMost ? Lane.New : null;
+        }
+
+        reader = new SequenceReader<byte>(record);
+        return
+            reader.TryReadExact(BeforeSessionId, out _)
+            && TrySkipShortVector(ref reader)
+            && TryReadVector(ref reader, out _)
+            && TrySkipShortVector(ref reader)
+            && TryReadVector(ref reader, out var extensions)
+            && IsReturning(new SequenceReader<byte>(extensions))
+            ? Lane.Returning
+            : Lane.New;
+    }
+
+    // Browsers offer HTTP/2 for every page, so a connection without it is a socket's or a program's.
+    private static bool IsReturning(SequenceReader<byte> extensions)
+    {
+        var offersHttp2 = false;
+        while (extensions.TryReadBigEndian(out short type) && TryReadVector(ref extensions, out var data))
+        {
+            if (type is PreSharedKey or SessionTicket && !data.IsEmpty)
+            {
+                return true;
+            }
+
+            offersHttp2 |=
+                type == Protocols
+                && new SequenceReader<byte>(data).TryReadTo(out ReadOnlySequence<byte> _, "\u0002h2"u8);
+        }
+
+        return !offersHttp2;
+    }
+
+    private static bool TryReadVector(ref SequenceReader<byte> reader, out ReadOnlySequence<byte> vector)
+    {
+        vector = default;
+        return reader.TryReadBigEndian(out short length) && reader.TryReadExact((ushort)length, out vector);
+    }
+
+    private static bool TrySkipShortVector(ref SequenceReader<byte> reader) =>
+        reader.TryRead(out var length) && reader.TryReadExact(length, out _);
+}

@@ -1,0 +1,55 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Live;
+
+/// <summary>The one request of a page that was opened by a gathering's link.</summary>
+[Tags("Gatherings")]
+public sealed class EntranceRoutes : IRoutes
+{
+    /// <summary>Within the patience of proxies, and soon enough for a page to notice a dead network.</summary>
+    public static readonly TimeSpan HeldMost = TimeSpan.FromSeconds(10);
+
+    // A whole office without sessions taps from one address, and each has to be led to the sign-in.
+    public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/entrance", Wait).DisableRateLimiting();
+
+    private static async Task<Answer<TurnView>> Wait(
+        string id,
+        HttpContext context,
+        Throttle throttle,
+        ActorReader actors,
+        WaitingLine line,
+        MeReader reader,
+        TimeProvider time,
+        CancellationToken cancellation
+    )
+    {
+        if (!throttle.Allows(context.User.Session()))
+        {
+            return Answers.Refused(Rulebook.TooMany, TimeSpan.FromSeconds(1));
+        }
+
+        if (await actors.Of(context.User.Member()) is not { } actor)
+        {
+            return Rulebook.NotSignedIn;
+        }
+
+        var turn = line.TurnOf(actor, id, Lane.Page, context.Features.Get<HandshakeWait>()?.Take() ?? default);
+        await turn.WaitAsync(HeldMost, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!turn.IsCompleted)
+        {
+            return new TurnView(null);
+        }
+
+        return await reader.ReadAsync(actor.Member, mustChange: false, mustEnrol: false, cancellation) is { } me
+            ? new TurnView(me)
+            : Rulebook.NotSignedIn;
+    }
+}
+
+/// <summary>Whether it is the caller's turn to come in.</summary>
+/// <param name="Me">As <c>/api/me</c> answers. Absent while the caller has to wait: ask again, the place is kept.</param>
+public sealed record TurnView(MeView? Me);

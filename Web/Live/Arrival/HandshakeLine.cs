@@ -1,0 +1,51 @@
+using System.Diagnostics;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Hosting;
+
+namespace Web.Live;
+
+/// <summary>
+/// Has a TLS connection wait at the <see cref="Turnstile"/> before anything is computed for it. It joins the line only when
+/// its greeting is whole, so a silent one takes nobody's turn.
+/// </summary>
+public static class HandshakeLine
+{
+    /// <summary>To be called before TLS is added to an address.</summary>
+    public static void Use(ListenOptions listen)
+    {
+        var turnstile = listen.ApplicationServices.GetRequiredService<Turnstile>();
+        listen.Use(tls =>
+            async connection =>
+            {
+                if (await WaitAsync(connection, listen, turnstile))
+                {
+                    await tls(connection);
+                }
+            }
+        );
+    }
+
+    private static async Task<bool> WaitAsync(ConnectionContext connection, ListenOptions listen, Turnstile turnstile)
+    {
+        if (await FirstBytes.PeekAsync(connection, listen, ClientHello.LaneOf) is not { } lane)
+        {
+            return false;
+        }
+
+        var came = Stopwatch.GetTimestamp();
+        await turnstile.PassAsync(lane, connection.ConnectionClosed);
+        connection.Features.Set(new HandshakeWait(Stopwatch.GetElapsedTime(came)));
+        return !connection.ConnectionClosed.IsCancellationRequested;
+    }
+}
+
+/// <summary>How long a connection waited for its handshake.</summary>
+public sealed class HandshakeWait(TimeSpan length)
+{
+    private long _ticks = length.Ticks;
+
+    /// <summary>It counts for the first request that asks.</summary>
+    public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
+}

@@ -1,0 +1,48 @@
+using Grains.Gatherings;
+
+namespace Web.Live;
+
+/// <summary>
+/// Members on their way into a gathering. Each has one place on this node, which outlasts a reload or a lost connection, and
+/// waits only once for a gathering. Those who lead it do not wait.
+/// </summary>
+public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, EntranceWaits waits, TimeProvider time)
+{
+    private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
+
+    /// <summary>Completes when the member may go on. A wait that counts is stored before that.</summary>
+    /// <param name="waited">Before the member was known.</param>
+    public Task TurnOf(Actor actor, string gathering, Lane lane, TimeSpan waited = default)
+    {
+        var since = time.GetUtcNow() - waited;
+        if (relays.Find(gathering)?.Room is { } room && Leads(actor, room))
+        {
+            return waits.Note(gathering, actor.Member, since);
+        }
+
+        lock (_places)
+        {
+            var place = _places.GetValueOrDefault(actor.Member);
+            if (place is null || place.Turn.IsCompleted)
+            {
+                var turn = place?.Gathering == gathering ? Task.CompletedTask : turnstile.PassAsync(lane);
+                _places[actor.Member] = place = new Place(gathering, NoteAfter(turn));
+            }
+
+            return place.Turn;
+        }
+
+        async Task NoteAfter(Task turn)
+        {
+            await turn;
+            await waits.Note(gathering, actor.Member, since);
+        }
+    }
+
+    private static bool Leads(Actor actor, RelayRoom room) =>
+        room.AskRoster(actor) is null
+        || room.Proceedings?.Chair?.Member == actor.Member
+        || room.Proceedings?.Lecturer?.Member == actor.Member;
+
+    private sealed record Place(string Gathering, Task Turn);
+}
