@@ -8,6 +8,8 @@ import { defineConfig } from 'vitest/config'
 import { floor } from './scripts/floor/plugin.ts'
 import { SCRIPT_TARGET } from './scripts/floor/targets.ts'
 import { guides } from './scripts/guides.ts'
+import { namespaces } from './scripts/namespaces.ts'
+import { roomPage } from './scripts/roomPage.ts'
 
 /** What only officers and operators load: these chunks carry a prefix, by which the service worker leaves them out. */
 const OFFICERS = /\/src\/(officer|admin)\/|node_modules\/(echarts|zrender)\//
@@ -56,7 +58,7 @@ const carryWords: Plugin = {
   },
 }
 
-const EVERYBODYS = ['early', 'common', 'room', 'SignIn', 'Points', 'Me']
+const EVERYBODYS = ['early', 'common', 'room', 'call', 'SignIn', 'Points', 'Me']
 /** Terser finds another hundredth after Vite's minifier. It is slow, so it sees only what every member downloads. */
 const minifyAgain: Plugin = {
   name: 'minify-again',
@@ -131,10 +133,12 @@ export default defineConfig({
   plugins: [
     guides,
     vue({ include: /\.(vue|md)$/ }),
+    namespaces,
     runEarly,
     carryWords,
     floor('index.html', 'assets'),
     minifyAgain,
+    roomPage,
     serviceWorker,
     box,
   ],
@@ -160,18 +164,22 @@ export default defineConfig({
           groups: [
             { name: 'early', test: /\/src\/early\.ts|vite\/preload-helper/ },
             { name: 'shell', tags: ['$initial'] },
-            { name: 'common', test: /\/src\/shared\/(?!pages\/|places\/|.*\.(zh|en)\.ts)/ },
+            {
+              name: 'common',
+              test: /\/src\/shared\/(?!pages\/(?!useList\.|useLoaded\.)|places\/|.*\.(zh|en)\.ts)/,
+            },
             { name: 'room', test: /\/src\/member\/gatherings\/room\/Room\.vue/ },
             { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
-            // Thousands fetch these together when they tap a summons. The last takes whatever the others leave of the call.
-            { name: 'lists', test: /\/src\/shared\/pages\/(useList|useLoaded)\.ts/ },
-            { name: 'sound', test: /\/gatherings\/sound\/(capture|codec|devices|ogg|packets|wave)\.ts/ },
-            { name: 'secure', test: /\/gatherings\/secure\/SpeakSecurely\.vue/ },
-            { name: 'voice', test: /\/gatherings\/voice\/(VoiceBar\.vue|sounding\.ts)/ },
+            // The rest of the way to sound (`scripts/roomPage.ts`). A room opens without waiting for it.
+            {
+              name: 'call',
+              test: /\/gatherings\/(voice\/(Call\.vue|words\.zh\.ts)|room\/ActionsSheet\.vue)/,
+            },
           ],
         },
         // Short hashes only: the start page and the worker list hundreds of files, and every member downloads both.
-        chunkFileNames: (chunk) => `assets/${prefixOf(chunk.moduleIds)}[hash:7].js`,
+        chunkFileNames: (chunk) =>
+          `assets/${chunk.name === 'call' ? '' : prefixOf(chunk.moduleIds)}[hash:7].js`,
         assetFileNames: (asset) => `assets/${prefixOf(asset.originalFileNames)}[hash:6][extname]`,
       },
     },

@@ -9,6 +9,7 @@ import { getAhead } from '@/shared/api/http'
 import { pointsKey } from '@/shared/api/points'
 import type { RefusedError } from '@/shared/api/refusal'
 import { knownLocale } from '@/shared/i18n/choice'
+import { linkedRoom, waitForTurn } from '@/shared/live/entrance'
 import { openAhead } from '@/shared/live/signalr'
 import { deviceStorage } from '@/shared/storage'
 
@@ -17,15 +18,15 @@ let started = false
 export const takeOver = () => (started = true)
 
 const today = location.pathname === '/'
-const room = location.pathname.startsWith('/room/')
 
 async function connect(): Promise<unknown> {
-  const me = await getAhead('/api/me').catch((error: RefusedError) => error)
+  const turn = linkedRoom ? waitForTurn(linkedRoom) : undefined
+  const me = await getAhead('/api/me', turn).catch((error: RefusedError) => error)
   if (me instanceof Error) return me.status === 401 && import('@/public/organisation/sign-in/SignIn.vue')
-  if (me.mustChange || !(today || room)) return
+  if (me.mustChange || !(today || linkedRoom)) return
   openAhead()
+  if (linkedRoom) return import('@/member/gatherings/room/Room.vue')
   if (!deviceStorage.getItem(pointsKey(me.member))) void getAhead('/api/me/own')
-  return room && import('@/member/gatherings/room/Room.vue')
 }
 
 async function glance(): Promise<void> {

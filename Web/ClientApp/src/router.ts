@@ -3,6 +3,7 @@ import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { readAhead } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import { useWords } from '@/shared/i18n'
+import { leaveCrowd } from '@/shared/live/crowd'
 import { routesOf } from '@/shared/routes'
 import { pageFault, showFault } from '@/shared/shell/pageFault'
 import { loadSitemap } from '@/shared/shell/sitemap'
@@ -92,6 +93,7 @@ router.afterEach((to) => {
     location.assign(download)
     download = undefined
   }
+  if (to.name !== 'room') leaveCrowd()
   pageFault.value = undefined
 })
 router.onError(showFault)

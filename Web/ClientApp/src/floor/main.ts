@@ -33,7 +33,7 @@ function restyleSoon(): void {
 function restyle(): void {
   frame = 0
   if (!styles.sheet) return
-  for (const it of select('link[rel=stylesheet]:not([media])'))
+  for (const it of select('link[rel=stylesheet]:not([media]), style:not([media])'))
     if (it !== styles) it.setAttribute('media', 'not all')
   setMarks(hints.marks)
   if (!hasGaps) fillGaps(hints.gaps, styles.sheet)

@@ -65,9 +65,11 @@ function hold(path: string, answer: Promise<unknown>): void {
   readAhead.set(path, { at: Date.now(), answer })
 }
 
-/** Asks a route for what it is about to be asked. */
-export function getAhead<P extends Route<'get'>>(route: P) {
-  const answer = read(route) as Promise<Answer<paths[P]['get']>>
+/** Asks a route for what it is about to be asked, unless its answer comes another way. */
+export function getAhead<P extends Route<'get'>>(
+  route: P,
+  answer = read(route) as Promise<Answer<paths[P]['get']>>,
+) {
   hold(route, answer)
   return answer
 }

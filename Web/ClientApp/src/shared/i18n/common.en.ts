@@ -41,6 +41,8 @@ const words: typeof zh = {
   },
   live: {
     connecting: 'Connecting',
+    waiting: 'Waiting to get in',
+    goesOn: 'You will be let in without reloading. Time in the queue does not make you late.',
     catchingUp: 'Catching up on {n}',
     offline: 'No network',
     blocked: 'No live connection: the server is busy, or a proxy blocks it',

@@ -40,6 +40,8 @@ export default {
   },
   live: {
     connecting: '正在连接',
+    waiting: '正在等候入场',
+    goesOn: '轮到你会自动进入，不用刷新。排队的时间不算迟到。',
     catchingUp: '正在补 {n} 条',
     offline: '没有网络',
     blocked: '实时连接不通，可能是服务器繁忙或被网络代理拦下了',

@@ -59,6 +59,10 @@ export class LiveConnection {
   status: Status = 'stopped'
   /** The last place that was left. Pages that say where the member is wait for it: asked sooner, the hub still has them there. */
   left: Promise<unknown> = Promise.resolve()
+  /** No connection is made before this. */
+  notBefore?: Promise<unknown>
+  /** Takes the next greeting along in a call of its own. Undefined: the hub is still to be greeted. */
+  greeter?: (wire: Wire, hello: object) => Promise<Hello | undefined>
   private wire?: Wire
   private attempt = 0
   private generation = 0
@@ -174,13 +178,15 @@ export class LiveConnection {
     this.bye = undefined
     this.become('connecting')
     try {
+      if (this.notBefore) await this.notBefore
       const wire = await this.options.wire()
       if (generation !== this.generation) return void wire.stop()
       for (const event of EVENTS) wire.on(event, (argument) => this.dispatch(event, argument))
       wire.onclose(() => this.lost(generation))
       this.wire = wire
       await wire.start()
-      const hello = (await wire.invoke('Hello', this.options.hello())) as Hello
+      const ask = this.options.hello()
+      const hello = (await this.greeter?.(wire, ask)) ?? ((await wire.invoke('Hello', ask)) as Hello)
       if (generation !== this.generation) return void wire.stop()
       // A busy hub answers with a refusal.
       if ('refusal' in hello) throw unreachableError()

@@ -1,6 +1,7 @@
 import { isTransient, refusalOf, reportBug } from '@/shared/api/refusal'
 import { readGathering, readLog } from '@/shared/api/gatherings'
 import { LIMITS, type Frame, type Joined, type Refusal, type Replayed, type Seat } from '@/shared/api/wire'
+import type { Arrival } from './arrival'
 import type { LiveConnection } from './connection'
 import { hallOf, isChat } from './ids'
 import type { RoomGap } from './roomItem'
@@ -39,6 +40,8 @@ export class RoomSession {
     private readonly onLive: () => void,
     /** Follows from the console, without taking a seat. */
     private watching = false,
+    /** Makes the first join. */
+    readonly arrival?: Arrival,
   ) {
     this.log = new RoomLog(me)
   }
@@ -68,6 +71,7 @@ export class RoomSession {
 
   stop(): void {
     this.gone = true
+    this.arrival?.stop()
     clearTimeout(this.timer)
     for (const off of this.offs) off()
     this.connection.leave(this.id)
@@ -80,12 +84,13 @@ export class RoomSession {
     const resume = !fresh && epoch !== undefined
     this.become(resume ? 'catchingUp' : 'joining')
     try {
-      const answer = await this.connection.invoke<Joined>(
-        this.watching ? 'Watch' : 'Join',
-        this.id,
-        resume ? epoch : null,
-        resume ? last : null,
-      )
+      const answer = await (this.arrival?.take() ??
+        this.connection.invoke<Joined>(
+          this.watching ? 'Watch' : 'Join',
+          this.id,
+          resume ? epoch : null,
+          resume ? last : null,
+        ))
       if (this.gone) return
       if (answer.refusal && isTransient(answer.refusal)) return this.rejoinLater()
       if (!answer.ok) return await this.refused(answer.refusal ?? undefined)

@@ -11,7 +11,7 @@ const SILENCE_MS = 30_000
 /** Where the hub has a pulse, so many missed beats end the connection. */
 const PULSES = 2.5
 /** Over a slow network their answers take long, and nothing else gets through meanwhile. */
-const LARGE = /^(Join|Watch|Replay)$/
+const LARGE = /^(Arrive|Join|Watch|Replay)$/
 /** The answer to the handshake has no id. It is awaited like that of a call. */
 const HANDSHAKE = ''
 

@@ -1,6 +1,7 @@
 import { onMounted, onUnmounted } from 'vue'
 import { tellRead } from '@/shared/api/own'
 import { useLive } from '@/shared/stores/live'
+import { afterCrowd } from './crowd'
 
 /** Thousands of pages open in one moment, or come back. There is time: phones ring after ten minutes. */
 const SPREAD_MS = 60_000
@@ -26,7 +27,7 @@ export function useRead(place: string, opening: 'now' | 'soon' | 'never' = 'now'
   function soon() {
     due = true
     clearTimeout(timer)
-    timer = setTimeout(() => isSeen() && tell(), Math.random() * SPREAD_MS)
+    timer = setTimeout(() => afterCrowd(() => isSeen() && tell()), Math.random() * SPREAD_MS)
   }
   onMounted(() => opening !== 'never' && (opening === 'now' ? now() : soon()))
   // Either it is looked at from now on, or it was until now.

@@ -1,11 +1,13 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, provide, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, provide, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { call } from '@/member/gatherings/room/call'
 import { DemoGuide, tour } from '@/public/organisation/demo/lazy'
 import Loading from '@/shared/components/Loading.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import WaitingToEnter from '@/shared/components/WaitingToEnter.vue'
+import { linkedRoom } from '@/shared/live/entrance'
 import { deviceStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
@@ -23,6 +25,8 @@ const session = useSession()
 const SwitchedOff = defineAsyncComponent(() => import('@/shared/places/SwitchedOff.vue'))
 const UnsentLine = defineAsyncComponent(() => import('./UnsentLine.vue'))
 const live = useLive()
+// The room's page has to be there first, so that the greeting takes its seat too.
+if (linkedRoom) live.connection.notBefore = Promise.allSettled([router.isReady()]).then(() => nextTick())
 const main = ref<HTMLElement>()
 const arrival = useArrival(main)
 const reload = () => location.reload()
@@ -77,7 +81,9 @@ watch(
       />
       <main id="main" ref="main" tabindex="-1">
         <Unreachable v-if="session.state === 'unknown' && session.away" />
-        <div v-else-if="session.state === 'unknown'" class="page"><Loading :rows="6" /></div>
+        <div v-else-if="session.state === 'unknown'" class="page">
+          <WaitingToEnter v-if="linkedRoom" /><Loading v-else :rows="6" />
+        </div>
         <SwitchedOff v-else-if="here?.isOff" />
         <RouterView v-else v-slot="{ Component }">
           <component

@@ -19,7 +19,9 @@ const current = computed(() => (route.name === 'now' ? 'now' : here.value?.place
 <template>
   <header>
     <p class="brand">
-      <img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{ $t('app.name') }}</strong>
+      <img loading="lazy" src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{
+        $t('app.name')
+      }}</strong>
     </p>
     <nav :aria-label="$t('nav.label')">
       <SummonButton class="wide-only" data-testid="nav-summon" />

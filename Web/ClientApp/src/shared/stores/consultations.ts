@@ -3,6 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { readDesk, readOwn } from '@/shared/api/consultations'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Consultation, OwnConsultations, Refusal } from '@/shared/api/wire'
+import { afterCrowd } from '@/shared/live/crowd'
 import { useLive } from './live'
 import { useSession } from './session'
 
@@ -89,7 +90,7 @@ export const useConsultations = defineStore('consultations', () => {
   }
 
   live.connection.on('consultation', (push) => put(push.consultation))
-  live.connection.onUp(() => void load())
+  live.connection.onUp(() => afterCrowd(load))
   watch(
     () => session.state,
     (state) => {

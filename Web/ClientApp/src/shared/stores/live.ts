@@ -7,6 +7,8 @@ import type { Ack, Bye } from '@/shared/api/wire'
 import { preferPolling, prefersPolling } from '@/shared/live/channel'
 import { LiveConnection, type ConnectionOptions, type Status } from '@/shared/live/connection'
 import { serverSaid } from '@/shared/live/clock'
+import { afterCrowd } from '@/shared/live/crowd'
+import { linkedRoom } from '@/shared/live/entrance'
 import { isConsultation, randomId } from '@/shared/live/ids'
 import { Outbox, type Draft, type Outgoing } from '@/shared/live/outbox'
 import { localOutbox, outboxKey } from '@/shared/live/outboxStore'
@@ -92,7 +94,7 @@ export const useLive = defineStore('live', () => {
         transfers: '/api/transfers',
         dues: '/api/me/dues',
       })
-    void own.load()
+    afterCrowd(own.load)
     reconnects.value++
     // A consultation needs no seat, so what waits for one goes from any page.
     for (const it of outgoing.value) if (isConsultation(it.gathering)) pump(it.gathering)
@@ -117,8 +119,8 @@ export const useLive = defineStore('live', () => {
       (room) => pauses.get(room)?.() ?? 0,
     )
     outgoing.value = outbox.entries
-    // A new device begins where the others are, so that nothing old is shown as new.
-    if (points.seen === null) void own.load().then(() => outbox && connection.start())
+    // A new device begins where the others are, so that nothing old is shown as new. A room reads what it needs.
+    if (points.seen === null && !linkedRoom) void own.load().then(() => outbox && connection.start())
     else connection.start()
   }
 

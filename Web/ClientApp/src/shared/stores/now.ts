@@ -12,6 +12,15 @@ import { useOwn } from './own'
 /** Phones ring ten seconds after a summons that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
 
+/** Once the page has its own things, even over a slow network. */
+const FETCH_ROOM_MS = 5_000
+
+/** The call's script brings the room's along. */
+function fetchRoom(): void {
+  if (import.meta.env.PROD && navigator.onLine)
+    import('@/member/gatherings/voice/Call.vue').catch(() => undefined)
+}
+
 const lists = ['live', 'planned', 'recent'] as const
 const homeOf = (brief: Brief) =>
   brief.state === 'open' ? 'live' : brief.state === 'planned' ? 'planned' : 'recent'
@@ -113,6 +122,9 @@ export const useNowStore = defineStore('now', () => {
   live.connection.onUp(() => {
     if (view.value && live.connection.missedNews(readAt)) void load()
   })
+
+  // Otherwise every open page would fetch the room in the moment of a summons.
+  live.connection.onUp(() => setTimeout(fetchRoom, FETCH_ROOM_MS))
 
   const dismiss = () => (summons.value = undefined)
   return { view, refusal, loading, summons, load, look, put, dismiss }

@@ -7,6 +7,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
+import WaitingToEnter from '@/shared/components/WaitingToEnter.vue'
 import { withWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
@@ -101,7 +102,7 @@ const isTurnShown = computed(
     >
     <div v-else-if="!brief" class="panes">
       <aside v-if="panes"><Loading as="hall" /></aside>
-      <div class="middle"><Loading :rows="6" /></div>
+      <WaitingToEnter class="middle" />
       <aside v-if="wide"><Loading :rows="6" /></aside>
     </div>
     <div v-else class="panes">

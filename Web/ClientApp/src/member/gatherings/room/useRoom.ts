@@ -1,15 +1,17 @@
 import { computed, effectScope, onScopeDispose, reactive, ref, watch, type EffectScope } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { PollForm } from '@/shared/api/wire'
+import { Arrival } from '@/shared/live/arrival'
 import { command } from '@/shared/live/command'
 import { serverNow, serverSaid } from '@/shared/live/clock'
 import { queueOf } from '@/shared/live/floor'
-import { isChat } from '@/shared/live/ids'
+import { hallOf, isChat } from '@/shared/live/ids'
 import { RoomSession } from '@/shared/live/roomSession'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 import { deliver } from '../votes/deliver'
+import { call } from './call'
 import { useScreenOn } from './useScreenOn'
 
 export const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
@@ -62,7 +64,19 @@ function openRoom(id: string, watching: boolean) {
     })
   }
 
-  const session = new RoomSession(id, me, live.connection, changed, serverSaid, () => live.pump(id), watching)
+  // Another meeting's call keeps the sound until this seat has ended it.
+  const arrival =
+    watching || isChat(id) || hallOf(id) ? undefined : new Arrival(id, live.connection, !call.value)
+  const session = new RoomSession(
+    id,
+    me,
+    live.connection,
+    changed,
+    serverSaid,
+    () => live.pump(id),
+    watching,
+    arrival,
+  )
   const read = <T>(make: () => T) => computed(() => (void version.value, make()))
   const phase = read(() => session.phase)
   const brief = read(() => session.log.brief)

@@ -26,7 +26,7 @@ interface ListeningOptions {
   own?: { number: () => number | undefined; track: () => MediaStreamTrack | undefined }
 }
 
-/** Plays a room's open microphones for as long as the component lives. Nothing is downloaded while nothing can be played. */
+/** Plays a room's open microphones for as long as the component lives. It asks for no sound while none can be played. */
 export function useListening(line: VoiceLine, { room, isOnSite, isScreen = false, own }: ListeningOptions) {
   const { t } = useI18n()
   const gathering = hallOf(room) ?? room

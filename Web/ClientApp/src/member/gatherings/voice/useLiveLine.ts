@@ -1,4 +1,4 @@
-import { onScopeDispose, watch } from 'vue'
+import { onMounted, onScopeDispose, watch } from 'vue'
 import { command } from '@/shared/live/command'
 import type { RoomSession } from '@/shared/live/roomSession'
 import { useEvent } from '@/shared/live/useEvent'
@@ -13,6 +13,8 @@ const nextConfirmation = () => 1024 * (1 + 8 * Math.random())
 const ASK_EVERY = 10
 const MAX_UNANSWERED = 5
 const SPEAKING_MS = 1_000
+/** Sound that came with the seat goes on for so long, while the decoder loads or the browser waits for a tap. */
+const READY_WITHIN_MS = 5_000
 
 /** Sound over the live connection, for a member who has a seat. */
 export function useLiveLine(room: RoomSession, me: string): VoiceLine {
@@ -20,7 +22,10 @@ export function useLiveLine(room: RoomSession, me: string): VoiceLine {
   const { connection } = live
   const { on, emit } = lineEvents()
   let isOn = false
-  let unconfirmed = 0
+  const early = room.arrival?.takeSound()
+  let unconfirmed = early?.bytes ?? 0
+  let gettingReady = early && setTimeout(() => tune('silent'), READY_WITHIN_MS)
+  onMounted(() => early && emit('microphones', early.open))
   let confirmAt = nextConfirmation()
   let sent = 0
   let unanswered = 0
@@ -32,7 +37,12 @@ export function useLiveLine(room: RoomSession, me: string): VoiceLine {
     recovered: seated,
   })
 
+  function stopGettingReady(): void {
+    clearTimeout(gettingReady)
+    gettingReady = undefined
+  }
   function tune(form: 'binary' | 'silent' | null) {
+    stopGettingReady()
     unconfirmed = 0
     // After a failure the room is joined again, and then this is said again.
     connection.invoke('Listen', room.id, form).catch(() => undefined)
@@ -67,7 +77,11 @@ export function useLiveLine(room: RoomSession, me: string): VoiceLine {
   return {
     on,
     isOwn: (microphone) => microphone.member === me,
-    listen: (wanted) => tune((isOn = wanted) ? 'binary' : 'silent'),
+    listen(wanted) {
+      isOn = wanted
+      if (!gettingReady) tune(wanted ? 'binary' : 'silent')
+      else if (wanted) stopGettingReady()
+    },
     open: async (tap, resume) => (await command(connection, 'OpenMicrophone', room.id, tap, resume)).seq!,
     close: (number) => command(connection, 'CloseMicrophone', room.id, number),
     send(packet) {

@@ -1,6 +1,7 @@
 import type { Proceedings, Worth } from '../schema'
 import type { Brief, Counts, Refusal } from './answers'
 import type { Entry, Floor, Message, Poll, PostingRules, Question } from './entries'
+import type { Hello } from './events'
 
 /** What the methods of a room answer (docs/protocol-rooms.md). */
 
@@ -54,6 +55,10 @@ export interface Joined {
   you: Seat
   snapshot?: Snapshot | null
   entries?: Entry[] | null
+}
+export interface Arrived extends Joined {
+  hello?: Hello
+  listening?: boolean
 }
 export interface Ack {
   ok: boolean
