@@ -57,6 +57,7 @@ return await new RootCommand("bench: load for the hub")
     SignInCommand.Create(),
     SummonCommand.Create(),
     RushCommand.Create(),
+    FloorServer.Create(),
     ScrollCommand.Create(),
     SoakCommand.Create(),
     FaultsCommand.Create(),

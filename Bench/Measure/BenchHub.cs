@@ -38,7 +38,7 @@ internal sealed class BenchHub : IAsyncDisposable
     public ServerProcess Process { get; private set; }
     public string Url => Process.Url;
 
-    /// <param name="settings">Others than <see cref="Lifted"/> says, as <c>Name=value</c>.</param>
+    /// <param name="settings">Others than <see cref="Lifted"/> says, as <c>Name=value</c>. A name alone stays as shipped.</param>
     public static Task<BenchHub> StartAsync(int members, string? dll, params string[] settings) =>
         StartAsync(members, branches: 1, dll, settings);
 
@@ -47,7 +47,14 @@ internal sealed class BenchHub : IAsyncDisposable
         var all = Settings.ToDictionary();
         foreach (var setting in settings)
         {
-            all[setting.Split('=')[0]] = setting.Split('=')[1];
+            if (setting.Split('=') is [var name, var value, ..])
+            {
+                all[name] = value;
+            }
+            else
+            {
+                all.Remove(setting);
+            }
         }
 
         var folder = Directory.CreateTempSubdirectory("hub-bench-").FullName;
@@ -64,10 +71,22 @@ internal sealed class BenchHub : IAsyncDisposable
     }
 
     /// <summary>Kills it as a power cut would and starts it again at the same address.</summary>
-    public async Task CrashAsync()
+    public Task CrashAsync()
+    {
+        Process.Kill();
+        return StartAgainAsync();
+    }
+
+    /// <summary>Stops it as a supervisor would and starts it again at the same address.</summary>
+    public async Task RestartAsync()
+    {
+        await Process.StopAsync();
+        await StartAgainAsync();
+    }
+
+    private async Task StartAgainAsync()
     {
         var port = new Uri(Url).Port;
-        Process.Kill();
         await Process.DisposeAsync();
         Process = await ServerProcess.StartAsync(_dll, ["run", "--port", $"{port}", "--data", Folder], _settings);
     }

@@ -49,15 +49,22 @@ internal static class Pinning
         return new WayBack();
     }
 
-    private static async Task MoveAsync(string cores)
+    private static async Task MoveAsync(string cores, int attempts = 5)
     {
         using var taskset = Process.Start(
             new ProcessStartInfo("taskset", ["-a", "-p", "-c", cores, $"{Environment.ProcessId}"])
             {
                 RedirectStandardOutput = true,
+                RedirectStandardError = attempts > 1,
             }
         )!;
         await taskset.StandardOutput.ReadToEndAsync();
+        await taskset.WaitForExitAsync();
+        // It gives up halfway where a thread ends meanwhile.
+        if (taskset.ExitCode != 0 && attempts > 1)
+        {
+            await MoveAsync(cores, attempts - 1);
+        }
     }
 
     private sealed class WayBack : IAsyncDisposable

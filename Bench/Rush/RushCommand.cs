@@ -2,27 +2,39 @@ using System.CommandLine;
 
 namespace Bench.Rush;
 
-/// <param name="Connections">For HTTP/1.1, beside the socket. Behind nginx one of HTTP/2 does for all.</param>
-/// <param name="Warmup">People who have come to another gathering before, at the same pace.</param>
-internal sealed record RushPlan(int Members, int Seconds, bool Nginx, int Connections, int Warmup, string? Hub);
+internal enum WayIn
+{
+    /// <summary>A link, with a session and an empty cache.</summary>
+    Empty,
 
-/// <param name="SeatedP95Ms">From the tap until somebody has a seat and has heard the speaker.</param>
-/// <param name="Refused">People who were refused or cut off at any step, or had heard nothing after a minute.</param>
-/// <param name="Requests">For one person, as Chromium makes them.</param>
-/// <param name="LoadCoreShare">Near 1, the times are the load generator's and not the hub's.</param>
-internal sealed record RushFigures(
+    /// <summary>A link, in a browser that has the service worker and has been in a room, but has no connection or TLS session.</summary>
+    Warm,
+
+    /// <summary>The summons on 今天, in such a browser whose page is connected.</summary>
+    Open,
+
+    /// <summary>A link in 企业微信, with an empty cache and no session.</summary>
+    WeCom,
+}
+
+/// <param name="Connections">The most for requests, beside the socket; null for as many as Chromium opened.</param>
+/// <param name="Warmup">People who have come to another gathering before, at the same pace.</param>
+internal sealed record RushPlan(
     int Members,
     int Seconds,
-    int SeatedP50Ms,
-    int SeatedP95Ms,
-    int Refused,
-    int Requests,
-    double HubCpuMsPerMember,
-    double? NginxCpuMsPerMember,
-    double LoadCoreShare
-);
+    WayIn Way,
+    bool Nginx,
+    int? Connections,
+    int Warmup,
+    bool Floor,
+    bool Browser,
+    string? Hub
+)
+{
+    internal double TapEveryMs => Seconds * 1_000.0 / Members;
+}
 
-/// <summary><c>rush</c>: everybody taps a summons at once, with an empty cache and no connection.</summary>
+/// <summary><c>rush</c>: everybody taps a summons at once.</summary>
 internal static class RushCommand
 {
     public static Command Create()
@@ -33,24 +45,35 @@ internal static class RushCommand
         {
             Description = "behind deploy/nginx.conf, instead of the hub's own TLS",
         };
-        var connections = Shared.Number(
-            "--connections",
-            1,
-            "TLS connections for a person's requests; browsers open up to 6"
-        );
+        var way = new Option<WayIn>("--way")
+        {
+            Description = "how they come: with an empty cache (default), a warm one, an open page or a 企业微信 link",
+        };
+        var noFloor = new Option<bool>("--no-floor") { Description = "leaves out the same rush on bare Kestrel" };
+        var noBrowser = new Option<bool>("--no-browser")
+        {
+            Description = "sends no real Chromium with the crowd, which then has its core to itself",
+        };
+        var connections = new Option<int?>("--connections")
+        {
+            Description = "TLS connections for a person's requests, at most; default as many as Chromium opens",
+        };
         var warmup = Shared.Number(
             "--warmup",
             1_000,
-            "people who come to another gathering before the measuring starts"
+            "people who come to another gathering before the measuring starts; 0: the first after a start"
         );
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("rush", "measure a crowd that taps a summons, over TLS")
         {
             members,
             seconds,
+            way,
             nginx,
             connections,
             warmup,
+            noFloor,
+            noBrowser,
             json,
             hub,
         };
@@ -60,12 +83,15 @@ internal static class RushCommand
                 var plan = new RushPlan(
                     parsed.GetValue(members),
                     parsed.GetValue(seconds),
+                    parsed.GetValue(way),
                     parsed.GetValue(nginx),
                     parsed.GetValue(connections),
                     parsed.GetValue(warmup),
+                    !parsed.GetValue(noFloor),
+                    !parsed.GetValue(noBrowser),
                     parsed.GetValue(hub)
                 );
-                if (plan is not { Members: > 0, Seconds: > 0, Connections: > 0, Warmup: >= 0 })
+                if (plan is not { Members: > 0, Seconds: > 0, Connections: null or > 0, Warmup: >= 0 })
                 {
                     await Console.Error.WriteLineAsync(
                         "bench: --members, --seconds and --connections must be 1 or more."
@@ -74,15 +100,52 @@ internal static class RushCommand
                 }
 
                 var figures = await RushRun.MeasureAsync(plan, cancellation);
-                Report.Show(
-                    $"{plan}; lifted: {RushRun.Lifted}",
-                    [("hub", figures)],
-                    "the hub on core 0, the people on core 1, nginx on either"
-                );
+                Show(plan, figures);
                 await Report.WriteAsync(figures, parsed.GetValue(json), cancellation);
-                return figures.Refused == 0 ? 0 : 1;
+                return figures.Refused == 0 && (!plan.Browser || figures.BrowserSeatedMs is not null) ? 0 : 1;
             }
         );
         return command;
+    }
+
+    private static void Show(RushPlan plan, RushFigures figures)
+    {
+        (string Name, CrowdFigures Figures)[] servers = figures.Floor is { } floor
+            ? [("hub", figures), ("floor", floor)]
+            : [("hub", figures)];
+        Report.Show(
+            $"{plan}; lifted: {RushRun.Lifted}",
+            servers,
+            "the server on core 0, the people and Chromium on core 1, nginx on either"
+        );
+        Report.Show(
+            "those already seated",
+            [("hub", figures.AlreadySeated!)],
+            $"the chair and {Meeting.Listeners} listeners"
+        );
+        Console.Error.WriteLine(
+            figures.BrowserSeatedMs is { } took ? $"The real Chromium was seated and hearing after {took} ms."
+            : plan.Browser ? "The real Chromium did not get in."
+            : "No real Chromium came."
+        );
+        Console.Error.WriteLine($"Present, as the hub counts: {figures.Present} of {figures.PresentExpected}.");
+        foreach (var (name, crowd) in servers)
+        {
+            foreach (
+                var line in crowd
+                    .RetryCauses.Select(static it => $"{it.Value} retries: {it.Key}")
+                    .Concat(crowd.RefusalCauses.Select(static it => $"{it.Value} refused: {it.Key}"))
+            )
+            {
+                Console.Error.WriteLine($"{name}, {line}");
+            }
+
+            if (crowd.LoadFilledItsCore)
+            {
+                Console.Error.WriteLine(
+                    $"The generator filled its core: the waits are partly its own, and not the {name}'s."
+                );
+            }
+        }
     }
 }

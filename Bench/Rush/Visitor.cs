@@ -1,61 +1,231 @@
-using System.Diagnostics;
-using System.Net;
-
 namespace Bench.Rush;
 
-/// <summary>One person who repeats a <see cref="Visit"/> over new TLS connections. Nothing is tried twice.</summary>
-internal sealed class Visitor(RushPlan plan, string url, string token) : IDisposable
-{
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private readonly LeanClient _live = new(new Tally()) { Deflates = true, Dawdles = true };
+internal sealed record Person(string Id, string Token);
 
-    /// <summary>Returns how long after the tap the first sound came. The socket stays open.</summary>
-    public async Task<TimeSpan> ComeAsync(Visit visit, long tapped)
+/// <summary>One person who repeats a <see cref="Visit"/>, and then stays to listen.</summary>
+internal sealed class Visitor(Crowd crowd, Device device, Person person)
+{
+    /// <summary>As in <c>refusal.ts</c>.</summary>
+    private static readonly string[] Transient =
+    [
+        "room.busy",
+        "hub.unavailable",
+        "hub.busy",
+        "hub.overtaken",
+        "hub.uncertain",
+    ];
+    private readonly Visit _visit = crowd.Visit;
+    private readonly Requests _requests = new(crowd, device, person);
+    private readonly TaskCompletionSource<bool>[] _done =
+    [
+        .. crowd.Visit.Steps.Select(static _ => Loop.Promise<bool>()),
+    ];
+    private readonly TaskCompletionSource<double> _tapped = Loop.Promise<double>(),
+        _heard = Loop.Promise<double>();
+    private bool _hasNewSound;
+    private int _attempt;
+
+    public Device Device => device;
+    public double TappedAt { get; private set; }
+
+    /// <summary>When they had the first sound, and all that Chromium had by then.</summary>
+    public double? SeatedAt { get; private set; }
+
+    /// <summary>How long the slowest step after the first sound took.</summary>
+    public double LaterMs { get; private set; }
+    public bool IsFinished { get; private set; }
+    public string? Failure { get; private set; }
+
+    /// <summary>Ends when the page has done all that comes before the tap.</summary>
+    public async Task PrepareAsync()
     {
-        var handler = LoopbackTls.Handler();
-        handler.MaxConnectionsPerServer = plan.Connections;
-        using var http = new HttpMessageInvoker(handler);
-        await StepsAsync(visit, http).WaitAsync(Patience);
-        return Stopwatch.GetElapsedTime(tapped, await _live.FirstSound.WaitAsync(Patience));
+        _ = GuardAsync(StayConnectedAsync());
+        await DoneAsync(static step => step.Began < 0);
     }
 
-    public void Dispose() => _live.Dispose();
-
-    // Requests run side by side, and a call waits for all that Chromium had asked for before it.
-    private async Task StepsAsync(Visit visit, HttpMessageInvoker http)
+    public void Tap(double due)
     {
-        await GetAsync(http, visit.Steps[0].Target);
-        var begun = new List<Task>();
-        foreach (var step in visit.Steps.Skip(1))
+        _tapped.SetResult(TappedAt = due);
+        foreach (var (nth, _) in _visit.Steps.Index().Where(static it => it.Item is Dial or Fetch))
         {
-            if (step.Arguments is null)
-            {
-                begun.Add(
-                    step == Step.OpenSocket ? _live.ConnectAsync(url, token, default) : GetAsync(http, step.Target)
-                );
-                continue;
-            }
-
-            await Task.WhenAll(begun);
-            if (!(await _live.CallAsync(step.Target, step.Arguments)).Ok)
-            {
-                throw new InvalidOperationException($"{step.Target} was refused.");
-            }
+            _ = GuardAsync(RequestAsync(nth));
         }
 
-        await Task.WhenAll(begun);
+        _ = FinishAsync();
+        device.Loop.After(Crowd.PatienceMs, () => Failure ??= IsFinished ? null : "ran out of patience");
     }
 
-    private async Task GetAsync(HttpMessageInvoker http, string path)
+    private async Task FinishAsync()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, url + path)
+        await _heard.Task;
+        await DoneAsync(step => (step is Call ? step.Began : step.Ended) < _visit.SoundAt);
+        SeatedAt = Failure is null ? Loop.Now : null;
+        await DoneAsync(static _ => true);
+        IsFinished = true;
+    }
+
+    private async Task DoneAsync(Func<Step, bool> which)
+    {
+        foreach (var (nth, _) in _visit.Steps.Index().Where(it => which(it.Item)))
         {
-            Version = plan.Nginx ? HttpVersion.Version20 : HttpVersion.Version11,
-        };
-        request.Headers.TryAddWithoutValidation("Cookie", $"hub-session={token}");
-        request.Headers.TryAddWithoutValidation("Accept-Encoding", "gzip, br");
-        request.Headers.TryAddWithoutValidation("Sec-Fetch-Site", "same-origin");
-        using var answer = await http.SendAsync(request, default);
-        await answer.EnsureSuccessStatusCode().Content.CopyToAsync(Stream.Null);
+            await _done[nth].Task;
+        }
+    }
+
+    private async Task GuardAsync(Task work)
+    {
+        await work.ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+        );
+        Failure ??= work.Exception?.GetBaseException().Message;
+    }
+
+    /// <summary>The way in is taken as fast as the server allows. What follows keeps its recorded distance from the first sound.</summary>
+    private async Task<double> TurnAsync(int nth)
+    {
+        var step = _visit.Steps[nth];
+        if (_visit.PhaseOf(step) == Phase.WayIn)
+        {
+            await _tapped.Task;
+        }
+        else if (_visit.PhaseOf(step) == Phase.Later)
+        {
+            await device.Loop.DelayAsync(await _heard.Task + step.Began - _visit.SoundAt - Loop.Now);
+        }
+
+        for (var left = _visit.Needs[nth].Length; left > 0; left--)
+        {
+            await _done[_visit.Needs[nth][left - 1]].Task;
+        }
+
+        return Loop.Now;
+    }
+
+    private void Done(int nth, double began)
+    {
+        if (_done[nth].TrySetResult(true) && _visit.PhaseOf(_visit.Steps[nth]) == Phase.Later)
+        {
+            LaterMs = Math.Max(LaterMs, Loop.Now - began);
+        }
+    }
+
+    private async Task RequestAsync(int nth)
+    {
+        var began = await TurnAsync(nth);
+        if (_visit.Steps[nth] is Fetch fetch)
+        {
+            await _requests.FetchAsync(fetch);
+        }
+        else
+        {
+            _requests.Open((Dial)_visit.Steps[nth]);
+        }
+
+        Done(nth, began);
+    }
+
+    /// <summary>As <c>connection.ts</c> and <c>backoff.ts</c>, but it never falls back to polling.</summary>
+    private async Task StayConnectedAsync()
+    {
+        var nth = Array.IndexOf(_visit.Steps, _visit.Socket);
+        var began = await TurnAsync(nth);
+        for (var resumes = _visit.Socket.Resumed; Failure is null; resumes = true)
+        {
+            var socket = new LiveSocket(device, _visit.Socket.Request, resumes) { OnSound = Hear };
+            if (await socket.Started)
+            {
+                Done(nth, began);
+                _ = GuardAsync(TalkAsync(socket));
+                await socket.Ended;
+            }
+
+            crowd.Retried(socket.Failure!);
+            if (++_attempt > 1 || !_done[nth].Task.IsCompleted)
+            {
+                _requests.Doubt();
+            }
+
+            var ceiling = Math.Min(_attempt > 49 ? 30_000 : 3_000, 500 * Math.Pow(2, _attempt));
+            await device.Loop.DelayAsync(ceiling * (1 + Random.Shared.NextDouble()) / 2);
+        }
+    }
+
+    /// <summary>A new socket repeats the calls of the one that was lost.</summary>
+    private async Task TalkAsync(LiveSocket socket)
+    {
+        var calls = new Dictionary<int, Task>();
+        foreach (var (nth, _) in _visit.Steps.Index().Where(static it => it.Item is Call))
+        {
+            var began = await TurnAsync(nth);
+            foreach (var earlier in _visit.Needs[nth].Where(calls.ContainsKey))
+            {
+                await calls[earlier];
+            }
+
+            calls[nth] = GuardAsync(CallAsync(socket, nth, began));
+        }
+
+        foreach (var call in calls.Values)
+        {
+            await call;
+        }
+
+        socket.Skim();
+        var since = Loop.Now;
+        socket.OnTick = () => Listen(socket, Loop.Now - since);
+        await _heard.Task;
+        socket.Dawdles = !socket.IsAsking;
+    }
+
+    private async Task CallAsync(LiveSocket socket, int nth, double began)
+    {
+        var call = (Call)_visit.Steps[nth];
+        if (call.Result is null)
+        {
+            socket.Tell(call.Target, call.Arguments);
+        }
+
+        while (call.Result is not null && (await socket.CallAsync(call.Target, call.Arguments)).Refusal is { } rule)
+        {
+            // A refused greeting costs the socket. A room is asked again.
+            if (socket.Failure is not null || !_visit.NamesRoom(call))
+            {
+                socket.Close($"{call.Target}: {rule}");
+                return;
+            }
+
+            crowd.Retried(
+                Transient.Contains(rule)
+                    ? $"{call.Target}: {rule}"
+                    : throw new IOException($"{call.Target} was refused: {rule}")
+            );
+            await device.Loop.DelayAsync(Random.Shared.Next(1_000, 2_000));
+        }
+
+        _attempt = 0;
+        Done(nth, began);
+    }
+
+    private void Hear(ReadOnlySpan<byte> packets)
+    {
+        _hasNewSound = true;
+        if (!_heard.Task.IsCompleted)
+        {
+            _heard.SetResult(Loop.Now);
+        }
+    }
+
+    private void Listen(LiveSocket socket, double listenedMs)
+    {
+        if (crowd.HasSpeaker && !_hasNewSound && !socket.IsAsking && listenedMs >= 1_000)
+        {
+            _ = Watchdog.AskAsync(crowd, device, socket);
+        }
+
+        (_hasNewSound, socket.Dawdles) = (false, _heard.Task.IsCompleted && !socket.IsAsking);
+        if (IsFinished && device.Loop.Connections.Count > Crowd.ConnectionsMost)
+        {
+            _requests.Close();
+        }
     }
 }
