@@ -17,6 +17,11 @@ internal sealed class Crowd(Loop loop, Visit visit)
     public Dictionary<string, int> Retries { get; } = [];
     public int RetriesByHand { get; private set; }
 
+    public int Listeners { get; set; }
+
+    /// <summary>As in <c>watchdog.ts</c>: in a large room a page waits so many times longer for sound.</summary>
+    public double Patience => Math.Max(1, Listeners / 500.0);
+
     public void Retried(string cause, bool byHand = false)
     {
         Retries[cause] = Retries.GetValueOrDefault(cause) + 1;

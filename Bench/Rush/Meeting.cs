@@ -53,12 +53,13 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
     }
 
     /// <summary>Counts what is spoken, posted and asked until the rush is over.</summary>
-    public async Task<SeatedFigures> WatchAsync(Task rush)
+    /// <param name="preface">Where the pages speak HTTP/2, so does the chair's.</param>
+    public async Task<SeatedFigures> WatchAsync(Task rush, byte[]? preface)
     {
         for (_isWatched = true; !rush.IsCompleted; await loop.DelayAsync(1_000))
         {
             _ = TimeAsync(PostAsync, _acknowledgements);
-            _ = TimeAsync(AskAsync, _requests);
+            _ = TimeAsync(() => AskAsync(preface), _requests);
         }
 
         _isWatched = false;
@@ -219,10 +220,21 @@ internal sealed partial class Meeting(Loop loop, Uri url, string room)
         ).Refusal
             is null;
 
-    private async Task<bool> AskAsync()
+    private async Task<bool> AskAsync(byte[]? preface)
     {
-        var connection = new Http1Connection(_chair.Device, resumes: true);
-        var reply = await connection.AskAsync(Get($"/api/gatherings/{room}"));
+        var path = $"/api/gatherings/{room}";
+        HttpConnection connection = preface is null
+            ? new Http1Connection(_chair.Device, resumes: true)
+            : new Http2Connection(_chair.Device, resumes: true, preface);
+        Header[] http2 =
+        [
+            new(":method", "GET"),
+            new(":authority", url.Authority),
+            new(":scheme", url.Scheme),
+            new(":path", path),
+            new("cookie", $"{Device.SessionCookie}="),
+        ];
+        var reply = await connection.AskAsync(preface is null ? Get(path) : new Request("GET", path, http2));
         connection.Close("it was answered");
         return reply.Status == 200;
     }

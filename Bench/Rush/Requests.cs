@@ -7,7 +7,7 @@ internal sealed class Requests(Crowd crowd, Device device, Person person)
     private const int AttemptsWhenBusy = 4;
 
     /// <summary>As in <c>entrance.ts</c>.</summary>
-    private const int AskAgainMs = 20_000;
+    private const int AskAgainMs = 30_000;
     private readonly Dictionary<int, (Dial Dial, HttpConnection Open)> _connections = [];
     private string? _sentTo;
 

@@ -156,7 +156,9 @@ internal sealed class RushRun(
         );
         if (await Task.WhenAny(begun.Task, rush) != rush)
         {
-            watched.SetResult(await meeting.WatchAsync(await begun.Task));
+            watched.SetResult(
+                await meeting.WatchAsync(await begun.Task, visit.Steps.OfType<Dial>().FirstOrDefault()?.Preface)
+            );
         }
 
         return await rush;

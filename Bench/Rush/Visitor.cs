@@ -23,6 +23,7 @@ internal sealed class Visitor(Crowd crowd, Device device, Person person)
     private readonly TaskCompletionSource<double> _tapped = Loop.Promise<double>(),
         _heard = Loop.Promise<double>();
     private bool _hasNewSound;
+    private int _silentSeconds;
     private int _attempt;
 
     public Device Device => device;
@@ -211,13 +212,15 @@ internal sealed class Visitor(Crowd crowd, Device device, Person person)
         _hasNewSound = true;
         if (!_heard.Task.IsCompleted)
         {
+            crowd.Listeners++;
             _heard.SetResult(Loop.Now);
         }
     }
 
     private void Listen(LiveSocket socket, double listenedMs)
     {
-        if (crowd.HasSpeaker && !_hasNewSound && !socket.IsAsking && listenedMs >= 1_000)
+        _silentSeconds = _hasNewSound || socket.IsAsking ? 0 : _silentSeconds + 1;
+        if (crowd.HasSpeaker && _silentSeconds >= (int)crowd.Patience && listenedMs >= 1_000)
         {
             _ = Watchdog.AskAsync(crowd, device, socket);
         }

@@ -10,7 +10,7 @@ internal static class Watchdog
     public static async Task AskAsync(Crowd crowd, Device device, LiveSocket socket)
     {
         var answer = socket.CallAsync("Heard", "[0]");
-        await device.Loop.DelayAsync(AnswerMs);
+        await device.Loop.DelayAsync(AnswerMs * crowd.Patience);
         while (!answer.IsCompleted)
         {
             crowd.Retried("sound stalled, and a second socket was tried");

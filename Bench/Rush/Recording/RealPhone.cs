@@ -70,8 +70,6 @@ internal sealed class RealPhone(IBrowserContext context, IPage page) : IAsyncDis
         );
         context.SetDefaultTimeout(Chromium.Patience);
         await context.AddInitScriptAsync($"{{ {Probe} }}");
-        // On a machine without a loudspeaker, choosing the default one suspends the audio, and the page would call Listen twice more.
-        await context.AddInitScriptAsync("delete AudioContext.prototype.setSinkId");
         await context.AddCookiesAsync([cookie]);
         return new RealPhone(context, context.Pages[0]);
     }

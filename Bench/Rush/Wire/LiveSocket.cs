@@ -16,7 +16,10 @@ internal sealed class LiveSocket : TlsConnection
         PingMs = 15_000,
         SilenceMs = 30_000;
 
-    /// <summary>A second of sound on top of the 9 KB that may be unconfirmed stays below the hub's 16 KB.</summary>
+    /// <summary>As in <c>useLiveLine.ts</c>.</summary>
+    private const int ConfirmBytes = 8 * 1024;
+
+    /// <summary>A second of sound on top of the 8 KB that may be unconfirmed stays below the hub's 16 KB.</summary>
     private const int TickMs = 1_000;
     private readonly Dictionary<string, TaskCompletionSource<Outcome>> _calls = [];
     private readonly TaskCompletionSource<bool> _started = Loop.Promise<bool>(),
@@ -27,7 +30,7 @@ internal sealed class LiveSocket : TlsConnection
         _heardAt = Loop.Now;
     private int _lastId,
         _unconfirmed,
-        _confirmAt = NextConfirmation();
+        _confirmAt = Random.Shared.Next(ConfirmBytes);
     private bool _deflates;
 
     public LiveSocket(Device device, Request upgrade, bool resumes)
@@ -86,8 +89,6 @@ internal sealed class LiveSocket : TlsConnection
 
         _calls.Clear();
     }
-
-    private static int NextConfirmation() => Random.Shared.Next(1024, 9 * 1024);
 
     private static JsonElement? Field(JsonElement? parent, string name) =>
         parent is { ValueKind: JsonValueKind.Object } it
@@ -151,7 +152,7 @@ internal sealed class LiveSocket : TlsConnection
         if ((_unconfirmed += packets.Length) >= _confirmAt)
         {
             Tell("Heard", $"[{_unconfirmed}]");
-            (_unconfirmed, _confirmAt) = (0, NextConfirmation());
+            (_unconfirmed, _confirmAt) = (0, ConfirmBytes);
         }
     }
 

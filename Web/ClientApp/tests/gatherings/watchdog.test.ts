@@ -6,7 +6,7 @@ import { connect } from '@/shared/live/signalr'
 const ROUND_TRIP_MS = 200
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms)
 
-async function inCall(isNeeded = true) {
+async function inCall(isNeeded = true, listeners = 1) {
   const hub = { pausedUntil: 0, isReachable: true, sockets: [] as { isDead: boolean; calls: number }[] }
   const wire = () =>
     connect((opened, heard) => {
@@ -35,7 +35,12 @@ async function inCall(isNeeded = true) {
   })
   connection.start()
   await pass(1_000)
-  const watchdog = new Watchdog(connection, { isNeeded: () => isNeeded, stalled, recovered })
+  const watchdog = new Watchdog(connection, {
+    isNeeded: () => isNeeded,
+    listeners: () => listeners,
+    stalled,
+    recovered,
+  })
   return { hub, watchdog, onHello, stalled, recovered }
 }
 
@@ -56,6 +61,15 @@ describe("a call's socket", () => {
       expect(onHello).toHaveBeenCalledTimes(2)
     },
   )
+
+  it('is tested less often in a crowd, and outlasts a pause of the hub without a second one', async () => {
+    const { hub, stalled } = await inCall(true, 2_000)
+    hub.pausedUntil = Date.now() + 7_000
+    await pass(10_000)
+
+    expect(hub.sockets).toEqual([{ isDead: false, calls: 1 }])
+    expect(stalled).not.toHaveBeenCalled()
+  })
 
   it('is replaced soon after a longer outage', async () => {
     const { hub, onHello } = await inCall()

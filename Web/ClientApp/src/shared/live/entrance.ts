@@ -5,8 +5,8 @@ import type { Me } from '@/shared/api/wire'
 /** The gathering by whose link this page was opened. */
 export const linkedRoom: string | undefined = /^\/room\/(g-[\w-]+)/.exec(location.pathname)?.[1]
 
-/** The hub answers within ten seconds, once the connection has had its own turn. */
-const ASK_AGAIN_MS = 20_000
+/** The hub answers within twenty seconds, once the connection has had its own turn. */
+const ASK_AGAIN_MS = 30_000
 
 /** Resolves when the hub has time for this page's socket. Throws what `/api/me` would. */
 export async function waitForTurn(id: string): Promise<Me> {

@@ -3,6 +3,8 @@ import { preferredDevice } from '@/member/gatherings/sound/devices'
 import { playThroughPeer } from './echoPath'
 
 interface Sink {
+  /** What it was last asked for. Its own `sinkId` follows only later. */
+  asked?: string
   setSinkId?(id: string): Promise<void>
 }
 
@@ -33,7 +35,8 @@ export function playOnLoudspeaker(source: AudioNode, byEchoPath = false): () => 
   }
 
   source.connect(context.destination)
-  context.setSinkId?.(id).catch(refused)
+  // Asked for the default loudspeaker that it has already, Chromium may stop the sound for a moment.
+  if (id || context.asked) context.setSinkId?.((context.asked = id)).catch(refused)
   if (id) (element as Sink).setSinkId?.(id).catch(refused)
   const closePeers = byEchoPath ? playThroughPeer(context, element, route) : undefined
   if (id && !byEchoPath && !context.setSinkId) {

@@ -7,8 +7,8 @@ import { lineEvents, type VoiceLine } from './line'
 import { fromBase64, toBase64 } from '@/member/gatherings/sound/packets'
 import { Watchdog } from './watchdog'
 
-/** The hub stops sending at 16 KB unconfirmed. At random, or a whole room would confirm in the same instant. */
-const nextConfirmation = () => 1024 * (1 + 8 * Math.random())
+/** The hub stops sending at 16 KB unconfirmed. */
+const CONFIRM_BYTES = 8 * 1024
 /** Every tenth packet asks for an answer. With a second of them missing, the way to the hub is stalled. */
 const ASK_EVERY = 10
 const MAX_UNANSWERED = 5
@@ -26,13 +26,15 @@ export function useLiveLine(room: RoomSession, me: string): VoiceLine {
   let unconfirmed = early?.bytes ?? 0
   let gettingReady = early && setTimeout(() => tune('silent'), READY_WITHIN_MS)
   onMounted(() => early && emit('microphones', early.open))
-  let confirmAt = nextConfirmation()
+  // The first at random, or a whole room would confirm in the same instant.
+  let confirmAt = CONFIRM_BYTES * Math.random()
   let sent = 0
   let unanswered = 0
   let sentAt = -Infinity
   const isSpeaking = (): boolean => performance.now() - sentAt < SPEAKING_MS
   const watchdog = new Watchdog(connection, {
     isNeeded: () => isOn || isSpeaking(),
+    listeners: () => (isSpeaking() ? 1 : (room.log.counts?.inside ?? 1)),
     stalled: () => emit('lost'),
     recovered: seated,
   })
@@ -71,7 +73,7 @@ export function useLiveLine(room: RoomSession, me: string): VoiceLine {
     if ((unconfirmed += packets.length) < confirmAt) return
     connection.send('Heard', unconfirmed)
     unconfirmed = 0
-    confirmAt = nextConfirmation()
+    confirmAt = CONFIRM_BYTES
   })
 
   return {

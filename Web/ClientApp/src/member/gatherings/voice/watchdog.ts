@@ -9,10 +9,14 @@ const STALLED_AFTER_MS = 2_250
 const TRY_MS = 3_000
 /** After a pause of the hub or the network, the old socket's answer comes at about the same time as the new one's. */
 const LAST_CHANCE_MS = 400
+/** In a pause all listeners ask. Where they are more than this, each is more patient, so that the hub is asked no more often. */
+const CROWD = 500
 
 interface Watched {
   /** Whether the page listens or speaks. Otherwise the connection's own pings suffice. */
   isNeeded(): boolean
+  /** How many hear the same silence. */
+  listeners?(): number
   stalled(): void
   /** The same socket answers again. */
   recovered(): void
@@ -48,7 +52,8 @@ export class Watchdog {
 
   private tick(): void {
     const now = performance.now()
-    this.silence += Math.min(now - this.tickedAt, LONGEST_TICK_MS)
+    const patience = Math.max(1, (this.watched.listeners?.() ?? 0) / CROWD)
+    this.silence += Math.min(now - this.tickedAt, LONGEST_TICK_MS) / patience
     this.tickedAt = now
     if (!this.watched.isNeeded()) this.feed()
 
