@@ -154,9 +154,9 @@ public sealed class VoiceFanTests : IDisposable
     [Fact]
     public void A_large_room_gets_longer_frames_while_a_crowd_streams_in()
     {
-        Assert.Equal((20, 60), IntervalsAt(newcomers: 30));
+        Assert.Equal((20, 60), IntervalsAt(newcomers: 20));
         Assert.Equal((20, 200), IntervalsAt(newcomers: 200));
-        Assert.Equal((20, 200), IntervalsAt(newcomers: 30));
+        Assert.Equal((20, 200), IntervalsAt(newcomers: 20));
         Assert.Equal((20, 60), IntervalsAt(newcomers: 0));
 
         (long, long) IntervalsAt(int newcomers)

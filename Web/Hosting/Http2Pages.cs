@@ -18,8 +18,8 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
     private const byte SettingsFrame = 4;
     private const ushort EnableConnectProtocol = 8;
 
-    /// <summary>A whole record of TLS. Kestrel's own writer encrypts and sends every 4 KB apart.</summary>
-    private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 16 * 1024, leaveOpen: true);
+    /// <summary>Holds a full frame with its headers. Kestrel's own writer encrypts and sends every 4 KB apart.</summary>
+    private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 32 * 1024, leaveOpen: true);
 
     private readonly PipeWriter _tls = Create(tls, Records);
 

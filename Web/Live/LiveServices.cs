@@ -76,6 +76,7 @@ public static class LiveServices
         services.AddSingleton<SocketAdmission>();
         services.AddSingleton(static p => Turnstile.OfThisNode(p.GetRequiredService<LiveOptions>()));
         services.AddSingleton<WaitingLine>();
+        services.AddSingleton<IVouchedLine, VouchedLine>();
         services.AddHostedService<GatewayNode>();
         services.Configure<KestrelServerOptions>(static server =>
         {

@@ -184,8 +184,9 @@ public sealed class AccountService(HubDatabase database) : IFeature
     /// <summary>
     /// The member's hash, for who needs no password because a provider vouches for them: an empty one fits none.
     /// </summary>
-    public Task<string> Vouched(string member, CancellationToken cancellation) =>
-        database.WriteAsync(
+    public async Task<string> Vouched(string member, CancellationToken cancellation) =>
+        await database.First<string>($"select hash from credential where member = {member}", cancellation)
+        ?? await database.WriteAsync(
             async (_, transaction) =>
                 (
                     await transaction.Query<string>(

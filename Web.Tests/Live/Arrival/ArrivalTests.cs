@@ -1,8 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Grains.Gatherings;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
+using Web.Live;
+using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;
@@ -102,14 +105,9 @@ public sealed class ArrivalTests(CrowdedHub hub) : IClassFixture<CrowdedHub>
         await WaitAsync(passed: 10, waited: 25);
         await WaitAsync(passed: 60, waited: 5);
         await hub.SubmitAsync(room, new Enter(await hub.ActorAsync(Tenant.Member), "d-1"));
-        await WaitAsync(passed: 20, waited: 20);
+        await WaitAsync(passed: 30, waited: 20);
 
-        Assert.Equal(
-            45_000,
-            await hub
-                .Services.GetRequiredService<HubDatabase>()
-                .First<long>($"select waited_ms from roster_line where gathering = {room} and member = {member}")
-        );
+        Assert.Equal(45_000, await WaitedAsync(room, member));
 
         Task WaitAsync(int passed, int waited)
         {
@@ -119,6 +117,40 @@ public sealed class ArrivalTests(CrowdedHub hub) : IClassFixture<CrowdedHub>
                 .Note(room, member, hub.Clock.GetUtcNow().AddSeconds(-waited));
         }
     }
+
+    [Fact]
+    public async Task Sign_ins_from_a_summons_run_a_few_at_a_time_and_their_wait_counts()
+    {
+        var (room, member, begun) = (await hub.OpenAsync(), Tenant.Member.Id, 0);
+        var (line, database) = (
+            hub.Services.GetRequiredService<IVouchedLine>(),
+            new TaskCompletionSource<SignInOutcome>()
+        );
+        using var held = hub.Clock.Hold();
+        Task[] crowd =
+        [
+            .. Enumerable
+                .Range(0, 20)
+                .Select(_ => line.InTurnAsync(new DefaultHttpContext(), member, $"/room/{room}", () =>
+                    {
+                        Interlocked.Increment(ref begun);
+                        return database.Task;
+                    })),
+        ];
+        Assert.Equal(VouchedLine.AtOnce, begun);
+
+        hub.Clock.Elapse(TimeSpan.FromSeconds(30));
+        database.SetResult(default!);
+        await Task.WhenAll(crowd);
+        await hub.SubmitAsync(room, new Close(await hub.ActorAsync(Tenant.Officer)));
+
+        Assert.Equal(30_000, await WaitedAsync(room, member));
+    }
+
+    private Task<long> WaitedAsync(string room, string member) =>
+        hub
+            .Services.GetRequiredService<HubDatabase>()
+            .First<long>($"select waited_ms from roster_line where gathering = {room} and member = {member}");
 
     private static Task<JsonElement> ArriveAsync(HubSocket socket, string room, string ask = "null") =>
         socket.InvokeAsync("Arrive", $"\"{room}\"", ask);

@@ -72,7 +72,7 @@ public sealed class HandshakeTests : IAsyncLifetime
     [InlineData("page-resumed", Lane.Returning)]
     [InlineData("page-tls12", Lane.New)]
     [InlineData("page-tls12-resumed", Lane.Returning)]
-    [InlineData("socket", Lane.Returning)]
+    [InlineData("socket", Lane.Socket)]
     public void A_greeting_gets_its_lane_once_it_is_whole(string name, Lane lane)
     {
         var greeting = new ReadOnlySequence<byte>(Greeting(name));

@@ -37,7 +37,7 @@ public sealed class TurnstileTests
     [Fact]
     public async Task Visits_that_are_further_on_are_finished_first()
     {
-        Task[][] lanes = [Come(Lane.New), Come(Lane.Page), Come(Lane.Seat), Come(Lane.Returning)];
+        Task[][] lanes = [Come(Lane.New), Come(Lane.Page), Come(Lane.Seat), Come(Lane.Socket)];
 
         foreach (var lane in Enumerable.Reverse(lanes))
         {
@@ -48,15 +48,36 @@ public sealed class TurnstileTests
     }
 
     [Fact]
-    public async Task A_handshake_that_the_browser_would_give_up_goes_before_pages_but_not_before_the_chair()
+    public async Task A_handshake_that_the_browser_would_give_up_goes_before_most_pages_but_not_before_the_chair()
     {
-        var (pages, handshakes) = (Come(Lane.Page), Come(Lane.New));
+        var (pages, handshakes) = (Come(Lane.Page), Come(Lane.New, 100));
         _clock.Advance(Turnstile.Overdue);
         var chair = Come(Lane.Returning, 1);
 
         await TurnAsync();
 
-        Assert.Equal((1, Turn - 1, 0), (Passed(chair), Passed(handshakes), Passed(pages)));
+        Assert.Equal((1, Turnstile.PassesMost - 2, 1), (Passed(chair), Passed(handshakes), Passed(pages)));
+    }
+
+    [Fact]
+    public async Task Returning_browsers_and_sockets_do_not_wait_behind_each_other()
+    {
+        var (sockets, browsers) = (Come(Lane.Socket, 100), Come(Lane.Returning, 100));
+
+        await TurnAsync();
+
+        Assert.Equal((Turn / 2, Turn / 2), (Passed(sockets), Passed(browsers)));
+    }
+
+    [Fact]
+    public async Task Other_work_does_not_starve_the_queue()
+    {
+        var crowd = Come(Lane.New, 100);
+        _clock.Advance(40 * Turnstile.Slowest);
+
+        await TurnAsync();
+
+        Assert.Equal(40, Passed(crowd));
     }
 
     [Fact]
@@ -73,15 +94,15 @@ public sealed class TurnstileTests
     [Fact]
     public async Task Pages_pass_no_faster_than_their_sockets_are_admitted()
     {
-        _options.HandshakesPerCore = 20;
-        var pages = Come(Lane.Page);
+        _options.HandshakesPerCore = 10;
+        var pages = Come(Lane.Page, 10);
 
         await TurnAsync();
-        Assert.Equal(2, Passed(pages));
+        Assert.Equal(1, Passed(pages));
 
         _clock.Advance(TimeSpan.FromSeconds(1));
         await TurnAsync();
-        Assert.Equal(4, Passed(pages));
+        Assert.Equal(2, Passed(pages));
     }
 
     private static int Passed(Task[] people) => people.Count(static it => it.IsCompleted);

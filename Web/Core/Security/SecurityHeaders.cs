@@ -36,7 +36,7 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
     public Task InvokeAsync(HttpContext context)
     {
         var headers = context.Response.Headers;
-        if (IsDataForScript(context.Request))
+        if (IsDataForScript(context.Request) || IsPartOfPage(context.Request))
         {
             headers.ContentSecurityPolicy = DataPolicy;
         }
@@ -66,6 +66,10 @@ public sealed partial class SecurityHeaders(RequestDelegate next)
             );
         }
     }
+
+    // The page's own policy rules its scripts and styles. A worker has another destination, and gets the whole policy.
+    private static bool IsPartOfPage(HttpRequest request) =>
+        $"{request.Headers["Sec-Fetch-Dest"]}" is "script" or "style" && request.Path.StartsWithSegments("/assets");
 
     // Only the API: the service worker fetches pages in the same way, and shows them later.
     private static bool IsDataForScript(HttpRequest request) =>

@@ -33,28 +33,25 @@ public static class ClientHello
             && TryReadVector(ref reader, out _)
             && TrySkipShortVector(ref reader)
             && TryReadVector(ref reader, out var extensions)
-            && IsReturning(new SequenceReader<byte>(extensions))
-            ? Lane.Returning
+            ? LaneBy(new SequenceReader<byte>(extensions))
             : Lane.New;
     }
 
     // Browsers offer HTTP/2 for every page, so a connection without it is a socket's or a program's.
-    private static bool IsReturning(SequenceReader<byte> extensions)
+    private static Lane LaneBy(SequenceReader<byte> extensions)
     {
-        var offersHttp2 = false;
+        var (resumes, offersHttp2) = (false, false);
         while (extensions.TryReadBigEndian(out short type) && TryReadVector(ref extensions, out var data))
         {
-            if (type is PreSharedKey or SessionTicket && !data.IsEmpty)
-            {
-                return true;
-            }
-
+            resumes |= type is PreSharedKey or SessionTicket && !data.IsEmpty;
             offersHttp2 |=
                 type == Protocols
                 && new SequenceReader<byte>(data).TryReadTo(out ReadOnlySequence<byte> _, "\u0002h2"u8);
         }
 
-        return !offersHttp2;
+        return !offersHttp2 ? Lane.Socket
+            : resumes ? Lane.Returning
+            : Lane.New;
     }
 
     private static bool TryReadVector(ref SequenceReader<byte> reader, out ReadOnlySequence<byte> vector)

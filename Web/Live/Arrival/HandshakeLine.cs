@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Hosting;
@@ -47,5 +48,6 @@ public sealed class HandshakeWait(TimeSpan length)
     private long _ticks = length.Ticks;
 
     /// <summary>It counts for the first request that asks.</summary>
-    public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
+    public static TimeSpan Take(HttpContext request) =>
+        new(request.Features.Get<HandshakeWait>() is { } wait ? Interlocked.Exchange(ref wait._ticks, 0) : 0);
 }

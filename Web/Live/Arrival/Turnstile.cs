@@ -1,10 +1,15 @@
+using System.Diagnostics;
+
 namespace Web.Live;
 
 /// <summary>The lanes of the <see cref="Turnstile"/>. Visits that are further on come first, so what is begun gets finished.</summary>
 public enum Lane
 {
-    /// <summary>The handshake of a live socket, or of a browser that was here a moment ago, such as the chair's.</summary>
+    /// <summary>The handshake of a browser that was here a moment ago, such as the chair's. It alternates with the next.</summary>
     Returning,
+
+    /// <summary>The handshake of a live socket, or of a program.</summary>
+    Socket,
 
     /// <summary>A page that is connected, and asks for a seat.</summary>
     Seat,
@@ -27,7 +32,14 @@ public enum Lane
 /// <param name="afterOtherWork">Completes once the work that is queued now has had its turn.</param>
 public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
-    public const int PassesPerCore = 4;
+    /// <summary>Those who pass together share their reads and commits. With more, the chair would wait behind them.</summary>
+    public const int PassesPerCore = 24;
+
+    /// <summary>However much else there is to do, each core lets one pass this often. A step costs less than half of it.</summary>
+    public static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>A turn that took longer was a stall, which no burst should follow.</summary>
+    public const int PassesMost = 48;
 
     /// <summary>
     /// Chromium gives a handshake up after 30 s. One that has waited this long goes before the loaded pages, and then waits
@@ -40,18 +52,19 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     /// <summary>Pages may pass together for this much of their rate.</summary>
     private const double BurstSeconds = 0.1;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(2);
 
     private readonly Lock _gate = new();
     private readonly Queue<Waiter>[] _lanes = [.. Enum.GetValues<Lane>().Select(static _ => new Queue<Waiter>())];
     private bool _isTurning;
+    private bool _wasReturning;
     private double _pagesSpent;
     private long _filledAt = time.GetTimestamp();
 
     public int Waiting => _lanes.Sum(static lane => lane.Count);
 
     public static Turnstile OfThisNode(LiveOptions options) =>
-        new(options, TimeProvider.System, Environment.ProcessorCount, static async () => await Task.Yield());
+        new(options, TimeProvider.System, Environment.ProcessorCount, AfterThreadPoolAsync);
 
     /// <summary>Completes when it is the caller's turn, and never fails.</summary>
     /// <param name="gone">A caller who has gone is let through without using up a turn.</param>
@@ -78,16 +91,30 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
         return waiter.Task;
     }
 
+    // Work leads to more work, which would otherwise have newcomers before it at every step.
+    private static async Task AfterThreadPoolAsync()
+    {
+        var began = Stopwatch.GetTimestamp();
+        await Task.Yield();
+        // Yielding again would not do: while the shared queue has anything, no thread takes what lies in another's own.
+        while (ThreadPool.PendingWorkItemCount > 0 && Stopwatch.GetElapsedTime(began) < Slowest * PassesPerCore)
+        {
+            await Task.Delay(Glance);
+        }
+    }
+
     private async Task TurnAsync()
     {
-        while (LetSomePass() is { } passed)
+        for (var owed = 0.0; LetSomePass((int)Math.Clamp(owed, PassesPerCore, PassesMost) * cores) is { } passed; )
         {
-            await (passed > 0 ? afterOtherWork() : Task.Delay(Pause, time));
+            var began = time.GetTimestamp();
+            await (passed > 0 ? afterOtherWork() : Task.Delay(Slowest, time));
+            owed = time.GetElapsedTime(began) / Slowest;
         }
     }
 
     /// <summary>Null where nobody waits. 0 where pages wait for their rate.</summary>
-    private int? LetSomePass()
+    private int? LetSomePass(int most)
     {
         lock (_gate)
         {
@@ -98,10 +125,11 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
             }
 
             var passed = 0;
-            while (passed < PassesPerCore * cores && NextLane() is { } lane)
+            while (passed < most && NextLane(isLast: passed == most - 1) is { } lane)
             {
                 var waiter = _lanes[(int)lane].Dequeue();
                 waiter.SetResult();
+                _wasReturning = lane == Lane.Returning;
                 passed += waiter.IsGone ? 0 : 1;
             }
 
@@ -109,10 +137,12 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
         }
     }
 
-    private Lane? NextLane() =>
-        First(Lane.Returning) is not null ? Lane.Returning
+    // The last pass of a turn is not for the overdue, so that the pages' line never stands still.
+    private Lane? NextLane(bool isLast) =>
+        First(Lane.Returning) is not null && !(_wasReturning && First(Lane.Socket) is not null) ? Lane.Returning
+        : First(Lane.Socket) is not null ? Lane.Socket
         : First(Lane.Seat) is not null ? Lane.Seat
-        : First(Lane.New) is { } oldest && time.GetElapsedTime(oldest.CameAt) >= Overdue ? Lane.New
+        : !isLast && First(Lane.New) is { } oldest && time.GetElapsedTime(oldest.CameAt) >= Overdue ? Lane.New
         : First(Lane.Page) is not null && TrySpendPage() ? Lane.Page
         : First(Lane.New) is not null ? Lane.New
         : null;

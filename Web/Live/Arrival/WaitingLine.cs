@@ -10,14 +10,14 @@ public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, Entr
 {
     private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
 
-    /// <summary>Completes when the member may go on. A wait that counts is stored before that.</summary>
+    /// <summary>Completes when the member may go on.</summary>
     /// <param name="waited">Before the member was known.</param>
     public Task TurnOf(Actor actor, string gathering, Lane lane, TimeSpan waited = default)
     {
         var since = time.GetUtcNow() - waited;
         if (relays.Find(gathering)?.Room is { } room && Leads(actor, room))
         {
-            return waits.Note(gathering, actor.Member, since);
+            return NoteAfter(Task.CompletedTask);
         }
 
         lock (_places)
@@ -35,7 +35,7 @@ public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, Entr
         async Task NoteAfter(Task turn)
         {
             await turn;
-            await waits.Note(gathering, actor.Member, since);
+            waits.Note(gathering, actor.Member, since).Ignore();
         }
     }
 

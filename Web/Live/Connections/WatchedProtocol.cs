@@ -47,6 +47,17 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             spent(connection);
         }
 
+        // Every listener says this every few seconds, and making a hub for it would cost more than all the rest.
+        if (
+            message
+                is InvocationMessage { Target: nameof(ActivityHub.Heard), InvocationId: null, Arguments: [int bytes] }
+            && connection.Voice is { } voice
+        )
+        {
+            voice.Listening?.Ear?.Confirm(bytes);
+            message = PingMessage.Instance;
+        }
+
         // Streams are not part of the protocol; a stream item or its end would find nobody.
         return connection.Gone ? throw new InvalidDataException("The connection is closing.") : true;
     }

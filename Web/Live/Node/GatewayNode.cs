@@ -1,3 +1,4 @@
+using System.Runtime;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Storage;
@@ -40,6 +41,9 @@ public sealed class GatewayNode(
     public const int TurnsARenewal = 40;
     private static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(10);
 
+    /// <summary>With the heap of so many sockets, a collection that blocks is heard as a gap in the sound.</summary>
+    private const int Crowd = 1_000;
+
     private IGatewayObserver? _listener;
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -76,6 +80,7 @@ public sealed class GatewayNode(
             {
                 Try("beat", sockets.Beat);
                 pace.Encrypted = sockets.Encrypted;
+                AvoidLongCollections(sockets.Count >= Crowd);
             }
 
             if (turn % TurnsASecond == 0)
@@ -117,6 +122,15 @@ public sealed class GatewayNode(
     }
 
     internal Task Register() => grains.Directory.Register(options.Node, _listener!);
+
+    private static void AvoidLongCollections(bool on)
+    {
+        // The other modes are an operator's choice.
+        if (GCSettings.LatencyMode is GCLatencyMode.Interactive or GCLatencyMode.SustainedLowLatency)
+        {
+            GCSettings.LatencyMode = on ? GCLatencyMode.SustainedLowLatency : GCLatencyMode.Interactive;
+        }
+    }
 
     private async Task Duties(bool renewal)
     {

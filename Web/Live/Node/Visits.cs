@@ -8,8 +8,13 @@ namespace Web.Live;
 /// <summary>
 /// Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.
 /// </summary>
-public sealed class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger)
-    : IDisposable
+public sealed class Visits(
+    ILiveGrains grains,
+    HubCalendar calendar,
+    TimeProvider time,
+    ILogger<Visits> logger,
+    Pace? pace = null
+) : IDisposable
 {
     /// <summary>
     /// The others wait here. In the silo, thousands of them would take the database from those who enter a room.
@@ -21,6 +26,9 @@ public sealed class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvide
 
     private static readonly TimeSpan RushSpan = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan WaitMost = TimeSpan.FromSeconds(10);
+
+    /// <summary>While people wait for their seats.</summary>
+    private static readonly TimeSpan CrowdMost = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim _places = new(AtOnce);
     private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
@@ -69,7 +77,10 @@ public sealed class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvide
     private async Task WaitOutRush(long came)
     {
         while (
-            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan && Stopwatch.GetElapsedTime(came) < WaitMost
+            (
+                Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
+                && Stopwatch.GetElapsedTime(came) < WaitMost
+            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < CrowdMost)
         )
         {
             await Task.Delay(RushSpan);

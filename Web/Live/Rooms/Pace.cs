@@ -48,7 +48,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const int SoundStretchMilliseconds = 60;
 
     /// <summary>Newcomers a second and core from which a crowd streams in. That lasts until they are half as many.</summary>
-    private const double RushFrom = 40;
+    private const double RushFrom = 30;
 
     /// <summary>Frames of sound meanwhile. It is one step, because listeners hear a gap each time that frames get longer.</summary>
     private const int RushSoundMilliseconds = 200;
@@ -67,6 +67,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
 
     /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs twice as much.</summary>
     public double Encrypted { get; set; }
+
+    /// <summary>A crowd is streaming into a gathering.</summary>
+    public bool IsRush => _isRush;
 
     private double Cost => SendSeconds * (1 + Encrypted);
 

@@ -15,7 +15,7 @@ public enum SoundForm
 /// </summary>
 public sealed class Ear(SoundForm form)
 {
-    /// <summary>Five seconds of one voice. A client confirms about every two.</summary>
+    /// <summary>Five seconds of one voice. A client confirms about every three.</summary>
     public const int MaxUnconfirmedBytes = 16 * 1024;
 
     private int _unconfirmed;

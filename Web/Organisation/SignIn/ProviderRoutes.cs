@@ -153,7 +153,12 @@ public sealed class ProviderRoutes : IRoutes
             return Results.Redirect(place);
         }
 
-        var refusal = (await desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)).Refusal;
+        var line = context.RequestServices.GetRequiredService<IVouchedLine>();
+        var refusal = (
+            await line.InTurnAsync(context, member, place, () =>
+                desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)
+            )
+        ).Refusal;
         return refusal is null
             ? Results.Redirect(place)
             : Page(
