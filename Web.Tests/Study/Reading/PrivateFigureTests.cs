@@ -25,6 +25,7 @@ public sealed class PrivateFigureTests
 
         Assert.Equal(
             [
+                "/api/gatherings/{id}/entrance",
                 "/api/join/claim/enter",
                 "/api/join/slip/accept",
                 "/api/me",
