@@ -108,6 +108,26 @@ public sealed class WayInTests(CrowdedHub hub) : IClassFixture<CrowdedHub>, IAsy
         Assert.Equal(status == 404, _requests.Contains("/api/me"));
     }
 
+    [Fact]
+    public async Task A_first_sign_in_from_a_link_ends_in_its_room()
+    {
+        await _phone.Context.ClearCookiesAsync();
+        await _phone.Page.GotoAsync($"/room/{_room}");
+        await _phone.At("sign-in-number").FillAsync(Tenant.MustChange.Number);
+        await _phone.At("sign-in-password").FillAsync(Person.Password);
+        await _phone.At("sign-in-submit").ClickAsync();
+
+        await _phone.At("password-current").FillAsync(Person.Password);
+        foreach (var field in await _phone.Page.Locator("[autocomplete=new-password]").AllAsync())
+        {
+            await field.FillAsync("a long new password");
+        }
+
+        await _phone.Page.Keyboard.PressAsync("Enter");
+
+        await HearAsync();
+    }
+
     private async Task HearAsync()
     {
         await _phone.At("voice").WaitForAsync();

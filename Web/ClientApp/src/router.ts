@@ -78,7 +78,8 @@ router.beforeEach(async (to) => {
   if (session.state === 'unknown') await session.load().catch(() => undefined)
   if (session.state === 'out' && !to.meta.open)
     return { name: 'sign-in', query: to.path === '/' ? {} : { to: to.fullPath } }
-  if (session.first && to.name !== session.first) return { name: session.first }
+  if (session.first && to.name !== session.first)
+    return { name: session.first, query: to.name === 'room' ? { to: to.fullPath } : {} }
   if (session.state === 'in' && to.name === 'sign-in') return ownPath(to.query.to)
   const isPlaced = session.governs || (to.name !== 'now' && to.name !== 'sign-in' && !to.meta.full)
   await Promise.all([useWords(to.meta.words ?? []), isPlaced && loadSitemap(session.governs)])

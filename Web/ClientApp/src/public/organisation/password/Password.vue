@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
+import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
@@ -29,7 +30,7 @@ async function submit() {
   refusal.value = undefined
   try {
     await session.changePassword(current.value, next.value)
-    await router.replace(first ? '/' : '/me')
+    await router.replace(first ? ownPath(router.currentRoute.value.query.to) : '/me')
   } catch (error) {
     refusal.value = refusalOf(error)
   } finally {
