@@ -29,7 +29,7 @@ internal sealed class Visitor(Crowd crowd, Device device, Person person)
     public Device Device => device;
     public double TappedAt { get; private set; }
 
-    /// <summary>When they had the first sound, and all that Chromium had by then.</summary>
+    /// <summary>When they had heard the first sound and finished every step recorded before it.</summary>
     public double? SeatedAt { get; private set; }
 
     /// <summary>How long the slowest step after the first sound took.</summary>
