@@ -234,10 +234,17 @@ public sealed class EveryScreenTests(DemoHub hub)
             )
         );
         // On a wall 3 m wide, seen from 6 m away, a phone has then 4 pixels for each square of the code.
+        // It is found and measured in one step, because the next code replaces the element.
+        await secretary.At("qr").WaitForAsync();
         Assert.InRange(
-            await secretary
-                .At("qr")
-                .EvaluateAsync<double>("it => it.getBoundingClientRect().width / it.viewBox.baseVal.width"),
+            await secretary.Page.EvaluateAsync<double>(
+                """
+                () => {
+                  const code = document.querySelector('[data-testid=qr]')
+                  return code.getBoundingClientRect().width / code.viewBox.baseVal.width
+                }
+                """
+            ),
             10,
             20
         );

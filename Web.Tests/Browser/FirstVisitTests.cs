@@ -70,8 +70,13 @@ public sealed class FirstVisitTests(DemoHub hub)
         await using var phone = await DemoHub.VisitAsync(hub.Origin, "broken-off", phone: true, english: false);
         await phone.ReturnAsync(hub.SignIns[1]);
         var app = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        // Where a gathering runs, Chromium asks for the app again along with the room. That fails too, until a new start.
+        var starts = 0;
+        phone.Page.Request += (_, request) => starts += request.IsNavigationRequest ? 1 : 0;
         await phone.Page.RouteAsync("**/assets/index-*", route =>
-            app.TrySetResult(route) ? Task.CompletedTask : route.ContinueAsync()
+            app.TrySetResult(route) ? Task.CompletedTask
+            : starts == 1 ? route.AbortAsync()
+            : route.ContinueAsync()
         );
         await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
         await phone.At("now-glance").WaitForAsync();

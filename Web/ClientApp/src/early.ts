@@ -44,7 +44,7 @@ async function glance(): Promise<void> {
 let hasThrown = false
 addEventListener('error', () => (hasThrown = true))
 
-/** A browser never asks twice for a script that broke off, so only a new start helps. */
+/** Only the newest browsers ask twice for a script that broke off, so it takes a new start. */
 export function offerNewStart(): void {
   const again = () => location.reload()
   document.querySelector('#app')?.replaceChildren(stalled(again, hasThrown))
