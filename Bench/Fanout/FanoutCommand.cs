@@ -61,7 +61,7 @@ internal static class FanoutCommand
         var rounds = new Option<int?>("--rounds")
         {
             Description =
-                "how often each server is measured, in rotating order; default 3 with --vs or --before, else 1",
+                "how often each server is measured, in rotating order; default 1",
         };
         var before = Shared.Text("--before", "Silo.dll of another build, which takes turns like a peer");
         var (json, hub) = (Shared.Json(), Shared.Hub());
@@ -111,7 +111,6 @@ internal static class FanoutCommand
         command.SetAction(
             (parsed, cancellation) =>
             {
-                var compares = parsed.GetValue(versus) is [_, ..] || parsed.GetValue(before) is not null;
                 var plan = new FanoutPlan(
                     parsed.GetValue(members),
                     parsed.GetValue(rate),
@@ -125,7 +124,7 @@ internal static class FanoutCommand
                     parsed.GetValue(hub),
                     parsed.GetValue(polling),
                     parsed.GetValue(tls),
-                    parsed.GetValue(rounds) ?? (compares ? 3 : 1),
+                    parsed.GetValue(rounds) ?? 1,
                     parsed.GetValue(before)
                 );
                 return parsed.GetValue(nodes) is [_, ..] counts
