@@ -158,8 +158,9 @@ public sealed class VoiceFanTests : IDisposable
         Assert.Equal((20, 200), IntervalsAt(newcomers: 200));
         Assert.Equal((20, 200), IntervalsAt(newcomers: 20));
         Assert.Equal((20, 60), IntervalsAt(newcomers: 0));
+        Assert.Equal((20, 200), IntervalsAt(newcomers: 0, waiting: 1_000));
 
-        (long, long) IntervalsAt(int newcomers)
+        (long, long) IntervalsAt(int newcomers, int waiting = 0)
         {
             for (var nth = 0; nth < 10 * newcomers; nth++)
             {
@@ -167,9 +168,26 @@ public sealed class VoiceFanTests : IDisposable
             }
 
             _clock.Advance(TimeSpan.FromSeconds(10));
-            _pace.Adjust(TimeSpan.Zero);
+            _pace.Adjust(TimeSpan.Zero, waiting);
             return (_pace.SoundInterval(30), _pace.SoundInterval(2_000));
         }
+    }
+
+    [Fact]
+    public void Sound_is_late_while_its_round_drags_on()
+    {
+        Settle([.. Enumerable.Range(0, 3 * RelayFan.PartMost).Select(_ => Seat(SoundForm.Binary))]);
+        _fan.Voice.Add(new SoundRun(++_runs, Packet(7)));
+
+        _fan.Round();
+        Assert.False(_pace.IsSoundLate);
+
+        _clock.Advance(TimeSpan.FromMilliseconds(100));
+        _fan.Round();
+        Assert.True(_pace.IsSoundLate);
+
+        Settle();
+        Assert.False(_pace.IsSoundLate);
     }
 
     private static byte[] Packet(byte word, byte length = 1) =>

@@ -31,6 +31,7 @@ public sealed class GatewayNode(
     ReadingReports readers,
     IHostApplicationLifetime lifetime,
     Pace pace,
+    Turnstile turnstile,
     LiveMeter meter,
     TimeProvider time,
     ILogger<GatewayNode> logger
@@ -71,7 +72,7 @@ public sealed class GatewayNode(
         var (routing, following) = (Task.CompletedTask, Task.CompletedTask);
         for (var turn = 0L; ; turn++)
         {
-            pace.Adjust(Environment.CpuUsage.TotalTime);
+            pace.Adjust(Environment.CpuUsage.TotalTime, turnstile.Waiting);
             Try("sweep", connections.Sweep);
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;

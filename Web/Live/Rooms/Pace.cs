@@ -53,6 +53,13 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>Frames of sound meanwhile. It is one step, because listeners hear a gap each time that frames get longer.</summary>
     private const int RushSoundMilliseconds = 200;
 
+    /// <summary>With so many in the queue it is a rush, however few get their seats.</summary>
+    private const int RushQueue = 100;
+
+    /// <summary>A round of sound that has taken this long is late, and counts so for a moment after each of its parts.</summary>
+    private const long LateMilliseconds = 100,
+        LateForMilliseconds = 20;
+
     private readonly Lock _gate = new();
     private readonly Trend _wanted = new(time.Milliseconds());
     private readonly Trend _other = new(time.Milliseconds());
@@ -60,6 +67,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private readonly Trend _sent = new(time.Milliseconds());
     private readonly Trend _newcomers = new(time.Milliseconds());
     private volatile bool _isRush;
+    private long _lateUntil = long.MinValue;
     private TimeSpan? _processor;
     private double _fill;
     private double _strain;
@@ -70,6 +78,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
 
     /// <summary>A crowd is streaming into a gathering.</summary>
     public bool IsRush => _isRush;
+
+    /// <summary>Newcomers then wait, or each part of a large room's round would stand behind them.</summary>
+    public bool IsSoundLate => time.Milliseconds() < Volatile.Read(ref _lateUntil);
 
     private double Cost => SendSeconds * (1 + Encrypted);
 
@@ -130,6 +141,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
+    /// <summary>A round of sound has taken so long, and is not over.</summary>
+    public void StillPlaying(long milliseconds)
+    {
+        if (milliseconds >= LateMilliseconds)
+        {
+            Volatile.Write(ref _lateUntil, time.Milliseconds() + LateForMilliseconds);
+        }
+    }
+
     /// <summary>Somebody has come into a gathering.</summary>
     public void Arrived()
     {
@@ -151,14 +171,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Updates the pace. Call it a few times a second with the node's total processor time.</summary>
-    public void Adjust(TimeSpan processor)
+    /// <param name="waiting">At the <see cref="Turnstile"/>.</param>
+    public void Adjust(TimeSpan processor, int waiting = 0)
     {
         lock (_gate)
         {
             _other.Add((processor - (_processor ?? processor)).TotalSeconds);
             _processor = processor;
             var now = time.Milliseconds();
-            _isRush = _newcomers.Update(now) / cores >= (_isRush ? RushFrom / 2 : RushFrom);
+            _isRush = _newcomers.Update(now) / cores >= (_isRush ? RushFrom / 2 : RushFrom) || waiting >= RushQueue;
             var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
             var full = Between(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
             Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), full));

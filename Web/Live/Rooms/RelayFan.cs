@@ -163,6 +163,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         if (_at < _seats.Count)
         {
+            if (_isSoundRound)
+            {
+                pace.StillPlaying(time.Milliseconds() - _now);
+            }
+
             return false;
         }
 
