@@ -119,6 +119,13 @@ internal sealed class Requests(Crowd crowd, Device device, Person person)
             var connection = Usable(number);
             var wasUsed = connection.HasReceived;
             var reply = await connection.AskAsync(request);
+            if (int.TryParse(Header.Find(reply.Headers, "refresh"), out var refresh))
+            {
+                crowd.Retried("the waiting page reloaded itself");
+                await device.Loop.DelayAsync(1_000 * refresh);
+                continue;
+            }
+
             if (reply.Status is not (0 or 429 or >= 500))
             {
                 return reply;

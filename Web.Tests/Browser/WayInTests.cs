@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Microsoft.Playwright;
+using Web.Live;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
@@ -89,6 +90,36 @@ public sealed class WayInTests(CrowdedHub hub) : IClassFixture<CrowdedHub>, IAsy
 
         await HearAsync();
         await Expect(_phone.At("waiting")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_browser_whose_handshake_was_overdue_waits_without_the_app_and_keeps_its_place()
+    {
+        hub.Handshake = new HandshakeWait(Turnstile.Overdue, default);
+        hub.Door.Hold();
+        try
+        {
+            var page = await _phone.Context.APIRequest.GetAsync(
+                $"/room/{_room}",
+                new() { Headers = [new("Sec-Fetch-Mode", "navigate")] }
+            );
+            Assert.Contains("正在等候入场", await page.TextAsync(), StringComparison.Ordinal);
+
+            hub.Handshake = new HandshakeWait(Turnstile.Overdue, default);
+            await _phone.Page.RunAndWaitForRequestAsync(
+                () => _phone.Page.GotoAsync($"/room/{_room}", new() { WaitUntil = WaitUntilState.Commit }),
+                _ => _requests.Count > 1
+            );
+            Assert.Equal([$"/room/{_room}"], _requests.Distinct());
+            await hub.Door.WaitingAsync(2);
+        }
+        finally
+        {
+            hub.Door.Release();
+            hub.Handshake = null;
+        }
+
+        await HearAsync();
     }
 
     [Theory]

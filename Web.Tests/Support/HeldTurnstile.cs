@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
 
@@ -40,11 +42,26 @@ public sealed class HeldTurnstile
 }
 
 /// <summary>A hub with its client, whose turnstile can be held.</summary>
-public sealed class CrowdedHub : HubServer
+public sealed class CrowdedHub : HubServer, IStartupFilter
 {
-    public CrowdedHub() => Adjust = HeldTurnstile.AddTo;
+    public CrowdedHub() => Adjust = services => HeldTurnstile.AddTo(services.AddSingleton<IStartupFilter>(this));
+
+    /// <summary>Stands in for TLS: every request has come over a connection that waited so.</summary>
+    public HandshakeWait? Handshake { get; set; }
 
     public HeldTurnstile Door => Services.GetRequiredService<HeldTurnstile>();
 
     protected override bool ServesClient => true;
+
+    Action<IApplicationBuilder> IStartupFilter.Configure(Action<IApplicationBuilder> next) =>
+        app =>
+            next(
+                app.Use(
+                    (context, rest) =>
+                    {
+                        context.Features.Set(Handshake);
+                        return rest(context);
+                    }
+                )
+            );
 }

@@ -54,6 +54,7 @@ public static class WebHosting
         services.AddHostedService<BackupMeter>();
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
+        services.AddSingleton<Anteroom>();
         services.AddSingleton(static provider => new OverloadGate(
             TimeProvider.System,
             provider.GetRequiredService<LiveMeter>(),
@@ -133,6 +134,7 @@ public static class WebHosting
         app.UseMiddleware<SchemeGate>();
         app.UseMiddleware<SecurityHeaders>();
         app.Use(app.ApplicationServices.GetRequiredService<ClientFiles>().ServeHashed);
+        app.Use(app.ApplicationServices.GetRequiredService<Anteroom>().InvokeAsync);
         app.Use(app.ApplicationServices.GetRequiredService<OverloadGate>().ShedAsync);
         // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());

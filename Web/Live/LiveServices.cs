@@ -74,7 +74,9 @@ public static class LiveServices
         services.AddSingleton<LiveSockets>();
         services.AddSingleton<LivePolls>();
         services.AddSingleton<SocketAdmission>();
-        services.AddSingleton(static p => Turnstile.OfThisNode(p.GetRequiredService<LiveOptions>()));
+        services.AddSingleton(static p =>
+            Turnstile.OfThisNode(p.GetRequiredService<LiveOptions>(), p.GetRequiredService<Pace>())
+        );
         services.AddSingleton<WaitingLine>();
         services.AddSingleton<IVouchedLine, VouchedLine>();
         services.AddHostedService<GatewayNode>();

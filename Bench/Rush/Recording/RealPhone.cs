@@ -93,10 +93,9 @@ internal sealed class RealPhone(IBrowserContext context, IPage page) : IAsyncDis
         return await page.EvaluateAsync<double>("Math.max(window.heardAt, window.seatedAt)");
     }
 
-    public Task<string> ShownAsync() =>
-        page.EvaluateAsync<string>(
-            "`${location.pathname}: ${document.body?.innerText.replace(/\\s+/g, ' ').slice(0, 200)}`"
-        );
+    /// <summary>Outlasts the reloads of the waiting page.</summary>
+    public async Task<string> ShownAsync() =>
+        $"{page.Url}: {string.Concat((await page.Locator("body").InnerTextAsync()).ReplaceLineEndings(" ").Take(200))}";
 
     /// <summary>A locator would look only twice a second after a while.</summary>
     public Task UntilAsync(string condition) =>

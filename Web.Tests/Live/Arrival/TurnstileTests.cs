@@ -37,7 +37,7 @@ public sealed class TurnstileTests
     [Fact]
     public async Task Visits_that_are_further_on_are_finished_first()
     {
-        Task[][] lanes = [Come(Lane.New), Come(Lane.Page), Come(Lane.Seat), Come(Lane.Socket)];
+        Task[][] lanes = [Come(Lane.New), Come(Lane.Anteroom), Come(Lane.Page), Come(Lane.Seat), Come(Lane.Socket)];
 
         foreach (var lane in Enumerable.Reverse(lanes))
         {

@@ -37,15 +37,23 @@ public static class HandshakeLine
 
         var came = Stopwatch.GetTimestamp();
         await turnstile.PassAsync(lane, connection.ConnectionClosed);
-        connection.Features.Set(new HandshakeWait(Stopwatch.GetElapsedTime(came)));
+        connection.Features.Set(new HandshakeWait(Stopwatch.GetElapsedTime(came), connection.ConnectionClosed));
         return !connection.ConnectionClosed.IsCancellationRequested;
     }
 }
 
-/// <summary>How long a connection waited for its handshake.</summary>
-public sealed class HandshakeWait(TimeSpan length)
+/// <summary>How long a connection waited for its handshake, and then in the <see cref="Anteroom"/>.</summary>
+public sealed class HandshakeWait(TimeSpan length, CancellationToken closed)
 {
     private long _ticks = length.Ticks;
+
+    public bool WasOverdue { get; } = length >= Turnstile.Overdue;
+    public CancellationToken Closed => closed;
+
+    /// <summary>Its place in the anteroom, once it has one.</summary>
+    public Task? Turn { get; set; }
+
+    public void Add(TimeSpan more) => Interlocked.Add(ref _ticks, more.Ticks);
 
     /// <summary>It counts for the first request that asks.</summary>
     public static TimeSpan Take(HttpContext request) =>

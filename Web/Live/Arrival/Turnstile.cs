@@ -17,6 +17,9 @@ public enum Lane
     /// <summary>A page that has loaded, and has yet to open its socket.</summary>
     Page,
 
+    /// <summary>A browser that has had its handshake, and has yet to load the page.</summary>
+    Anteroom,
+
     /// <summary>A browser's first handshake.</summary>
     New,
 }
@@ -43,7 +46,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     /// <summary>
     /// Chromium gives a handshake up after 30 s. One that has waited this long goes before the loaded pages, and then waits
-    /// among them, where nothing times out.
+    /// in the <see cref="Anteroom"/>, where nothing times out.
     /// </summary>
     public static readonly TimeSpan Overdue = TimeSpan.FromSeconds(15);
 
@@ -63,8 +66,8 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     public int Waiting => _lanes.Sum(static lane => lane.Count);
 
-    public static Turnstile OfThisNode(LiveOptions options) =>
-        new(options, TimeProvider.System, Environment.ProcessorCount, AfterThreadPoolAsync);
+    public static Turnstile OfThisNode(LiveOptions options, Pace pace) =>
+        new(options, TimeProvider.System, Environment.ProcessorCount, () => AfterOtherWorkAsync(pace));
 
     /// <summary>Completes when it is the caller's turn, and never fails.</summary>
     /// <param name="gone">A caller who has gone is let through without using up a turn.</param>
@@ -92,12 +95,15 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
     }
 
     // Work leads to more work, which would otherwise have newcomers before it at every step.
-    private static async Task AfterThreadPoolAsync()
+    private static async Task AfterOtherWorkAsync(Pace pace)
     {
         var began = Stopwatch.GetTimestamp();
         await Task.Yield();
         // Yielding again would not do: while the shared queue has anything, no thread takes what lies in another's own.
-        while (ThreadPool.PendingWorkItemCount > 0 && Stopwatch.GetElapsedTime(began) < Slowest * PassesPerCore)
+        while (
+            (ThreadPool.PendingWorkItemCount > 0 || pace.IsSoundLate)
+            && Stopwatch.GetElapsedTime(began) < Slowest * PassesPerCore
+        )
         {
             await Task.Delay(Glance);
         }
@@ -144,6 +150,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
         : First(Lane.Seat) is not null ? Lane.Seat
         : !isLast && First(Lane.New) is { } oldest && time.GetElapsedTime(oldest.CameAt) >= Overdue ? Lane.New
         : First(Lane.Page) is not null && TrySpendPage() ? Lane.Page
+        : First(Lane.Anteroom) is not null ? Lane.Anteroom
         : First(Lane.New) is not null ? Lane.New
         : null;
 

@@ -12,7 +12,9 @@ onUnmounted(() => clearTimeout(timer))
 
 <template>
   <div aria-live="polite">
-    <StateBlock v-if="isSaid" :title="$t('live.waiting')" :text="$t('live.goesOn')" data-testid="waiting" />
+    <StateBlock v-if="isSaid" :title="$t('live.waiting')" :text="$t('live.goesOn')" data-testid="waiting"
+      ><slot
+    /></StateBlock>
     <Loading v-else :rows="6" />
   </div>
 </template>

@@ -82,7 +82,11 @@ watch(
       <main id="main" ref="main" tabindex="-1">
         <Unreachable v-if="session.state === 'unknown' && session.away" />
         <div v-else-if="session.state === 'unknown'" class="page">
-          <WaitingToEnter v-if="linkedRoom" /><Loading v-else :rows="6" />
+          <WaitingToEnter v-if="linkedRoom">
+            <!-- A new start, because every route waits for the entrance's answer. -->
+            <a class="link" href="/">{{ $t('nav.home') }}</a>
+          </WaitingToEnter>
+          <Loading v-else :rows="6" />
         </div>
         <SwitchedOff v-else-if="here?.isOff" />
         <RouterView v-else v-slot="{ Component }">

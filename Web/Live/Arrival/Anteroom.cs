@@ -1,0 +1,52 @@
+using Microsoft.AspNetCore.Http;
+using Web.Hosting;
+
+namespace Web.Live;
+
+/// <summary>
+/// Where a browser waits on whose handshake went out of turn because it was <see cref="Turnstile.Overdue"/>. It gets a small
+/// page that reloads itself, and the room's when its turn has come. Sending the app to all of them would leave no time for seats.
+/// </summary>
+public sealed class Anteroom(Turnstile turnstile, ClientFiles files, TimeProvider time) : IMiddleware
+{
+    private const string Page = "/waiting.html";
+
+    public Task InvokeAsync(HttpContext context, RequestDelegate next) =>
+        context.Request.Path.StartsWithSegments("/room")
+        && context.Request.Headers["Sec-Fetch-Mode"] == "navigate"
+        && context.Features.Get<HandshakeWait>() is { WasOverdue: true } wait
+            ? WaitAsync(context, wait, next)
+            : next(context);
+
+    private async Task WaitAsync(HttpContext context, HandshakeWait wait, RequestDelegate next)
+    {
+        if (wait.Turn is null)
+        {
+            wait.Turn = QueueAsync(wait);
+        }
+        else
+        {
+            // The browser goes on showing the small page meanwhile.
+            await wait
+                .Turn.WaitAsync(EntranceRoutes.HeldMost, time, context.RequestAborted)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (wait.Turn.IsCompleted)
+        {
+            await next(context);
+            return;
+        }
+
+        context.Request.Path = Page;
+        context.Response.Headers["Refresh"] = "1";
+        await files.Serve(context);
+    }
+
+    private async Task QueueAsync(HandshakeWait wait)
+    {
+        var came = time.GetTimestamp();
+        await turnstile.PassAsync(Lane.Anteroom, wait.Closed);
+        wait.Add(time.GetElapsedTime(came));
+    }
+}
