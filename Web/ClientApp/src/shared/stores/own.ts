@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import * as api from '@/shared/api/own'
+import { afterCrowd } from '@/shared/live/crowd'
 
 /** When a gathering ends, thousands see their points in one moment: what was seen is told within half a minute. */
 const TELL_MS = 30_000
@@ -46,7 +47,7 @@ export const useOwn = defineStore('own', () => {
   /** The last entry of the ledger that was shown. */
   function see(points: number): void {
     seen = points
-    timer ??= setTimeout(tell, Math.random() * TELL_MS)
+    timer ??= setTimeout(() => afterCrowd(tell), Math.random() * TELL_MS)
   }
   function tell(): void {
     const told = seen
