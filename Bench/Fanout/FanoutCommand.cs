@@ -60,8 +60,7 @@ internal static class FanoutCommand
         var tls = new Option<bool>("--tls") { Description = "the hub and its peers encrypt; not with --nodes" };
         var rounds = new Option<int?>("--rounds")
         {
-            Description =
-                "how often each server is measured, in rotating order; default 1",
+            Description = "how often each server is measured, in rotating order; default 1",
         };
         var before = Shared.Text("--before", "Silo.dll of another build, which takes turns like a peer");
         var (json, hub) = (Shared.Json(), Shared.Hub());

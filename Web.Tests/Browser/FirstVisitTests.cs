@@ -73,10 +73,9 @@ public sealed class FirstVisitTests(DemoHub hub)
         // Where a gathering runs, Chromium asks for the app again along with the room. That fails too, until a new start.
         var starts = 0;
         phone.Page.Request += (_, request) => starts += request.IsNavigationRequest ? 1 : 0;
+        Task AgainAsync(IRoute route) => starts == 1 ? route.AbortAsync() : route.ContinueAsync();
         await phone.Page.RouteAsync("**/assets/index-*", route =>
-            app.TrySetResult(route) ? Task.CompletedTask
-            : starts == 1 ? route.AbortAsync()
-            : route.ContinueAsync()
+            app.TrySetResult(route) ? Task.CompletedTask : AgainAsync(route)
         );
         await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
         await phone.At("now-glance").WaitForAsync();
