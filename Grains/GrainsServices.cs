@@ -1,3 +1,4 @@
+using Storage;
 using Grains.Registry;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,7 +12,7 @@ public static class GrainsServices
 {
     public static IServiceCollection AddHubGrains(this IServiceCollection services)
     {
-        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(ProcessClock.Current);
         services.AddFeatures(typeof(GrainsServices).Assembly);
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton(static provider =>

@@ -17,7 +17,7 @@ public static class StorageServices
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(database);
-        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(ProcessClock.Current);
         services.AddSingleton(database);
         services.AddSingleton(provider => new JournalWriter(
             database,

@@ -18,7 +18,7 @@ public static class HubServices
     )
     {
         var services = new ServiceCollection()
-            .AddSingleton(clock ?? TimeProvider.System)
+            .AddSingleton(clock ?? TestDate.Clock)
             .AddSingleton(DispatchProxy.Create<IGrainFactory, NoGrains>())
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
             .AddLogging()

@@ -91,7 +91,7 @@ public static class Provision
     /// <summary>Opens a session for each member and returns the tokens.</summary>
     public static async Task<string[]> SignInAsync(HubDatabase database, IReadOnlyList<string> members)
     {
-        var now = DateTimeOffset.UtcNow;
+        var now = TestDate.Now;
         var tokens = members.Select(static _ => SessionToken.Create()).ToArray();
         var rows = members.Select(
             (member, i) =>

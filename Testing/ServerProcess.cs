@@ -54,6 +54,7 @@ public sealed class ServerProcess : IAsyncDisposable
         string[] command = [.. inside, .. core, program, .. arguments];
         var start = new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true };
         start.Environment["HUB__MetricsToken"] = MetricsToken;
+        TestDate.PassOn(start);
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
         {
             start.Environment[name] = value;

@@ -1,12 +1,12 @@
 namespace Testing;
 
 /// <summary>
-/// The machine's own time, set off by tests: for a whole hub that has to go on, or over a database that was given real
-/// times.
+/// A clock that runs from <paramref name="start"/> or from <see cref="TestDate.Now"/>, and that tests set off: for a whole
+/// hub that has to go on.
 /// </summary>
-public sealed class ShiftedClock : TimeProvider
+public sealed class ShiftedClock(DateTimeOffset? start = null) : TimeProvider
 {
-    private long _shift;
+    private long _shift = (start - System.GetUtcNow() ?? TestDate.Shift).Ticks;
     private long _elapsed;
     private long _held;
 

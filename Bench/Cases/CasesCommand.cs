@@ -146,7 +146,7 @@ internal static class CasesCommand
         CancellationToken cancellation
     )
     {
-        var (now, day) = (DateTimeOffset.UtcNow, (long)TimeSpan.FromDays(1).TotalMilliseconds);
+        var (now, day) = (TestDate.Now, (long)TimeSpan.FromDays(1).TotalMilliseconds);
         Sql due = $"{now.AddHours(-1)} - {day} * (cast(substr(number, 15, 4) as bigint) % 3)";
         await database.Execute(
             $"insert into node (id, kind, name, path, created_at) values ({Top}, 'Committee', '压测党委', '/' || {Top} || '/', 0)",

@@ -140,9 +140,9 @@ internal static class DeskCommand
     {
         var busy = await ReadAsync(root);
         Sql unreckoned =
-            $"select (select count(*) from duty_run where seq < 0) + (select count(*) from duty_book where due_at <= {DateTimeOffset.UtcNow})";
+            $"select (select count(*) from duty_run where seq < 0) + (select count(*) from duty_book where due_at <= {TestDate.Now})";
         await UntilAsync(unreckoned);
-        var today = new HubCalendar().DateOf(DateTimeOffset.UtcNow);
+        var today = new HubCalendar().DateOf(TestDate.Now);
         var (month, watch) = (Period.Of(Cycle.Month, today).Id, Stopwatch.StartNew());
         var form = (
             await http.PostAsync(
@@ -183,7 +183,7 @@ internal static class DeskCommand
 
         // The deadline is brought forward, because the hub's clock is the machine's.
         await database.Execute(
-            $"update report_form set due_at = {DateTimeOffset.UtcNow} where id = {form}",
+            $"update report_form set due_at = {TestDate.Now} where id = {form}",
             cancellation
         );
         watch.Restart();

@@ -21,7 +21,7 @@ internal sealed class PayingCrowd(BenchHub hub, HubDatabase database, PaymentsPl
     {
         BaseAddress = new Uri(hub.Url),
     };
-    private readonly DateOnly _month = new HubCalendar().DateOf(DateTimeOffset.UtcNow).FirstOfMonth();
+    private readonly DateOnly _month = new HubCalendar().DateOf(TestDate.Now).FirstOfMonth();
 
     public BenchHub Hub => hub;
 
@@ -31,7 +31,7 @@ internal sealed class PayingCrowd(BenchHub hub, HubDatabase database, PaymentsPl
 
     public static async Task<PayingCrowd> StartAsync(int members, string? dll, CancellationToken cancellation)
     {
-        var simulator = new Simulator(TimeProvider.System);
+        var simulator = new Simulator(TestDate.Clock);
         var providers = await Simulator.StartAsync(simulator, 0, cancellation);
         var hub = await BenchHub.StartAsync(members, dll, $"Payments__Simulator={providers.Urls.First()}");
         var crowd = new PayingCrowd(

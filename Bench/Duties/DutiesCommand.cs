@@ -76,7 +76,7 @@ internal static class DutiesCommand
             var storage = new StorageOptions { Data = folder.FullName, Postgres = server };
             var inside = await Provision.FillAsync(storage, Room);
             await using var database = await HubDatabase.OpenAsync(storage, cancellation);
-            var month = Period.Of(Cycle.Month, calendar.DateOf(DateTimeOffset.UtcNow));
+            var month = Period.Of(Cycle.Month, calendar.DateOf(TestDate.Now));
             await FillAsync(database, nodes, members, month.Previous.Begins(calendar), cancellation);
             await using var hub = await ServerProcess.StartAsync(
                 Repository.Hub,

@@ -56,7 +56,7 @@ internal static class BackedUp
             $"insert into contact (channel, address, member) select 'WeCom', id, id from member",
             cancellation
         );
-        await source.Execute($"update inbox set next_at = {DateTimeOffset.UtcNow.AddHours(1)}", cancellation);
+        await source.Execute($"update inbox set next_at = {TestDate.Now.AddHours(1)}", cancellation);
         await crowd.MoreAsync(Burst, cancellation);
 
         var (file, promised) = (Path.Combine(stage.Storage.Data, "backup.hub"), crowd.Acknowledged.Texts.Keys.Max());
@@ -98,7 +98,7 @@ internal static class BackedUp
             (await new AuditVerifier(copy).RunAsync(manifest.AuditHead, cancellation: cancellation)).Break is null;
         var unsent = await copy.First<long>($"select count(*) from inbox where next_at is not null", cancellation);
 
-        var phones = new Simulator(TimeProvider.System);
+        var phones = new Simulator(TestDate.Clock);
         await using var provider = await Simulator.StartAsync(phones, 0, cancellation);
         await using var hub = await ServerProcess.StartAsync(
             plan.Hub,

@@ -31,7 +31,7 @@ internal sealed record HandbookYear(int Branches, int Meetings)
     ];
     private static readonly JsonSerializerOptions Stored = new(JsonSerializerDefaults.Web);
 
-    public DateOnly First { get; } = new(Calendar.DateOf(DateTimeOffset.UtcNow).Year - 1, 1, 1);
+    public DateOnly First { get; } = new(Calendar.DateOf(TestDate.Now).Year - 1, 1, 1);
 
     /// <summary>Answers the tokens of the committee's secretary and of the first branch's.</summary>
     public async Task<string[]> FillAsync(HubDatabase database, CancellationToken cancellation)

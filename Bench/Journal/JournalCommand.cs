@@ -104,7 +104,7 @@ internal static class JournalCommand
 
     private static async Task<GatheringRow[]> OpenAsync(GatheringStore store, int count, CancellationToken cancellation)
     {
-        var (rows, now) = (new GatheringRow[count], DateTimeOffset.UtcNow);
+        var (rows, now) = (new GatheringRow[count], TestDate.Now);
         for (var i = 0; i < count; i++)
         {
             var charter = new GatheringCharter(
@@ -163,7 +163,7 @@ internal static class JournalCommand
 
     private static GatheringFacts Facts(string gathering, long fence, int round, bool audit)
     {
-        var now = DateTimeOffset.UtcNow;
+        var now = TestDate.Now;
         return new GatheringFacts(gathering, fence, round, now)
         {
             Entries =

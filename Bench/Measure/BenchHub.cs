@@ -103,7 +103,7 @@ internal sealed class BenchHub : IAsyncDisposable
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = Folder }, cancellation);
         while (
             await database.First<long>(
-                $"select count(*) from inbox where next_at <= {DateTimeOffset.UtcNow + CallMost}",
+                $"select count(*) from inbox where next_at <= {TestDate.Now + CallMost}",
                 cancellation
             ) > 0
         )

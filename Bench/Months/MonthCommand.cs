@@ -74,7 +74,7 @@ internal static class MonthCommand
             ];
             await using var database = await HubDatabase.OpenAsync(storage, cancellation);
             // The last month that is past its freeze, and everybody has been there all along.
-            var month = Month.Of(DateOnly.FromDateTime(DateTime.UtcNow).AddDays(-1)).Add(-1);
+            var month = Month.Of(DateOnly.FromDateTime(TestDate.Now.UtcDateTime).AddDays(-1)).Add(-1);
             await database.Execute($"update membership set since = 0", cancellation);
             await FillAsync(database, month, events, cancellation);
             await using var hub = await ServerProcess.StartAsync(

@@ -140,7 +140,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     {
         var gathering = await summoned;
         await Task.Delay(Random.Shared.Next(1_000, 8_000), lunch.Cancellation);
-        await InvokeAsync("Shown", gathering, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
+        await InvokeAsync("Shown", gathering, TestDate.Now.ToUnixTimeMilliseconds());
     }
 
     public Task JoinAsync(string gathering)

@@ -60,7 +60,7 @@ internal sealed class ProvinceChanges(ProvinceHttp http, ProvinceSessions sessio
     )
     {
         var (census, chosen, after) = (Id("c-"), new List<string>(), "");
-        var closes = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds();
+        var closes = TestDate.Now.AddDays(1).ToUnixTimeMilliseconds();
         await http.PostAsync(
             city,
             "/api/censuses",

@@ -51,7 +51,7 @@ internal sealed class ProvinceSessions
             var node in (await nodes.Below(root.Id, cancellation)).Select(static below => below.Id).Prepend(root.Id)
         )
         {
-            if (await desks.Officers(node, DateTimeOffset.UtcNow, cancellation) is [var secretary, ..])
+            if (await desks.Officers(node, TestDate.Now, cancellation) is [var secretary, ..])
             {
                 signed.Add(await SignAsync(services, secretary.Member, node));
             }
@@ -89,7 +89,7 @@ internal sealed class ProvinceSessions
 
     private static async Task<Signed> SignAsync(IServiceProvider services, string member, string node)
     {
-        var (token, now) = (SessionToken.Create(), DateTimeOffset.UtcNow);
+        var (token, now) = (SessionToken.Create(), TestDate.Now);
         var accounts = services.GetRequiredService<AccountService>();
         // As if the member had set a password by the code that the import has written.
         var (_, hash, mustChange) = (await accounts.Load(member, CancellationToken.None))!;

@@ -36,7 +36,7 @@ internal sealed class VirtualJoin(ProvinceHttp http, (string Id, long Rules) bra
         var full = await new VirtualBranchBulk(database).FillAsync(
             branch.Id,
             size - 1,
-            DateTimeOffset.UtcNow,
+            TestDate.Now,
             cancellation
         );
         await Console.Error.WriteLineAsync(

@@ -31,7 +31,7 @@ internal sealed class Company(WebApplication simulator) : IAsyncDisposable
         ];
 
     public static async Task<Company> StartAsync(CancellationToken cancellation) =>
-        new(await Simulator.StartAsync(new Simulator(TimeProvider.System), 0, cancellation));
+        new(await Simulator.StartAsync(new Simulator(TestDate.Clock), 0, cancellation));
 
     public static string Link(string path) => $"/api/sign-in/wecom?to={path}";
 

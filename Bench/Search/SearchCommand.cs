@@ -60,7 +60,7 @@ internal static class SearchCommand
             var storage = new StorageOptions { Data = folder, Postgres = server };
             await Provision.FillAsync(storage, Members, Branches);
             await using var database = await HubDatabase.OpenAsync(storage, cancellation);
-            await using var silo = await TestSilo.StartAsync(TimeProvider.System, services =>
+            await using var silo = await TestSilo.StartAsync(TestDate.Clock, services =>
                 services.AddLogging().AddHubStorage(database).AddHubGrains()
             );
             var (random, words) = (new Random(7), new string[Vocabulary]);
@@ -134,7 +134,7 @@ internal static class SearchCommand
         // From now on: members find nothing from before they came.
         var (store, start, heads) = (
             new GatheringStore(database),
-            DateTimeOffset.UtcNow,
+            TestDate.Now,
             new Dictionary<string, long>()
         );
         for (var i = 0; i < Branches; i++)

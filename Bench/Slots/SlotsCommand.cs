@@ -70,7 +70,7 @@ internal static class SlotsCommand
 
     private static async Task<RushFigures> RushAsync(BenchHub hub, int round, int taps, CancellationToken cancellation)
     {
-        var (day, starts) = ($"dd-bench{round}", DateTimeOffset.UtcNow.AddDays(round + 1));
+        var (day, starts) = ($"dd-bench{round}", TestDate.Now.AddDays(round + 1));
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = hub.Folder }, cancellation);
         await database.Execute(
             $"insert into agency (id, node, kind, name, position, created_at) values ({day}, {Provision.Node}, 'Agency', '公安分局', {round}, 0)",

@@ -80,7 +80,7 @@ internal static class SummonCommand
 
     private static async Task<int> RunAsync(FanoutPlan plan, int closed, bool browsers, CancellationToken cancellation)
     {
-        var phones = new Simulator(TimeProvider.System);
+        var phones = new Simulator(TestDate.Clock);
         await using var provider = await Simulator.StartAsync(phones, 0, cancellation);
         await using var hub = await BenchHub.StartAsync(
             plan.Members + closed,

@@ -66,7 +66,7 @@ internal sealed class BallotsCommand(BenchHub hub, TimeSpan length, Cancellation
     {
         await PostAsync(
             $"nodes/{Provision.Node}/phone-votes",
-            new AllowPhones("bench", "压测", DateOnly.FromDateTime(DateTime.UtcNow.AddDays(2)))
+            new AllowPhones("bench", "压测", DateOnly.FromDateTime(TestDate.Now.UtcDateTime.AddDays(2)))
         );
         await PostAsync(
             "gatherings",

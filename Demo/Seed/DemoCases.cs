@@ -108,7 +108,7 @@ internal sealed class DemoCases(IServiceProvider services)
             (await appeals.Choices(by)).Bodies[level].Id,
             kind == DecisionKind.Sanction
                 ? new DateOnly(2019, 4, 18)
-                : DateOnly.FromDateTime(DateTime.UtcNow.AddDays(-40)),
+                : DemoTime.Today(services).AddDays(-40),
             null
         );
         var (refusal, id) = await appeals.File(by, new FileAppeal(Request, null, typed, subject, text));

@@ -18,10 +18,10 @@ internal static class DemoCoverage
     private const int Every = 90;
     private const int UnitsMost = 5;
 
-    public static async Task RecordAsync(HubDatabase database, RosterPlan plan)
+    public static async Task RecordAsync(HubDatabase database, RosterPlan plan, TimeProvider clock)
     {
         var calendar = new HubCalendar();
-        var now = TimeProvider.System.GetUtcNow().WholeMilliseconds();
+        var now = clock.GetUtcNow().WholeMilliseconds();
         var today = calendar.DateOf(now);
         var root = plan.Nodes.First(static node => node.Parent is null);
         var by = plan.Offices.First(office => office.Node == root.Id && office.Role == Role.Secretary).Member;

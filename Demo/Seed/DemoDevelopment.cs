@@ -13,9 +13,9 @@ internal static class DemoDevelopment
     private const int Span = 390;
     private const int Step = 41;
 
-    public static async Task RecordAsync(HubDatabase database, RosterPlan plan)
+    public static async Task RecordAsync(HubDatabase database, RosterPlan plan, TimeProvider clock)
     {
-        var now = TimeProvider.System.GetUtcNow();
+        var now = clock.GetUtcNow();
         var today = new HubCalendar().DateOf(now);
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(

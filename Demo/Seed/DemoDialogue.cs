@@ -29,7 +29,7 @@ internal sealed class DemoDialogue(
 
     private string Request => $"demo-talk-{++_requests}";
 
-    private static DateOnly Today => DateOnly.FromDateTime(DateTime.UtcNow);
+    private DateOnly Today => DemoTime.Today(services);
 
     public async Task TalkAsync()
     {

@@ -20,11 +20,11 @@ internal static class DemoDisclosures
     private const string Session = "demo";
 
     /// <param name="inspectors">The 纪检委员 of the headquarters, then of the root.</param>
-    public static async Task FileAsync(HubDatabase database, RosterPlan plan, RosterMember[] inspectors)
+    public static async Task FileAsync(HubDatabase database, RosterPlan plan, RosterMember[] inspectors, TimeProvider clock)
     {
         var headquarters = plan.Nodes.First(static node => node.Name == DemoTree.Headquarters);
         var branch = plan.Nodes.Last(node => node.Parent == headquarters.Id);
-        await using (var before = Services(database, days: 6))
+        await using (var before = Services(database, DemoTime.Ago(clock, days: 6)))
         {
             foreach (var inspector in inspectors)
             {
@@ -47,7 +47,7 @@ internal static class DemoDisclosures
                 );
         }
 
-        await using var later = Services(database, days: 2);
+        await using var later = Services(database, DemoTime.Ago(clock, days: 2));
         var (keys, desk) = (later.GetRequiredService<ReaderKeys>(), later.GetRequiredService<DisclosureDesk>());
         var reader = (
             await later.GetRequiredService<IOrganisationStore>().Actor(inspectors[0].Id, CancellationToken.None)
@@ -79,9 +79,9 @@ internal static class DemoDisclosures
     }
 
     // No silo runs yet, and reports call no grain.
-    private static ServiceProvider Services(HubDatabase database, int days) =>
+    private static ServiceProvider Services(HubDatabase database, TimeProvider clock) =>
         new ServiceCollection()
-            .AddSingleton<TimeProvider>(DemoTime.Ago(days))
+            .AddSingleton(clock)
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
             .AddLogging()
             .AddSingleton<IGrainFactory>(static _ => null!)

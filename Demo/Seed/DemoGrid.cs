@@ -15,10 +15,10 @@ internal static class DemoGrid
     private const string Id = "b-demogrid00000000000000";
     private const int Units = 8;
 
-    public static async Task RecordAsync(HubDatabase database, RosterPlan plan)
+    public static async Task RecordAsync(HubDatabase database, RosterPlan plan, TimeProvider clock)
     {
         var root = plan.Nodes.First(static node => node.Parent is null);
-        await new RosterWriter(database, TimeProvider.System).ImportAsync(
+        await new RosterWriter(database, clock).ImportAsync(
             RosterPlan.Empty with
             {
                 Nodes = [new RosterNode(Id, root.Id, NodeKind.Grid, "产业园网格", $"{root.Path}{Id}/")],

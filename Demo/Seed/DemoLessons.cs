@@ -16,8 +16,9 @@ internal static class DemoLessons
     private const string Call = "z-demo000000000000000000";
     private const string Voiced = "预备期从哪一天算起";
 
-    public static async Task RecordAsync(HubDatabase database, RosterPlan plan, RosterMember member, DateTimeOffset now)
+    public static async Task RecordAsync(HubDatabase database, RosterPlan plan, RosterMember member, TimeProvider clock)
     {
+        var now = clock.GetUtcNow();
         var calendar = new HubCalendar();
         var (branch, committee) = (member.Node, plan.Nodes.First(node => node.Name == DemoTree.Headquarters).Id);
         var people = plan
@@ -42,7 +43,7 @@ internal static class DemoLessons
             );
         foreach (var (nth, (file, title, speaker, at, released)) in lessons.Index())
         {
-            var media = await SaveAsync(database, speaker, file);
+            var media = await SaveAsync(database, clock, speaker, file);
             changes
                 .Must(
                     $"""
@@ -78,7 +79,7 @@ internal static class DemoLessons
 
     private static string Id(int nth) => $"y-demo{nth:D18}";
 
-    private static async Task<string> SaveAsync(HubDatabase database, string speaker, string file)
+    private static async Task<string> SaveAsync(HubDatabase database, TimeProvider clock, string speaker, string file)
     {
         await using var sound = typeof(DemoLessons).Assembly.GetManifestResourceStream($"Lessons.{file}")!;
         var recording = Recording.Probe(sound)!;
@@ -86,6 +87,6 @@ internal static class DemoLessons
         {
             Seconds = recording.Seconds,
         };
-        return (await new MediaStore(database, TimeProvider.System).SaveAsync(media, sound)).Id;
+        return (await new MediaStore(database, clock).SaveAsync(media, sound)).Id;
     }
 }

@@ -54,10 +54,10 @@ internal static class DemoMatters
 
         async Task DeclareAsync(int days, string id, Declare asked) =>
             await ActivatorUtilities
-                .CreateInstance<DeclarationService>(services, Commands(days), DemoTime.Ago(days))
+                .CreateInstance<DeclarationService>(services, Commands(days), DemoTime.Ago(services, days))
                 .Declare(id, null, asked, null);
 
         CommandRunner Commands(int days) =>
-            ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(days));
+            ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(services, days));
     }
 }

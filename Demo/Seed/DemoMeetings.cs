@@ -11,7 +11,7 @@ namespace Demo.Seed;
 /// The life of one branch of the demo, that of the registered member who can sign in: a 党课 and yesterday's meeting with signed
 /// minutes, a gathering that is going on, and one that is planned. Whoever can sign in finds the own seat empty.
 /// </summary>
-internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignIn> signIns)
+internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignIn> signIns, TimeProvider clock)
 {
     /// <summary>Their devices and, as no web node has this name, the node that these are connected to.</summary>
     public const string Device = "demo";
@@ -29,7 +29,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     private const int Hands = 2;
 
     private readonly GatheringStore _store = new(database);
-    private readonly OrganisationStore _organisation = new(database, TimeProvider.System);
+    private readonly OrganisationStore _organisation = new(database, clock);
     private readonly TaskCompletionSource<DemoProgramme?> _programme = new(
         TaskCreationOptions.RunContinuationsAsynchronously
     );
@@ -71,7 +71,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
         }
 
-        if (new DemoPlans(database, secretary, node.Name, now) is var plans && !await plans.IsRecordedAsync())
+        if (new DemoPlans(database, _organisation, secretary, node.Name, now) is var plans && !await plans.IsRecordedAsync())
         {
             await (_plans = plans).RecordAsync(journal);
         }

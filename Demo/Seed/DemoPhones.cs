@@ -15,6 +15,7 @@ internal static class DemoPhones
     public static async Task<WebApplication?> StartAsync(
         IConfiguration configuration,
         HubDatabase database,
+        TimeProvider clock,
         CancellationToken cancellation
     )
     {
@@ -23,7 +24,7 @@ internal static class DemoPhones
             return null;
         }
 
-        var company = new Simulator(TimeProvider.System);
+        var company = new Simulator(clock);
         foreach (
             var (user, staffNumber) in await database.Query<(string, string?)>(
                 $"""

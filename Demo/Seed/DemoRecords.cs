@@ -83,7 +83,7 @@ internal static class DemoRecords
     {
         var (database, today) = (
             services.GetRequiredService<HubDatabase>(),
-            new HubCalendar().DateOf(TimeProvider.System.GetUtcNow())
+            DemoTime.Today(services)
         );
         var root = secretary.Path.Split('/')[1];
         if (

@@ -80,7 +80,7 @@ internal sealed class DemoRequests(IServiceProvider services)
                 PartAnswer.YesIf,
                 "有噪声的工序放在 18 点以后。",
                 "陈老师",
-                TimeProvider.System.GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()
+                services.GetRequiredService<TimeProvider>().GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()
             )
         );
     }
@@ -89,7 +89,7 @@ internal sealed class DemoRequests(IServiceProvider services)
         ActivatorUtilities
             .CreateInstance<ServiceRequests>(
                 services,
-                ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(daysAgo))
+                ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(services, daysAgo))
             )
             .File(
                 by,

@@ -29,8 +29,9 @@ internal static class DemoStudy
         string Body
     );
 
-    public static async Task PublishAsync(HubDatabase database, RosterPlan plan, DateTimeOffset now)
+    public static async Task PublishAsync(HubDatabase database, RosterPlan plan, TimeProvider clock)
     {
+        var now = clock.GetUtcNow();
         var calendar = new HubCalendar();
         var monday = StudyRules.MondayOf(calendar.DateOf(now));
         var changes = new Changes();
@@ -49,7 +50,7 @@ internal static class DemoStudy
             var body = entry.Body.Contains(Picture, StringComparison.Ordinal)
                 ? entry.Body.Replace(
                     Picture,
-                    await StorePictureAsync(database, editor.Id, id),
+                    await StorePictureAsync(database, clock, editor.Id, id),
                     StringComparison.Ordinal
                 )
                 : entry.Body;
@@ -99,11 +100,11 @@ internal static class DemoStudy
                 and r.nth % 25 < length(i.title)
             """;
 
-    private static async Task<string> StorePictureAsync(HubDatabase database, string editor, string item)
+    private static async Task<string> StorePictureAsync(HubDatabase database, TimeProvider clock, string editor, string item)
     {
         await using var jpeg = typeof(DemoStudy).Assembly.GetManifestResourceStream(Picture)!;
         return (
-            await new MediaStore(database, TimeProvider.System).SaveAsync(
+            await new MediaStore(database, clock).SaveAsync(
                 new NewMedia(editor, item, MediaPurpose.Illustration, null, "image/jpeg", 900, 300),
                 jpeg
             )

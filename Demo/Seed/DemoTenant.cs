@@ -29,10 +29,11 @@ internal static class DemoTenant
     public static async Task<IReadOnlyList<DemoSignIn>> EnsureAsync(
         HubDatabase database,
         string folder,
+        TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
+        var book = await new RosterBookReader(database, clock).ReadAsync(cancellation);
         if (book.Numbers.Count > 0 || book.Nodes.Count > 0)
         {
             var kept = DemoSignIns.Read(folder);
@@ -51,54 +52,54 @@ internal static class DemoTenant
         var registered = plan.Members.First(member => member.Number == signIns[1].Number);
         // The file first: people without a password are of no use, a file without people is written anew.
         DemoSignIns.Write(folder, signIns);
-        await DemoYear.ImportAsync(database, Arm(plan, signIns), cancellation);
+        await DemoYear.ImportAsync(database, Arm(plan, signIns), clock, cancellation);
         var enterprises = DemoEnterprises.Plan(plan, registered.Node);
-        await new RosterWriter(database, TimeProvider.System).ImportAsync(enterprises, null, cancellation);
-        await DemoGrid.RecordAsync(database, plan);
+        await new RosterWriter(database, clock).ImportAsync(enterprises, null, cancellation);
+        await DemoGrid.RecordAsync(database, plan, clock);
         await DemoVirtual.FoundAsync(
             database,
             plan,
             [.. signIns.Select(static signIn => signIn.Number)],
-            TimeProvider.System.GetUtcNow()
+            clock.GetUtcNow()
         );
-        await DemoDevelopment.RecordAsync(database, plan);
-        await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
-        await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
-        await DemoDirectory.RecordAsync(database, plan, TimeProvider.System.GetUtcNow());
-        await DemoCoverage.RecordAsync(database, plan);
-        await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
-        await new DemoActivities(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
-        await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
-        await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(
+        await DemoDevelopment.RecordAsync(database, plan, clock);
+        await DemoDues.RecordAsync(database, plan, registered, clock.GetUtcNow());
+        await DemoVotes.RecordAsync(database, plan, registered.Node, clock.GetUtcNow());
+        await DemoDirectory.RecordAsync(database, plan, clock.GetUtcNow());
+        await DemoCoverage.RecordAsync(database, plan, clock);
+        await DemoTraining.RecordAsync(database, plan, registered, clock.GetUtcNow());
+        await new DemoActivities(plan, registered, clock.GetUtcNow()).RecordAsync(database);
+        await new DemoElections(plan, registered, clock.GetUtcNow()).RecordAsync(database);
+        await new DemoDuties(plan, clock.GetUtcNow()).RecordAsync(
             database,
             registered.Node,
             absent: signIns[2].Number
         );
-        await new DemoContacts(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
-        await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
-        await DemoRecords.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
-        await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
-        await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
-        await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
+        await new DemoContacts(plan, registered, clock.GetUtcNow()).RecordAsync(database);
+        await DemoStudy.PublishAsync(database, plan, clock);
+        await DemoRecords.RecordAsync(database, plan, registered, clock.GetUtcNow());
+        await DemoReflections.WriteAsync(database, plan, registered, clock.GetUtcNow());
+        await DemoLessons.RecordAsync(database, plan, registered, clock);
+        await DemoMonth.RecordAsync(database, registered.Node, clock.GetUtcNow());
         await DemoDisclosures.FileAsync(
             database,
             plan,
-            [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))]
+            [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))], clock
         );
         await DemoOutreach.RecordAsync(
             database,
             plan,
             enterprises,
             plan.Members.First(member => member.Number == signIns[2].Number),
-            TimeProvider.System.GetUtcNow()
+            clock.GetUtcNow()
         );
         await new DemoAssessments(
             plan,
             plan.Nodes.First(node => node.Id == registered.Node),
-            TimeProvider.System.GetUtcNow()
+            clock.GetUtcNow()
         ).RecordAsync(database);
-        await new DemoBookings(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
-        await GivePhonesAsync(database);
+        await new DemoBookings(plan, registered, clock.GetUtcNow()).RecordAsync(database);
+        await GivePhonesAsync(database, clock);
         return signIns;
     }
 
@@ -124,7 +125,7 @@ internal static class DemoTenant
     /// Everybody has a 工号 and is in the company's directory and 企业微信, as <c>./hub simulate</c> plays it, where a phone bears its owner's name. Phones ring
     /// at night, too: that is when many try the demo.
     /// </summary>
-    private static async Task GivePhonesAsync(HubDatabase database)
+    private static async Task GivePhonesAsync(HubDatabase database, TimeProvider clock)
     {
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(
@@ -150,7 +151,7 @@ internal static class DemoTenant
                     .Must(
                         $"""
                         insert into directory_run (id, at, state, allowed, entries, people)
-                        select 'dr-demo', cast({TimeProvider.System.GetUtcNow()} as bigint), 'Done', 0, count(*),
+                        select 'dr-demo', cast({clock.GetUtcNow()} as bigint), 'Done', 0, count(*),
                             count(*) from member
                         """
                     )

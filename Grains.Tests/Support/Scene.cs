@@ -51,7 +51,7 @@ internal sealed class Scene(HubDatabase database)
     public Task OfficeAsync(RosterMember member, RosterNode node, Role role) =>
         WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(member.Id, role, node.Id)] });
 
-    public Task WriteAsync(RosterPlan plan) => new RosterWriter(database, TimeProvider.System).ImportAsync(plan);
+    public Task WriteAsync(RosterPlan plan) => new RosterWriter(database, TestDate.Clock).ImportAsync(plan);
 
     public static RosterMember Person(
         string node,

@@ -40,7 +40,7 @@ internal static class AccountCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(number)!,
                     Console.Out,
-                    TimeProvider.System,
+                    ProcessClock.Current,
                     cancellation
                 )
         );

@@ -35,7 +35,7 @@ internal static class AppointCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     new AppointRequest(parsed.GetValue(who)!.Trim(), parsed.GetValue(of), parsed.GetValue(replace)),
                     Console.Out,
-                    TimeProvider.System,
+                    ProcessClock.Current,
                     cancellation
                 )
         );

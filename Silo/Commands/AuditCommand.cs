@@ -123,7 +123,7 @@ internal static class AuditCommand
         await using var database = await (
             kind is null ? OpenToReadAsync(options, cancellation) : HubDatabase.OpenAsync(options, cancellation)
         );
-        var retention = new AuditRetention(database, TimeProvider.System);
+        var retention = new AuditRetention(database, ProcessClock.Current);
         if (kind is not null)
         {
             try

@@ -142,7 +142,7 @@ internal static class BackupCommand
                 WithBucket = withBucket ? bucket.Objects : null,
                 BucketDays = bucket.Bucket.Options.BackupDays,
             },
-            TimeProvider.System,
+            ProcessClock.Current,
             cancellation
         );
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
@@ -180,7 +180,7 @@ internal static class BackupCommand
                 options,
                 key,
                 bucket.BackupDays,
-                TimeProvider.System,
+                ProcessClock.Current,
                 cancellation
             );
         }
@@ -247,7 +247,7 @@ internal static class BackupCommand
     {
         await using var database = await HubDatabase.OpenAsync(options, cancellation);
         await output.WriteLineAsync(
-            await new RestoreHold(database).Confirm("hub", TimeProvider.System.GetUtcNow(), cancellation)
+            await new RestoreHold(database).Confirm("hub", ProcessClock.Current.GetUtcNow(), cancellation)
                 ? "这是正式系统: messages, webhooks, filings and payments go out from now on"
                 : "nothing is held back on this database"
         );

@@ -23,7 +23,7 @@ internal static class CertificateCommand
                     cancellation
                 );
                 await parsed.InvocationConfiguration.Output.WriteLineAsync(
-                    await new UploadedCertificates(open, TimeProvider.System).Withdraw(UploadedCertificates.Server)
+                    await new UploadedCertificates(open, ProcessClock.Current).Withdraw(UploadedCertificates.Server)
                         ? """
                         The certificate is withdrawn. A running hub answers plain HTTP again within seconds.
                         Browsers that have used it insist on HTTPS at its name for up to a day.

@@ -92,7 +92,7 @@ internal static class ConfigCommand
                     open,
                     SettingKeys.Sections,
                     parsed.GetValue(key)!,
-                    TimeProvider.System.GetUtcNow(),
+                    ProcessClock.Current.GetUtcNow(),
                     cancellation
                 );
                 await Console.Out.WriteLineAsync(

@@ -68,7 +68,7 @@ internal static class OperatorCommand
                 await using var copy =
                     command.Name == "list" ? await ReadingCopy.OpenAsync(storage, cancellation) : null;
                 await using var opened = copy is null ? await HubDatabase.OpenAsync(storage, cancellation) : null;
-                var operators = new OperatorAccounts(opened ?? copy!.Database, TimeProvider.System);
+                var operators = new OperatorAccounts(opened ?? copy!.Database, ProcessClock.Current);
                 await parsed.InvocationConfiguration.Output.WriteLineAsync(await run(parsed, operators));
                 return ExitCode.Done;
             }

@@ -26,7 +26,7 @@ internal static class RetentionCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     cancellation
                 );
-                await ShowAsync(await new RetentionHolds(open).Read(TimeProvider.System.GetUtcNow()), Console.Out);
+                await ShowAsync(await new RetentionHolds(open).Read(ProcessClock.Current.GetUtcNow()), Console.Out);
             }
         );
         return command;
@@ -80,7 +80,7 @@ internal static class RetentionCommand
                     );
                 }
 
-                var (holds, now) = (new RetentionHolds(open), TimeProvider.System.GetUtcNow());
+                var (holds, now) = (new RetentionHolds(open), ProcessClock.Current.GetUtcNow());
                 if (
                     await holds.Confirm(
                         "hub",

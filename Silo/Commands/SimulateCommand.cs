@@ -1,3 +1,4 @@
+using Storage;
 using System.CommandLine;
 using Demo.Simulate;
 
@@ -30,7 +31,7 @@ internal static class SimulateCommand
         command.SetAction(
             async (parsed, cancellation) =>
             {
-                var simulator = new Simulator(TimeProvider.System);
+                var simulator = new Simulator(ProcessClock.Current);
                 await using var app = await Simulator.StartAsync(simulator, parsed.GetValue(port), cancellation);
                 var url = app.Urls.First();
                 await Console.Out.WriteLineAsync(

@@ -26,7 +26,7 @@ internal static class UpgradeCommand
                     DataOptions.Existing(parsed.GetValue(data)!, parsed.GetValue(database)),
                     parsed.GetValue(check),
                     Console.Out,
-                    TimeProvider.System,
+                    ProcessClock.Current,
                     cancellation
                 )
         );

@@ -25,6 +25,7 @@ internal static class Composition
         CancellationToken cancellation
     )
     {
+        builder.Services.AddSingleton(settings.Clock);
         await SettingLayers.AddConsoleAsync(builder, settings.Server, database, cancellation);
         builder.Services.AddHubStorage(database);
         builder.Services.AddHubGrains();

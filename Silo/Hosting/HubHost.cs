@@ -46,16 +46,16 @@ internal static class HubHost
         {
             throw new CommandException(ExitCode.DatabaseAway, "the database can be read but not written");
         }
-        var signIns = settings.Demo ? await EnsureDemoAsync(database, folder, cancellation) : [];
+        var signIns = settings.Demo ? await EnsureDemoAsync(database, folder, settings.Clock, cancellation) : [];
         var meetings =
             !settings.Quiet && signIns.Any(static signIn => signIn.Role == DemoTenant.BranchSecretary)
-                ? new DemoMeetings(database, signIns)
+                ? new DemoMeetings(database, signIns, settings.Clock)
                 : null;
-        var meeting = meetings is null ? null : await meetings.EnsureAsync(TimeProvider.System.Now());
+        var meeting = meetings is null ? null : await meetings.EnsureAsync(settings.Clock.Now());
         var started = false;
         var builder = Builder(settings, https, () => started);
         await using var phones =
-            signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, database, cancellation) : null;
+            signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, database, settings.Clock, cancellation) : null;
         await Composition.AddAsync(builder, settings, database, cancellation);
         settings.Adjust?.Invoke(builder.Services);
         await using var app = builder.Build();
@@ -125,12 +125,13 @@ internal static class HubHost
     private static async Task<IReadOnlyList<DemoSignIn>> EnsureDemoAsync(
         HubDatabase database,
         string folder,
+        TimeProvider clock,
         CancellationToken cancellation
     )
     {
         try
         {
-            return await DemoTenant.EnsureAsync(database, folder, cancellation);
+            return await DemoTenant.EnsureAsync(database, folder, clock, cancellation);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -59,6 +59,8 @@ internal static class OrleansHost
         CancellationToken cancellation
     )
     {
+        // By a clock that is not the machine's, a silo can declare itself dead and end the process.
+        builder.Services.AddKeyedSingleton(Orleans.Runtime.TimeProviderNames.Membership, TimeProvider.System);
         var cluster = settings.Cluster;
         if (settings.Roles == Roles.Web)
         {

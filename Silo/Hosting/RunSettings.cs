@@ -1,3 +1,4 @@
+using Storage;
 using System.Net;
 using Grains.Core;
 
@@ -31,6 +32,9 @@ internal sealed record RunSettings(
 
     /// <summary>Receives the ready line and the demo's sign-ins.</summary>
     public TextWriter Output { get; init; } = Console.Out;
+
+    /// <summary>What the hub and its demo go by.</summary>
+    public TimeProvider Clock { get; init; } = ProcessClock.Current;
 
     /// <summary>Has the last word on services and options, for a program that runs the hub inside itself.</summary>
     public Action<IServiceCollection>? Adjust { get; init; }

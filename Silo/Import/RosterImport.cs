@@ -45,7 +45,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         CancellationToken cancellation
     )
     {
-        var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
+        var book = await new RosterBookReader(database, ProcessClock.Current).ReadAsync(cancellation);
         var verdict = Check(file, book);
         new PreviewText(verdict.Preview, request.Chinese).Reading().ToList().ForEach(error.WriteLine);
         if (verdict.Preview.Notes.Any(static it => it.Kind == "former"))
@@ -74,10 +74,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         using (
             var codes = request.Codes is { } chosen
                 ? InitialCodes.Create(chosen)
-                : InitialCodes.CreateIn(database.Folder, TimeProvider.System.GetLocalNow())
+                : InitialCodes.CreateIn(database.Folder, ProcessClock.Current.GetLocalNow())
         )
         {
-            await new RosterWriter(database, TimeProvider.System).ImportAsync(
+            await new RosterWriter(database, ProcessClock.Current).ImportAsync(
                 codes.Issue(plan, share => progress.Report("codes", share)),
                 progress,
                 cancellation

@@ -108,7 +108,7 @@ internal static class Migrator
                         migration.Version,
                         migration.Name,
                         migration.Oldest,
-                        At = TimeProvider.System.GetUtcNow().Ms(),
+                        At = ProcessClock.Current.GetUtcNow().Ms(),
                     }
                 )
             );

@@ -37,7 +37,7 @@ internal static class DemoData
             TestDatabase.DropAsync(storage.Postgres).Wait();
         };
         await using var database = await HubDatabase.OpenAsync(storage);
-        foreach (var signIn in await DemoTenant.EnsureAsync(database, folder.Path, default))
+        foreach (var signIn in await DemoTenant.EnsureAsync(database, folder.Path, TestDate.Clock, default))
         {
             await database.Execute(
                 $"update credential set hash = {QuickHash.Of(signIn.Password)} where member = (select id from member where number = {signIn.Number})"

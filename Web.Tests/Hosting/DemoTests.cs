@@ -69,16 +69,16 @@ public sealed class DemoTests : IDisposable
     public async Task It_is_made_once_and_its_sign_ins_are_kept_for_the_owner_alone()
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = _folder.Path });
-        var made = await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None);
+        var made = await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None);
         Assert.Equal(12, made.Count);
         // Typed on a phone without changing the keyboard.
         Assert.All(made, static signIn => Assert.Matches("^[a-z]{12}$", signIn.Password));
-        Assert.Equal(made, await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None));
+        Assert.Equal(made, await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None));
         Assert.Equal(
             UnixFileMode.UserRead | UnixFileMode.UserWrite,
             File.GetUnixFileMode(_folder["demo-sign-ins.txt"])
         );
-        var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync();
+        var book = await new RosterBookReader(database, TestDate.Clock).ReadAsync();
         Assert.Equal(DemoTenant.Plan().Members.Count, book.Numbers.Count);
         Assert.Subset(book.Numbers.ToHashSet(), made.Select(signIn => signIn.Number).ToHashSet());
 
@@ -101,10 +101,10 @@ public sealed class DemoTests : IDisposable
     public async Task One_branch_has_met_meets_now_and_will_meet_and_everybody_who_can_sign_in_has_a_seat_to_take()
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = _folder.Path });
-        var signIns = await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None);
-        var now = TimeProvider.System.Now();
-        var running = await new DemoMeetings(database, signIns).EnsureAsync(now);
-        Assert.Equal(running, await new DemoMeetings(database, signIns).EnsureAsync(now.AddMinutes(5)));
+        var signIns = await DemoTenant.EnsureAsync(database, _folder.Path, TestDate.Clock, CancellationToken.None);
+        var now = TestDate.Clock.Now();
+        var running = await new DemoMeetings(database, signIns, TestDate.Clock).EnsureAsync(now);
+        Assert.Equal(running, await new DemoMeetings(database, signIns, TestDate.Clock).EnsureAsync(now.AddMinutes(5)));
         Assert.Equal(
             ["Open", "Planned", "Planned", "Signed", "Signed", "Signed"],
             await database.Query<string>($"select state from gathering where epoch <> 'demo' order by state")

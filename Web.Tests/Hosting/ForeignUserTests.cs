@@ -83,7 +83,7 @@ public sealed class ForeignUserTests : IDisposable
                 "dotnet",
                 Path.Combine(_program, "Silo.dll"),
             ],
-            new Dictionary<string, string> { ["HOME"] = "/nonexistent" },
+            new Dictionary<string, string> { ["HOME"] = "/nonexistent", ["DOTNET_STARTUP_HOOKS"] = Path.Combine(_program, "Testing.dll") },
             ["run", "--port", "0", "--data", _folder["data"]]
         );
 

@@ -180,7 +180,7 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     private async Task<RosterBook> BookAsync()
     {
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(_folder["data"], Connection));
-        return await new RosterBookReader(database, TimeProvider.System).ReadAsync();
+        return await new RosterBookReader(database, TestDate.Clock).ReadAsync();
     }
 
     private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text);

@@ -15,7 +15,7 @@ public sealed class SharedPortTests
 {
     private static readonly SslServerAuthenticationOptions Tls = new()
     {
-        ServerCertificate = TestCertificates.Create("hub", DateTimeOffset.UtcNow.AddDays(1)),
+        ServerCertificate = TestCertificates.Create("hub", TimeProvider.System.GetUtcNow().AddDays(1)),
     };
     private readonly TaskCompletionSource<bool> _isDirect = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -20,7 +20,7 @@ public sealed class GatheredReadsTests
         // The test framework's own context would make of each of five thousand answers a hand-over to another thread.
         SynchronizationContext.SetSynchronizationContext(null);
         var store = new CountingStore();
-        var reader = new ActorReader(store, new LiveOptions(), TimeProvider.System);
+        var reader = new ActorReader(store, new LiveOptions(), TestDate.Clock);
 
         var standings = await Task.WhenAll(Enumerable.Range(0, Storm).Select(i => reader.Of($"m-{i}").AsTask()));
 

@@ -46,7 +46,7 @@ public sealed class OnlineReportsTests(HubServer hub)
                     {
                         Path = $"/{id}/",
                     },
-                    TimeProvider.System
+                    TestDate.Clock
                 ),
                 online
             );

@@ -21,7 +21,7 @@ public sealed class SessionFailoverTests
         try
         {
             var (clock, database) = (
-                new FakeClock(DateTimeOffset.UtcNow),
+                new FakeClock(TestDate.Now),
                 hub.Services.GetRequiredService<HubDatabase>()
             );
             var watch = ActivatorUtilities.CreateInstance<SessionWatch>(

@@ -14,7 +14,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
     {
         Adjust = static services => services.Configure<LiveOptions>(static live => live.SessionCheck = TimeSpan.Zero),
     };
-    private readonly FakeClock _clock = new(DateTimeOffset.UtcNow);
+    private readonly FakeClock _clock = new(TestDate.Now);
     private SessionWatch _watch = null!;
 
     private HubDatabase Database => _hub.Services.GetRequiredService<HubDatabase>();
@@ -98,9 +98,9 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
         await CheckAfterAsync(3);
         await Database.Execute($"delete from session");
-        await ends.Wake(null!, DateTimeOffset.UtcNow, default);
+        await ends.Wake(null!, TestDate.Now, default);
         Assert.NotEmpty((await ends.Lately())!);
-        await ends.Wake(null!, DateTimeOffset.UtcNow + (2 * EndedSessions.Listed), default);
+        await ends.Wake(null!, TestDate.Now + (2 * EndedSessions.Listed), default);
         Assert.Empty((await ends.Lately())!);
 
         await CheckAfterAsync(70);

@@ -32,7 +32,7 @@ public sealed class StallTests
         using var accepted = await listener.AcceptSocketAsync();
         accepted.SendBufferSize = Buffer;
         var frames = new OutboundFrames(new NetworkStream(accepted));
-        var connection = Someone.Connection(new FramesOutlet(frames), TimeProvider.System);
+        var connection = Someone.Connection(new FramesOutlet(frames), TestDate.Clock);
         using var room = new SemaphoreSlim(LiveConnection.WaitingMost);
 
         var reading = Task.Run(() => ReadAsync(client, room));

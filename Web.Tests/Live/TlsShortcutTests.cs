@@ -14,7 +14,7 @@ public sealed class TlsShortcutTests
 {
     private static readonly SslServerAuthenticationOptions Tls = new()
     {
-        ServerCertificate = TestCertificates.Create("hub", DateTimeOffset.UtcNow.AddDays(1)),
+        ServerCertificate = TestCertificates.Create("hub", TimeProvider.System.GetUtcNow().AddDays(1)),
     };
 
     private readonly TaskCompletionSource _stuck = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -120,7 +120,7 @@ public sealed class WebSocketTests(HubServer server)
     public async Task An_encrypted_socket_works_on_after_the_request_that_opened_it_is_forgotten()
     {
         var request = new WeakReference(null);
-        using var certificate = TestCertificates.Create("hub", DateTimeOffset.UtcNow.AddDays(1));
+        using var certificate = TestCertificates.Create("hub", TimeProvider.System.GetUtcNow().AddDays(1));
         await using var node = await WebNode.StartAsync(server, certificate, context => request.Target = context);
         using var caller = await server.SignInAsync(Tenant.Member);
         using var socket = await HubSocket.OpenAsync(node.Origin, caller.Token, node.Origin, certificate);

@@ -11,7 +11,7 @@ public sealed class HeldTurnstile
     private TaskCompletionSource? _work;
 
     public HeldTurnstile() =>
-        Turnstile = new(new LiveOptions { HandshakesPerCore = 0 }, TimeProvider.System, 1, () =>
+        Turnstile = new(new LiveOptions { HandshakesPerCore = 0 }, TestDate.Clock, 1, () =>
             _work?.Task ?? Task.CompletedTask
         );
 

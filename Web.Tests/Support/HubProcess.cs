@@ -49,6 +49,7 @@ internal sealed partial class HubProcess : IAsyncDisposable
             RedirectStandardError = true,
         };
         start.Environment.Remove("HUB_DATABASE");
+        TestDate.PassOn(start);
         foreach (var (name, value) in settings)
         {
             start.Environment[name] = value;

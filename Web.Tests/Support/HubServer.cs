@@ -121,8 +121,6 @@ public class HubServer : IAsyncLifetime
             _database,
             default
         );
-        // On a clock that tests set years ahead, a silo can declare itself dead and end the process.
-        builder.Services.AddKeyedSingleton(Orleans.Runtime.TimeProviderNames.Membership, TimeProvider.System);
         builder.Services.AddHubWeb(Settings);
         builder.Services.Configure<PasswordHasherOptions>(QuickHash.Use);
         Adjust?.Invoke(builder.Services);

@@ -70,7 +70,7 @@ internal sealed class TestAuthority
 
     private static ECDsa NewKey() => ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
-    private static DateTimeOffset Day(int fromToday) => DateTimeOffset.UtcNow.AddDays(fromToday);
+    private static DateTimeOffset Day(int fromToday) => TimeProvider.System.GetUtcNow().AddDays(fromToday);
 
     private static CertificateRequest Authority(string name, ECDsa key) =>
         new(name, key, HashAlgorithmName.SHA256)

@@ -1,3 +1,4 @@
+using Storage;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
@@ -36,7 +37,7 @@ public static class WebHosting
     public static IServiceCollection AddHubWeb(this IServiceCollection services, WebSettings settings)
     {
         services.AddSingleton(settings);
-        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(ProcessClock.Current);
         services.TryAddSingleton<HubCalendar>();
         services.AddRouting();
         services.AddOpenApi(static options => ApiDocument.Describe(options));

@@ -1,3 +1,4 @@
+using Storage;
 using System.Diagnostics.Metrics;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
@@ -45,7 +46,7 @@ public static class LiveServices
     {
         services.AddOptions<LiveOptions>().Configure(o => configure?.Invoke(o));
         services.AddSingleton(p => p.GetRequiredService<IOptions<LiveOptions>>().Value);
-        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(ProcessClock.Current);
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton<ILiveGrains, LiveGrains>();
         services.AddMetrics();

@@ -45,7 +45,7 @@ internal sealed class ProxiedStage : IStage, IAsyncDisposable
 
         await StartAsync();
         await _proxy.StartAsync([.. Nodes.Where(static node => node.IsWeb).Select(static node => node.Url)]);
-        var until = DateOnly.FromDateTime(DateTime.UtcNow.AddDays(2));
+        var until = DateOnly.FromDateTime(TestDate.Now.UtcDateTime.AddDays(2));
         await PostAsync($"nodes/{Provision.Node}/phone-votes", new AllowPhones("bench", "压测", until));
         await PostAsync(
             "gatherings",

@@ -167,11 +167,11 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
         Assert.Equal(root.Id, (await DeskOf(secretary.Id))?.Node);
         await _scene.OfficeAsync(secretary, branch, Role.Organisation);
 
-        var officers = await _consultations.Officers(branch.Id, DateTimeOffset.UtcNow, Scene.None);
+        var officers = await _consultations.Officers(branch.Id, TestDate.Now, Scene.None);
 
         Assert.Equal([new DeskOfficer(secretary.Id, secretary.Name, Role.Secretary)], officers);
 
-        Task<Desk?> DeskOf(string id) => _consultations.Desk(id, DateTimeOffset.UtcNow, Scene.None);
+        Task<Desk?> DeskOf(string id) => _consultations.Desk(id, TestDate.Now, Scene.None);
     }
 
     [Fact]
@@ -291,7 +291,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
     public async Task A_picture_that_a_consultation_shows_is_no_orphan()
     {
         var row = await FoundAsync();
-        var media = new MediaStore(fixture.Database, TimeProvider.System);
+        var media = new MediaStore(fixture.Database, TestDate.Clock);
         var (shown, left) = (await SaveAsync(), await SaveAsync());
         await _journal.AppendAsync(
             new ConsultationFacts(row, 0)
@@ -311,7 +311,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
             }
         );
 
-        var orphans = await new CleanUp(fixture.Database, media, DeclaredUploads.All, TimeProvider.System).OrphansAsync(
+        var orphans = await new CleanUp(fixture.Database, media, DeclaredUploads.All, TestDate.Clock).OrphansAsync(
             DateTimeOffset.UnixEpoch,
             shown.CreatedAt.AddDays(1),
             1_000

@@ -84,7 +84,7 @@ public sealed class PrivateFilesTests : IDisposable
     private static async Task<HubDatabase> OpenAndFillAsync(string data)
     {
         var database = await HubDatabase.OpenAsync(new StorageOptions { Data = data });
-        await new MediaStore(database, TimeProvider.System).SaveAsync(
+        await new MediaStore(database, TestDate.Clock).SaveAsync(
             new NewMedia("m-1", "g-1", MediaPurpose.Original, null, "image/png", 1, 1),
             new MemoryStream([1, 2, 3])
         );

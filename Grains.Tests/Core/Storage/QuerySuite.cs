@@ -285,7 +285,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
             (
                 await new OfficeService(null!, fixture.Database, null!, null!, new HubCalendar()).OfMember(
                     person.Id,
-                    DateTimeOffset.UtcNow,
+                    TestDate.Now,
                     default
                 )
             ).Select(office => office.Role)

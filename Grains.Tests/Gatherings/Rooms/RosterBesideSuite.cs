@@ -81,7 +81,7 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         var charter = Scene.Charter(node, activists: true);
         Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
         var query = new GatheringQueries(fixture.Database);
-        var organisation = new OrganisationStore(fixture.Database, TimeProvider.System);
+        var organisation = new OrganisationStore(fixture.Database, TestDate.Clock);
         foreach (
             var (member, expected) in ((string, bool?)[])
                 [(full, true), (probationary, true), (applicant, false), (stranger, null)]
@@ -107,7 +107,7 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         var outside = await OutsideAsync("v-");
         Assert.Null(await new TreeQueries(fixture.Database).One(outside.Id));
         Assert.NotNull(await new TreeQueries(fixture.Database).One(tree.Id));
-        var book = await new RosterBookReader(fixture.Database, TimeProvider.System).ReadAsync();
+        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
         Assert.DoesNotContain(book.Nodes, node => node.Id == outside.Id);
     }
 

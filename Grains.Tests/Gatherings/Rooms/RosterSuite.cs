@@ -28,13 +28,13 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var people = Enumerable.Range(0, 300).Select(_ => Scene.Person(branch.Id)).Append(officer).ToList();
         var reports = new List<RosterProgress>();
 
-        await new RosterWriter(fixture.Database, TimeProvider.System).ImportAsync(
+        await new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
             new RosterPlan([root, branch], people, [new RosterOffice(officer.Id, Role.Secretary, branch.Id)]),
             new Direct(reports)
         );
 
         Assert.Equal(("done", 305, 305), (reports[^1].Stage, reports[^1].Rows, reports[^1].Total));
-        var store = new OrganisationStore(fixture.Database, TimeProvider.System);
+        var store = new OrganisationStore(fixture.Database, TestDate.Clock);
         var actor = (await store.Actor(officer.Id, Scene.None))!;
         Assert.Equal(
             ("赵敏", branch.Path, Role.Secretary, branch.Path),
@@ -69,7 +69,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var person = Scene.Person(branch.Id);
         var command = new CommandFact("m-officer", Scene.Id("r-"), Scene.Noon, "import", "done");
 
-        await new RosterWriter(fixture.Database, TimeProvider.System).ImportAsync(
+        await new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
             new RosterPlan([root, branch, sector], [person], []),
             new RosterAct("m-officer", command)
         );
@@ -89,10 +89,10 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
             )
         );
         Assert.Equal(command, await new CommandStore(fixture.Database).Find("m-officer", command.Id, Scene.None));
-        var book = await new RosterBookReader(fixture.Database, TimeProvider.System).ReadAsync();
+        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
         Assert.Equal(("110108", sector.Id), book.Lines[branch.Id]);
         await Assert.ThrowsAsync<RosterConflictException>(() =>
-            new RosterWriter(fixture.Database, TimeProvider.System).ImportAsync(
+            new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
                 new RosterPlan([], [Scene.Person(branch.Id)], []),
                 new RosterAct("m-officer", command)
             )
@@ -134,7 +134,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
             _scene.WriteAsync(new RosterPlan([branch], [Scene.Person(branch.Id), twin], []))
         );
 
-        Assert.Null(await new OrganisationStore(fixture.Database, TimeProvider.System).Node(branch.Id, Scene.None));
+        Assert.Null(await new OrganisationStore(fixture.Database, TestDate.Clock).Node(branch.Id, Scene.None));
         Assert.Equal(
             0,
             await _scene.ScalarAsync<long>("select count(*) from member where node = @Id", new { branch.Id })
@@ -155,7 +155,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var progress = new Direct([], () => cancel.Cancel());
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            new RosterWriter(fixture.Database, TimeProvider.System).ImportAsync(
+            new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
                 new RosterPlan([branch], [Scene.Person(branch.Id)], []),
                 progress,
                 cancel.Token
@@ -224,7 +224,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var member = await _scene.MemberAsync(branch, "陈静");
         await _scene.OfficeAsync(member, branch, Role.Secretary);
 
-        var book = await new RosterBookReader(fixture.Database, TimeProvider.System).ReadAsync();
+        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
 
         Assert.Contains(new NodeRow(branch.Id, null, NodeKind.Branch, "书记支部", branch.Path), book.Nodes);
         Assert.Contains(member.Number, book.Numbers);

@@ -15,7 +15,7 @@ public sealed class PostgresRelationTests(PostgresFixture fixture)
 public abstract class RelationSuite(DatabaseFixture fixture) : IAsyncLifetime
 {
     private readonly Scene _scene = new(fixture.Database);
-    private readonly OrganisationStore _store = new(fixture.Database, TimeProvider.System);
+    private readonly OrganisationStore _store = new(fixture.Database, TestDate.Clock);
     private readonly JournalWriter _journal = new(fixture.Database, NullLogger<JournalWriter>.Instance);
 
     public Task InitializeAsync() => Task.CompletedTask;

@@ -34,7 +34,7 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
 
     public async Task InitializeAsync()
     {
-        var march = new DateOnly(Math.Max(Today.Year, DateTime.UtcNow.Year) + 1, 3, 1);
+        var march = new DateOnly(Math.Max(Today.Year, TestDate.Now.UtcDateTime.Year) + 1, 3, 1);
         GoTo(march.AddDays((8 - (int)march.DayOfWeek) % 7));
         _committee = await _scene.NodeAsync(null, "园区党委", NodeKind.Committee);
         _organiser = (await PeopleAsync([_committee.Id], Role.Secretary))[0];

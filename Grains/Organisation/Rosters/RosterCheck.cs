@@ -12,7 +12,7 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
     public static RosterOptions Now(int region) =>
         new(
             region,
-            new HubCalendar().DateOf(TimeProvider.System.GetUtcNow()),
+            new HubCalendar().DateOf(ProcessClock.Current.GetUtcNow()),
             static () => Ids.New("b-"),
             static () => Ids.New("m-")
         );

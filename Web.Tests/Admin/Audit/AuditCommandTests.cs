@@ -71,7 +71,7 @@ public sealed class AuditCommandTests : IDisposable
         {
             var id = $"b-{Guid.NewGuid():N}";
             var node = new RosterNode(id, null, NodeKind.Committee, "党委", $"/{id}/");
-            await new RosterWriter(database, TimeProvider.System).ImportAsync(RosterPlan.Empty with { Nodes = [node] });
+            await new RosterWriter(database, TestDate.Clock).ImportAsync(RosterPlan.Empty with { Nodes = [node] });
         }
     }
 }

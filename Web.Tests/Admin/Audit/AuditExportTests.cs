@@ -50,8 +50,8 @@ public sealed class AuditExportTests(HubServer hub) : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256).CreateSelfSigned(
-            DateTimeOffset.UtcNow.AddDays(-1),
-            DateTimeOffset.UtcNow.AddDays(1)
+            TimeProvider.System.GetUtcNow().AddDays(-1),
+            TimeProvider.System.GetUtcNow().AddDays(1)
         );
         await File.WriteAllTextAsync(_folder["ca.pem"], certificate.ExportCertificatePem());
         using var server = new TcpListener(IPAddress.Loopback, 0);

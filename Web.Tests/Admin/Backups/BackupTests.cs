@@ -55,7 +55,7 @@ public sealed class BackupTests(BackupTests.Source source) : IClassFixture<Backu
 
             Assert.Equal(expected, await ContentsAsync(target));
             await using var database = await HubDatabase.OpenAsync(target);
-            var media = new MediaStore(database, TimeProvider.System);
+            var media = new MediaStore(database, TestDate.Clock);
             await using var bytes = await media.OpenAsync((await media.FindAsync(source.Media))!);
             Assert.Equal(SHA256.HashData(Film), await SHA256.HashDataAsync(bytes!));
             // Numbers go on behind the restored ones, and triggers and foreign keys hold again.
@@ -240,7 +240,7 @@ public sealed class BackupTests(BackupTests.Source source) : IClassFixture<Backu
         );
 
         await BackupCommand.BackupAsync(_folder["old.hub"], old, source.Key, _said, default);
-        await UpgradeCommand.RunAsync(old, check: true, _said, TimeProvider.System, default);
+        await UpgradeCommand.RunAsync(old, check: true, _said, TestDate.Clock, default);
         await BackupCommand.RestoreAsync(_folder["old.hub"], target, source.Key, _said, default);
 
         Assert.All(
@@ -373,7 +373,7 @@ public sealed class BackupTests(BackupTests.Source source) : IClassFixture<Backu
             await using (var database = await HubDatabase.OpenAsync(Storage))
             {
                 Media = (
-                    await new MediaStore(database, TimeProvider.System).SaveAsync(
+                    await new MediaStore(database, TestDate.Clock).SaveAsync(
                         new NewMedia("m", null, MediaPurpose.Video, null, "video/mp4", 1, 1),
                         new MemoryStream(Film)
                     )

@@ -56,7 +56,7 @@ public sealed class HttpsTests : IAsyncLifetime
         await Hub.StartAsync();
         Assert.Equal(made.Thumbprint, await ShownAsync());
 
-        var later = new ShiftedClock();
+        var later = new ShiftedClock(TimeProvider.System.GetUtcNow());
         later.Advance(TimeSpan.FromDays(819));
         var renewed = await new SelfMadeCertificate(Hub.Get<HubDatabase>(), later).Ensure(["hub"]);
         Assert.True(renewed.Own().NotAfter > made.NotAfter.AddYears(2));
@@ -193,7 +193,7 @@ public sealed class HttpsTests : IAsyncLifetime
     public async Task With_self_signed_files_http_redirects_nothing_insists_on_https_and_check_warns()
     {
         var (file, key) = (Hub.Folder["hub.pem"], Hub.Folder["hub.key"]);
-        TestCertificates.Write(file, key, TestAuthority.Host, DateTimeOffset.UtcNow.AddDays(99));
+        TestCertificates.Write(file, key, TestAuthority.Host, TimeProvider.System.GetUtcNow().AddDays(99));
         await Hub.StartAsync(it => it with { Certificate = file, Key = key });
         var it = await OperatorAsync();
 
@@ -211,7 +211,7 @@ public sealed class HttpsTests : IAsyncLifetime
     {
         await Hub.PrepareAsync();
         await using var database = await HubDatabase.OpenAsync(Hub.Storage);
-        var (own, now) = (_issuer.Issue(from: daysLeft - 6, until: daysLeft), DateTimeOffset.UtcNow);
+        var (own, now) = (_issuer.Issue(from: daysLeft - 6, until: daysLeft), TimeProvider.System.GetUtcNow());
         var watch = new CertificateWatch(database, new());
         await watch.Note("web-1:443", own.NotAfter, now, own.NotBefore);
 

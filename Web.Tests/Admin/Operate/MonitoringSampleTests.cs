@@ -142,7 +142,7 @@ public sealed partial class MonitoringSampleTests
 
         hub.Services.GetRequiredService<OwnHttps>().Served = new ServedCertificate(
             CertificateSource.SelfMade,
-            TestCertificates.Create("hub.example.cn", DateTimeOffset.UtcNow.AddDays(90)),
+            TestCertificates.Create("hub.example.cn", TimeProvider.System.GetUtcNow().AddDays(90)),
             new(static () => throw new InvalidOperationException("This hub answers plain HTTP only.")),
             IsTrusted: false,
             Host: null

@@ -15,7 +15,7 @@ public sealed class OpenLdapTests
         var settings = await StartAsync(slapd, people: 1_300, inGroup: 1_200);
         var read = new List<Employee>();
 
-        LdapStaff.Read(settings, DateTimeOffset.UtcNow, read.Add);
+        LdapStaff.Read(settings, TestDate.Now, read.Add);
 
         Assert.Equal(
             Enumerable.Range(0, 1_200).Select(static nth => $"A{nth}"),

@@ -273,7 +273,7 @@ public sealed class PaymentOpinionTests : IAsyncLifetime
             "order1",
             product,
             50_00,
-            DateTimeOffset.UtcNow.AddMinutes(15),
+            TimeProvider.System.GetUtcNow().AddMinutes(15),
             new Uri("https://hub.example.cn/api/payments/order1"),
             new Uri("https://hub.example.cn/me/dues?order=order1"),
             IPAddress.Parse("203.0.113.9"),

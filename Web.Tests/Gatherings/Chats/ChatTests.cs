@@ -74,7 +74,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
                 {
                     clientId = Id(),
                     text = "周六上午一起打扫站点",
-                    until = DateTimeOffset.UtcNow.AddDays(3).ToUnixTimeMilliseconds(),
+                    until = TestDate.Now.AddDays(3).ToUnixTimeMilliseconds(),
                 }
             )
         );
@@ -155,7 +155,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
     {
         await using var officer = await RoomClient.EnterAsync(_hub, Tenant.Officer, Branch);
         await using var member = await RoomClient.EnterAsync(_hub, Tenant.Member, Branch);
-        var tomorrow = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds();
+        var tomorrow = TestDate.Now.AddDays(1).ToUnixTimeMilliseconds();
         Assert.Equal(
             ChatRefusals.Notice.Rule,
             Rule(
@@ -293,7 +293,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
                 {
                     clientId = Id(),
                     text = "置顶",
-                    until = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds(),
+                    until = TestDate.Now.AddDays(1).ToUnixTimeMilliseconds(),
                 }
             )
         );

@@ -21,7 +21,7 @@ public sealed class HandshakeTests : IAsyncLifetime
 {
     private static readonly X509Certificate2 Certificate = TestCertificates.Create(
         "hub",
-        DateTimeOffset.UtcNow.AddDays(1)
+        TimeProvider.System.GetUtcNow().AddDays(1)
     );
     private static readonly byte[] Large = [.. Enumerable.Range(0, 3_000_000).Select(static nth => (byte)(nth % 251))];
     private readonly HeldTurnstile _door = new();

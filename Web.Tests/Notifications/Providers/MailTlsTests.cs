@@ -34,7 +34,7 @@ public sealed class MailTlsTests : IDisposable
         using var authority = Authority();
         var list = new CertificateRevocationListBuilder();
         list.AddEntry(Serial);
-        var revoked = list.Build(authority, BigInteger.One, DateTimeOffset.UtcNow.AddDays(1), HashAlgorithmName.SHA256);
+        var revoked = list.Build(authority, BigInteger.One, TimeProvider.System.GetUtcNow().AddDays(1), HashAlgorithmName.SHA256);
         await using var lists = await Listener.StartAsync(_ =>
             ca == "has revoked it" ? Results.Bytes(revoked) : Results.StatusCode(StatusCodes.Status502BadGateway)
         );
@@ -73,7 +73,7 @@ public sealed class MailTlsTests : IDisposable
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=Company CA", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
-        return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-2), DateTimeOffset.UtcNow.AddDays(2));
+        return request.CreateSelfSigned(TimeProvider.System.GetUtcNow().AddDays(-2), TimeProvider.System.GetUtcNow().AddDays(2));
     }
 
     private static (string Key, string Certificate) Issue(X509Certificate2 authority, string? list)
@@ -92,8 +92,8 @@ public sealed class MailTlsTests : IDisposable
 
         using var issued = request.Create(
             authority,
-            DateTimeOffset.UtcNow.AddDays(-1),
-            DateTimeOffset.UtcNow.AddDays(1),
+            TimeProvider.System.GetUtcNow().AddDays(-1),
+            TimeProvider.System.GetUtcNow().AddDays(1),
             Serial
         );
         return (key.ExportPkcs8PrivateKeyPem(), issued.ExportCertificatePem());

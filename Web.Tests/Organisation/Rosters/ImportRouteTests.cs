@@ -323,15 +323,15 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
                     .Expect(HttpStatusCode.OK)
                     .Bytes;
                 using var read = TableFile.Open(new MemoryStream(bytes));
-                var book = await new RosterBookReader(empty, TimeProvider.System).ReadAsync();
+                var book = await new RosterBookReader(empty, TestDate.Clock).ReadAsync();
                 // The tenant has a name that no roster would take: a formula. It is the one problem there may be.
                 var verdict = RosterCheck.Run(Without(read.Tables, Tenant.SpareName), book, RosterOptions.Now(110_108));
                 Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
-                await new RosterWriter(empty, TimeProvider.System).ImportAsync(verdict.Plan!);
+                await new RosterWriter(empty, TestDate.Clock).ImportAsync(verdict.Plan!);
             }
 
             var there = await ReadAsync(hub.Services.GetRequiredService<RollQueries>());
-            var here = await ReadAsync(new RollQueries(empty, TimeProvider.System));
+            var here = await ReadAsync(new RollQueries(empty, TestDate.Clock));
             Assert.Equal(there.Where(static line => !line.Contains(Tenant.SpareName, StringComparison.Ordinal)), here);
         }
     }

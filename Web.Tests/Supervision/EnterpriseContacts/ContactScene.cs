@@ -37,7 +37,7 @@ public static class ContactScene
                 {"requestId":"{{Moves.Request()}}","link":{{(
                     row.Contains("/selections/", StringComparison.Ordinal) ? "null" : $"\"{Moves.NewId("")}\""
                 )}},"name":"周经理","contact":"{{Id}}",
-                 "lastDay":"{{DateTime.UtcNow.AddDays(
+                 "lastDay":"{{TestDate.Now.UtcDateTime.AddDays(
                     20
                 ):yyyy-MM-dd}}","enterprise":"{{Enterprise}}","title":"专职书记","text":"说明","answer":"感谢","statement":"经历","objects":false,
                  "change":{"kind":"change"},"bank":"银行","purpose":"授信","days":30,"step":"withdraw","part":"first","score":80,"yes":true,"application":"{{Id}}","member":"{{Tenant.Spare.Id}}"}
