@@ -3,7 +3,7 @@ import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { readAhead } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import { useWords } from '@/shared/i18n'
-import { leaveCrowd } from '@/shared/live/crowd'
+import { leaveRoom } from '@/shared/live/crowd'
 import { routesOf } from '@/shared/routes'
 import { pageFault, showFault } from '@/shared/shell/pageFault'
 import { loadSitemap } from '@/shared/shell/sitemap'
@@ -94,7 +94,7 @@ router.afterEach((to) => {
     location.assign(download)
     download = undefined
   }
-  if (to.name !== 'room') leaveCrowd()
+  if (to.name !== 'room') leaveRoom()
   pageFault.value = undefined
 })
 router.onError(showFault)

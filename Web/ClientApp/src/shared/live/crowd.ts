@@ -5,25 +5,52 @@ const EACH_MS = { rush: 6, spread: 24 }
 const LEAST_MS = 3_000
 /** A larger crowd has more nodes. */
 const MAX_CROWD = 10_000
+/** From this width on, the officers' places stand beside a room. */
+const RAIL_PX = 768
+
+type Ask = () => unknown
 
 /** What waits, while a page that came by a link may be one of a crowd. */
-let deferred = linkedRoom ? new Set<() => unknown>() : undefined
+let deferred = linkedRoom ? new Set<Ask>() : undefined
+/** What waits until a phone that came by a link shows another page. */
+let unseen = linkedRoom && innerWidth < RAIL_PX ? new Set<Ask>() : undefined
 
 /** For a request that the way from a link to sound does not need. On any other page it is made at once. */
-export function afterCrowd(ask: () => unknown): void {
+export function afterCrowd(ask: Ask): void {
   if (deferred) deferred.add(ask)
   else ask()
 }
 
-/** Ends the wait: the member has gone to another page, or is back in a room where a draft may lie. */
+/** For a request whose answer a phone does not show in a room. */
+export function afterRoom(ask: Ask): void {
+  if (unseen) unseen.add(ask)
+  else afterCrowd(ask)
+}
+
+/** Ends the wait for the crowd: the member is back in a room where a draft may lie. */
 export function leaveCrowd(): void {
   const asks = deferred
   deferred = undefined
   asks?.forEach((ask) => ask())
 }
 
-/** All that waits goes together, and so shares a connection. */
+/** Ends every wait: the member has gone to another page. */
+export function leaveRoom(): void {
+  unseen?.forEach(afterCrowd)
+  unseen = undefined
+  leaveCrowd()
+}
+
+/** Together, the requests would open a connection each, and could hold all the threads that also pass on the sound. */
+async function askInTurn(): Promise<void> {
+  try {
+    for (const ask of deferred ?? []) if (deferred?.delete(ask)) await ask()
+  } finally {
+    leaveCrowd()
+  }
+}
+
 export function seatedAmong(expected: number): void {
   const each = EACH_MS.rush + Math.random() * EACH_MS.spread
-  if (deferred) setTimeout(leaveCrowd, LEAST_MS + Math.min(expected, MAX_CROWD) * each)
+  if (deferred) setTimeout(() => void askInTurn(), LEAST_MS + Math.min(expected, MAX_CROWD) * each)
 }

@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MatterView } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
-import { afterCrowd } from '@/shared/live/crowd'
+import { afterRoom } from '@/shared/live/crowd'
 import { useConsultations } from './consultations'
 import { useLive } from './live'
 import { useSession } from './session'
@@ -52,13 +52,13 @@ export const useDesk = defineStore('desk', () => {
       if (turn === asked) refusal.value = refusalOf(error)
     }
   }
-  live.connection.onUp(() => afterCrowd(load))
+  live.connection.onUp(() => afterRoom(load))
   // When many branches change at once, their notices make one reading.
   let soon: unknown
   live.connection.on('notice', ({ kind }) => {
     if (KINDS.includes(kind)) soon ||= setTimeout(() => (soon = void load()), GATHER_MS)
   })
-  watch([() => session.governs, () => questions.waiting], () => afterCrowd(load))
+  watch([() => session.governs, () => questions.waiting], () => afterRoom(load))
 
   return { matters, putOff, refusal, waiting, load }
 })
