@@ -20,8 +20,7 @@ newer() {
 # What a project is built from.
 parts() {
   case $1 in
-    Grains.Tests) echo Grains Storage Testing Grains.Tests ;;
-    Web.Tests) echo Grains Storage Web Demo Silo Testing Bench Web.Tests ;;
+    Hub.sln) echo Grains Storage Web Demo Silo Testing Bench Grains.Tests Web.Tests ;;
     Bench) echo Grains Storage Web Demo Silo Testing Bench ;;
     *) echo Grains Storage Web Demo "$1" ;;
   esac
@@ -39,12 +38,6 @@ stale() { # project, stamp, folders?
   return 1
 }
 
-# True where what the project builds to is newer than its sources.
-fresh() {
-  dll=$root/$1/bin/Release/net10.0/$1.dll
-  [[ -f $dll ]] && ! stale "$1" "$artifacts/$1.built" folders
-}
-
 # Tells each step of a build as it comes: the first fetches packages for minutes.
 progress() {
   local line
@@ -52,39 +45,40 @@ progress() {
     case $line in
       *'Determining projects to restore'*) say '  fetching packages' ;;
       *'hub: '*) say "  ${line#*hub: }" ;;
-      *' -> '*) line=${line%% -> *} && say "  built ${line##* }" ;;
+      *' -> '*.dll*) line=${line%% -> *} && say "  built ${line##* }" ;;
     esac
   done
 }
 
-# Builds a project or solution, $1, in one go for the projects that are named after it.
-compile() {
-  local what=$1 project stamp
-  shift
+# Every command builds into the same folders, and only the gate asks for analyzers. The compiler notes that they were left
+# out, so the gate's next build makes up for it.
+compile() { # project or solution, options of MSBuild…
+  local from=$SECONDS
   mkdir -p "$artifacts"
-  for project in "$@"; do touch "$artifacts/$project.begun"; done
-  say "building $*"
+  say "building $1"
   # The compiler runs once: it collects garbage on one thread after 256 MB, and optimises only what it has called 1,024 times (hexadecimal).
   if ! DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=10000000 DOTNET_TC_CallCountThreshold=400 DOTNET_TieredPGO=0 \
-    DOTNET_CLI_UI_LANGUAGE=en dotnet build "$root/$what" -c Release -nodeReuse:false -v minimal \
-    -tl:off 2>&1 | tee "$artifacts/build.log" | progress; then
+    DOTNET_CLI_UI_LANGUAGE=en RunAnalyzers=false dotnet build "$root/$1" -c Release -nodeReuse:false -v minimal -tl:off "${@:2}" 2>&1 |
+    tee "$artifacts/build.log" | progress; then
     tail -n 30 "$artifacts/build.log" >&2
     say 'the build failed; all of it is in artifacts/build.log'
     return 1
   fi
-  for project in "$@"; do
-    stamp=$artifacts/$project.built
-    # A file changed during the build is not in it: then the next start builds again.
-    if stale "$project" "$artifacts/$project.begun"; then rm -f "$stamp"; else touch "$stamp"; fi
-    rm -f "$artifacts/$project.begun"
-  done
+  say "the build took $((SECONDS - from)) s"
 }
 
-# Builds a project where sources changed since its last build, and sets dll to what it made.
-# Running needs no analyzers. The compiler notes that they were left out, so the next test build makes up for it.
+# Builds a project or the solution where sources changed since its last build, and sets dll to what it made last.
 build() {
-  fresh "$1" && command -v dotnet >/dev/null && return
-  has_toolchain && RunAnalyzers=false compile "$1/$1.csproj" "$1"
+  local last=${1/Hub.sln/Web.Tests} stamp=$artifacts/$1.built begun=$artifacts/$1.begun
+  dll=$root/$last/bin/Release/net10.0/$last.dll
+  [[ -f $dll ]] && ! stale "$1" "$stamp" folders && command -v dotnet >/dev/null && return
+  has_toolchain || return
+  mkdir -p "$artifacts"
+  touch "$begun"
+  compile "$1" || return
+  # A file changed during the build is not in it: then the next start builds again.
+  if stale "$1" "$begun"; then rm -f "$stamp"; else touch "$stamp"; fi
+  rm -f "$begun"
 }
 
 # Node's versions are Vite's, as in Web/Client.targets.

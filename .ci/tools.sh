@@ -3,8 +3,9 @@
 : "${artifacts:?}"
 
 find_postgres() {
-  local found=(/usr/lib/postgresql/*/bin)
-  [[ -x ${found[-1]}/initdb ]] && { echo "${found[-1]}"; return; }
+  local newest
+  newest=$(printf '%s\n' /usr/lib/postgresql/*/bin | tail -n 1)
+  [[ -x $newest/initdb ]] && { echo "$newest"; return; }
   command -v initdb >/dev/null && dirname -- "$(readlink -f -- "$(command -v initdb)")"
 }
 
@@ -16,7 +17,7 @@ has_fonts() {
   done
 }
 
-# Debian's names, one a line. With $1, only those of the quick suites.
+# Debian's names, in one line. With $1, only those of the quick suites.
 missing_packages() {
   local fast=${1:-} missing=()
   [[ -n $(find_postgres) ]] || missing+=(postgresql)
@@ -40,7 +41,7 @@ missing_packages() {
     command -v pulseaudio >/dev/null || missing+=(pulseaudio)
     /usr/bin/python3 -c 'import PyQt6.QtWebEngineWidgets' 2>/dev/null || missing+=(python3-pyqt6.qtwebengine)
   fi
-  [[ ${#missing[@]} == 0 ]] || printf '%s\n' "${missing[@]}"
+  [[ ${#missing[@]} == 0 ]] || echo "${missing[*]}"
 }
 
 # Debian 12 has promtool in the package prometheus, which starts a server when it is installed. So it is only unpacked.
@@ -51,7 +52,7 @@ install_promtool() {
     return 1
   fi
   say 'unpacking promtool into artifacts/prometheus'
-  local as_root=()
+  local as_root=(env)
   [[ $(id -u) == 0 ]] || as_root=(sudo)
   mkdir -p "$artifacts/prometheus"
   (
@@ -63,17 +64,17 @@ install_promtool() {
   ) >>"$artifacts/tools.log" 2>&1 || tell_failed
 }
 
-# Debian has no SeaweedFS.
-install_seaweedfs() {
-  command -v weed "$artifacts/seaweedfs/bin/weed" >/dev/null && return
+# For what Debian does not have.
+install_from_conda_forge() { # package, version, program
+  command -v "$3" "$artifacts/$1/bin/$3" >/dev/null && return
   if ! command -v micromamba >/dev/null; then
-    say "installing SeaweedFS needs micromamba. Or put its program weed on the PATH"
+    say "installing $1 needs micromamba. Or put its program $3 on the PATH"
     return 1
   fi
-  say 'installing seaweedfs into artifacts/seaweedfs'
+  say "installing $1 into artifacts/$1"
   mkdir -p "$artifacts"
-  rm -rf "$artifacts/seaweedfs"
-  micromamba create -y -q -p "$artifacts/seaweedfs" -c conda-forge seaweedfs=4.18 >>"$artifacts/tools.log" 2>&1 || tell_failed
+  rm -rf "${artifacts:?}/$1"
+  micromamba create -y -q -p "$artifacts/$1" -c conda-forge "$1=$2" >>"$artifacts/tools.log" 2>&1 || tell_failed
 }
 
 install_tools() {
@@ -81,14 +82,15 @@ install_tools() {
   rm -f "$artifacts/tools.log"
   install_packages "$@" || status=1
   install_promtool || status=1
-  install_seaweedfs || status=1
+  install_from_conda_forge seaweedfs 4.18 weed || status=1
+  install_from_conda_forge actionlint 1.7.12 actionlint || status=1
   [[ $status != 0 ]] || say 'all tools of the tests are installed'
   return "$status"
 }
 
 install_packages() {
-  local missing apt=(env DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends)
-  mapfile -t missing < <(missing_packages "$@")
+  local missing=() apt=(env DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends)
+  read -r -a missing <<<"$(missing_packages "$@")"
   [[ ${#missing[@]} != 0 ]] || return 0
   [[ $(id -u) == 0 ]] || apt=(sudo "${apt[@]}")
   if ! command -v apt-get >/dev/null || ! command -v "${apt[0]}" >/dev/null; then
@@ -106,8 +108,4 @@ tell_failed() {
   tail -n 3 "$artifacts/tools.log" >&2
   say 'the installation failed; all of it is in artifacts/tools.log'
   return 1
-}
-
-tell_skipped() {
-  [[ $1 == 0 ]] || say "$1 skipped for a missing tool. ./hub tools installs them all."
 }

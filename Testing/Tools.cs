@@ -9,6 +9,24 @@ public static class Tools
     /// <exception cref="MissingToolException">None is.</exception>
     public static string Require(params string[] names) => Find(names) ?? throw new MissingToolException(names[^1]);
 
+    /// <summary>For <c>/proc</c>, loopback addresses other than 127.0.0.1, and the like.</summary>
+    public static void RequireLinux()
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            throw new MissingToolException("Linux", "");
+        }
+    }
+
+    /// <summary>For file modes and signals.</summary>
+    public static void RequireUnix()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            throw new MissingToolException("Linux or macOS", "");
+        }
+    }
+
     /// <summary>The folder of PostgreSQL's server programs, which Debian keeps off the PATH.</summary>
     public static string RequirePostgres()
     {
@@ -20,15 +38,18 @@ public static class Tools
         return Path.GetDirectoryName(File.ResolveLinkTarget(initdb, returnFinalTarget: true)?.FullName ?? initdb)!;
     }
 
+    // Plain ./hub test does the same on every machine, whatever is installed.
     private static string? Find(string[] names) =>
-        (
-            from name in names
-            from folder in (Environment.GetEnvironmentVariable("PATH") ?? "")
-                .Split(Path.PathSeparator)
-                .Append("/usr/sbin")
-                .Concat(OwnFolders())
-            select Path.Combine(folder, OperatingSystem.IsWindows() ? Path.ChangeExtension(name, "exe") : name)
-        ).FirstOrDefault(CanRun);
+        Environment.GetEnvironmentVariable("HUB_TEST_TOOLS") == "none"
+            ? null
+            : (
+                from name in names
+                from folder in (Environment.GetEnvironmentVariable("PATH") ?? "")
+                    .Split(Path.PathSeparator)
+                    .Append("/usr/sbin")
+                    .Concat(OwnFolders())
+                select Path.Combine(folder, OperatingSystem.IsWindows() ? Path.ChangeExtension(name, "exe") : name)
+            ).FirstOrDefault(CanRun);
 
     /// <summary>Where <c>./hub tools</c> puts the programs that it does not install for the whole machine.</summary>
     private static IEnumerable<string> OwnFolders()
@@ -51,4 +72,5 @@ public static class Tools
 }
 
 /// <summary>Skips the test that it ends. Under <c>CI=true</c> the test fails instead.</summary>
-public sealed class MissingToolException(string tool) : Exception($"Needs {tool}. ./hub tools installs it.");
+public sealed class MissingToolException(string tool, string advice = " ./hub tools installs it.")
+    : Exception($"Needs {tool}.{advice}");
